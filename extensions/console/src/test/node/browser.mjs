@@ -193,8 +193,10 @@ const scenarios = {
     const routine = 'CREATE FUNCTION f() RETURNS int LANGUAGE sql BEGIN ATOMIC SELECT 1; SELECT 2; END; ANALYZE t';
     assert.deepEqual(await migrate(routine, 'Check', /could not be checked/), ['instant', 'unknown', 'commit']);
 
-    const locking = 'BEGIN; LOCK TABLE t; ROLLBACK; BEGIN; CREATE INDEX ON t (id); COMMIT';
-    assert.deepEqual(await migrate(locking, 'Check', /1 statement would block writers$/),
+    const locking = 'LOCK TABLE t; CREATE INDEX ON t (id)';
+    assert.deepEqual(await migrate(locking, 'Check', /2 statements would block/), ['blocking', 'blocking', 'commit']);
+    const released = 'BEGIN; LOCK TABLE t; ROLLBACK; BEGIN; CREATE INDEX ON t (id); COMMIT';
+    assert.deepEqual(await migrate(released, 'Check', /1 statement would block writers$/),
       ['instant', 'blocking', 'instant', 'instant', 'online', 'commit']);
 
     // A check changes nothing, whatever the script contains.

@@ -60,6 +60,7 @@ async function parse(script) {
  */
 async function check(steps) {
   let skipped = false;
+  let locked = false; // The check takes no locks, so EXPLAIN cannot see an earlier LOCK.
   for (const step of steps) {
     if (canceled) throw new Error('The check was canceled.');
     const label = (method, note = '') => {
@@ -73,11 +74,14 @@ async function check(steps) {
       const field = name => lines.filter(line => line.startsWith(`${name}: `)).map(line => line.slice(name.length + 2));
       const [[method], [writers], [reason]] = ['Method', 'Writers', 'Reason'].map(field);
       const deferred = /^do not wait|the cut-over/.test(writers);
+      if (/^(commit|end|rollback(?![^]*\bto\b))\b/i.test(step.text)) locked = false;
+      locked ||= /^lock\b/i.test(step.text) && method === 'blocking';
       if (/^(commit|end)\b/i.test(step.text)) label('commit', 'Catches up with the writers, and cuts over.');
       else if (/^(begin|start|set|reset|savepoint|release|rollback)\b/i.test(step.text)) label('instant');
       else if (!writers && !method) label('unknown', 'Whether writers wait is decided when the statement runs.');
       else if (method === 'rejected' && step.online) label('error', reason);
       else if (!deferred || /rejected|blocking/.test(method)) label('blocking', reason ?? `Writers ${writers}`);
+      else if (locked && method !== 'instant') label('blocking', 'Writers wait for the earlier LOCK TABLE.');
       else label(method ?? 'online', field('Work').join('\n'));
 
       const setsPath = /^set\s+(local\s+|session\s+)?(search_path|schema)\b/i.test(step.text);
