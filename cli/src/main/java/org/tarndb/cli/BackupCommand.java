@@ -1,7 +1,6 @@
 package org.tarndb.cli;
 
 import java.io.PrintWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -101,16 +100,18 @@ abstract class BackupCommand extends BaseCommand {
                         "SELECT datname, oid, (SELECT directory FROM information_schema.tarn_database)"
                                 + " FROM pg_catalog.pg_database WHERE datname <>"
                                 + " current_database() AND (oid > 16384 OR pg_database_size(oid) > 0) ORDER BY 1")) {
+            List<String> warnings = new ArrayList<>();
             while (rows.next()) {
-                // A directory databases/OID that is opened directly lists databases that it does not contain.
+                String path = DatabaseFiles.DATABASES_NAME + "/" + rows.getString(2);
                 String directory = rows.getString(3);
-                if (directory == null
-                        || Files.exists(Path.of(directory, DatabaseFiles.DATABASES_NAME, rows.getString(2)))) {
-                    err.printf(
-                            "Warning: database \"%s\" is not included; its directory is databases/%s%n",
-                            rows.getString(1), rows.getString(2));
+                if (directory != null
+                        && Path.of(directory).toAbsolutePath().normalize().endsWith(path)) {
+                    return; // A database that is opened directly lists itself and the rest of its server.
                 }
+                warnings.add(
+                        "Warning: database \"" + rows.getString(1) + "\" is not included; its directory is " + path);
             }
+            warnings.forEach(err::println);
         }
     }
 

@@ -240,6 +240,13 @@ class DumpAndBackupTest {
     }
 
     @Test
+    void warnsAboutMissingDatabase() throws Exception {
+        Files.move(Path.of(path("a" + createDatabase("shop"))), Path.of(path("elsewhere")));
+        String report = output(0, "backup", path("a"), path("backups"));
+        assertTrue(report.contains("\"shop\" is not included"), report);
+    }
+
+    @Test
     void warnsAboutOtherDatabases() {
         csv("CREATE DATABASE shop", path("a"));
         for (String command : List.of("dump " + path("a") + " -o", "backup " + path("a"))) {
