@@ -1,5 +1,6 @@
 package org.tarndb.storage.env;
 
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
@@ -27,19 +28,19 @@ final class ParkingWaits implements Waits {
                     throw new InterruptedException();
                 }
                 Thread exiting = signal.exitingThread();
-                if (exiting != null) {
-                    exiting.join();
-                    continue;
-                }
-                if (deadlineNanos == NO_DEADLINE) {
+                if (exiting == null && deadlineNanos == NO_DEADLINE) {
                     LockSupport.park(signal);
                     continue;
                 }
-                long remainingNanos = deadlineNanos - clock.nanoTime();
+                long remainingNanos = deadlineNanos == NO_DEADLINE ? Long.MAX_VALUE : deadlineNanos - clock.nanoTime();
                 if (remainingNanos <= 0) {
                     return false;
                 }
-                LockSupport.parkNanos(signal, remainingNanos);
+                if (exiting == null) {
+                    LockSupport.parkNanos(signal, remainingNanos);
+                } else {
+                    TimeUnit.NANOSECONDS.timedJoin(exiting, remainingNanos);
+                }
             }
             return true;
         } finally {

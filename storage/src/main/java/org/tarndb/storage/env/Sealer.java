@@ -104,7 +104,6 @@ public final class Sealer {
      * code as soon as a real message takes another branch.
      */
     private static final class WarmUp {
-
         private static final int BYTES_PER_CALL = 64;
         private static final int MAX_CALLS_PER_MESSAGE = 10_000;
 

@@ -264,7 +264,6 @@ public final class Run {
     }
 
     private Block readBlock(PageHandle handle, int handlesPerEntry, @Nullable ReadAhead ahead, boolean isTransient) {
-
         StoredPage page = readStored(handle, ahead);
         int length = page.contentLength();
         byte[] buffer = isTransient && ahead != null ? ahead.pageBuffer(length) : null;
