@@ -102,7 +102,7 @@ final class InliningLimit {
                 || Type.getReturnType(call.desc).getClassName().endsWith("Exception");
     }
 
-    /** Appends more than the given number of bytes. Long instructions give the verifier the least work. */
+    /** Appends more than the given number of bytes. Wide instructions reduce the number to verify. */
     private static void pad(ClassNode owner, MethodNode method, int bytes) {
         // Agents that use Byte Buddy reject a frame that does not start with the parameters.
         List<Object> locals = new ArrayList<>();

@@ -7,12 +7,18 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.FrameNode;
 
 /** Compares HotSpot's own inlining decisions before and after the rewrite. */
 class InliningLimitTest {
@@ -32,6 +38,24 @@ class InliningLimitTest {
         Desugarer.run(root);
 
         assertEquals(Set.of("arithmetic", "forwarder"), inlinedMethods());
+    }
+
+    /** Byte Buddy's advice, which monitoring agents apply to JDBC drivers, requires this. */
+    @Test
+    void frameOfPaddingStartsWithParameters() throws Exception {
+        ClassNode node = new ClassNode();
+        new ClassReader(Calls.class.getResourceAsStream("InliningLimitTest$Calls.class")).accept(node, 0);
+
+        InliningLimit.apply(List.of(node), changed -> {});
+
+        assertEquals(
+                List.of(List.of(Opcodes.LONG, Opcodes.INTEGER)),
+                node.methods.stream()
+                        .filter(method -> method.name.equals("lookups"))
+                        .flatMap(method -> Stream.of(method.instructions.toArray()))
+                        .filter(FrameNode.class::isInstance)
+                        .map(frame -> ((FrameNode) frame).local)
+                        .toList());
     }
 
     private Set<String> inlinedMethods() throws Exception {
