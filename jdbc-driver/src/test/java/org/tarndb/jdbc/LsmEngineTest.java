@@ -728,7 +728,7 @@ class LsmEngineTest {
         copier.release();
         scheduler.runAll();
         CheckReport report = DirectoryCheck.run(files.env(1), target);
-        assertTrue(report.isSound() && report.checked().toString().contains("1000 rows"), report::toString);
+        assertTrue(report.isSound() && report.checked().toString().contains("1,000 rows"), report::toString);
     }
 
     @Test
