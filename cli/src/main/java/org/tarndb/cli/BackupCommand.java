@@ -104,9 +104,8 @@ abstract class BackupCommand extends BaseCommand {
             while (rows.next()) {
                 String path = DatabaseFiles.DATABASES_NAME + "/" + rows.getString(2);
                 String directory = rows.getString(3);
-                if (directory != null
-                        && Path.of(directory).toAbsolutePath().normalize().endsWith(path)) {
-                    return; // A database that is opened directly lists itself and the rest of its server.
+                if (directory != null && DatabaseFiles.isOpenedDirectly(Path.of(directory), rows.getLong(2))) {
+                    return;
                 }
                 warnings.add(
                         "Warning: database \"" + rows.getString(1) + "\" is not included; its directory is " + path);

@@ -21,10 +21,10 @@ class ArchitectureTest {
     }
 
     @Test
-    void onlyFileCheckAndFaultInjectionUseEngineInternals() {
+    void onlyFileCommandsAndFaultInjectionUseEngineInternals() {
         noClasses()
                 .that()
-                .haveNameNotMatching(".*\\.(CheckCommand|SalvageCommand|FaultyJournal)")
+                .haveNameNotMatching(".*\\.(BackupCommand|CheckCommand|SalvageCommand|FaultyJournal)")
                 .should()
                 .dependOnClassesThat(resideInAPackage("org.tarndb..")
                         .and(resideOutsideOfPackages(

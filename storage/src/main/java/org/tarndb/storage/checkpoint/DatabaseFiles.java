@@ -440,18 +440,25 @@ public final class DatabaseFiles implements AutoCloseable {
     }
 
     /**
+     * Returns whether an opened directory is {@code databases/OID} for a database that its own catalog lists. The other
+     * listed databases then belong to the surrounding server.
+     */
+    public static boolean isOpenedDirectly(Path directory, long oid) {
+        return mainDirectoryOf(directory) != null
+                && directory.toAbsolutePath().normalize().endsWith(Long.toString(oid));
+    }
+
+    /**
      * Returns the absent directories of the other databases that a main database lists, by database name. Every database
      * of a server has that list, so the result is empty for any but the main one.
      */
     public static Map<String, Path> missingDatabases(FileSystem files, Path directory, Catalog catalog) {
         Map<String, Path> missing = new TreeMap<>();
         for (DatabaseDef other : catalog.access().shared().databases().values()) {
-            String oid = Long.toString(other.oid());
-            if (mainDirectoryOf(directory) != null
-                    && directory.toAbsolutePath().normalize().endsWith(oid)) {
+            if (isOpenedDirectly(directory, other.oid())) {
                 return Map.of();
             }
-            Path path = directory.resolve(DATABASES_NAME).resolve(oid);
+            Path path = directory.resolve(DATABASES_NAME).resolve(Long.toString(other.oid()));
             if (!other.isMain() && !other.isCreatedOnDemand() && !files.exists(path)) {
                 missing.put(other.name(), path);
             }
