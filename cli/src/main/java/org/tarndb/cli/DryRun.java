@@ -32,7 +32,8 @@ import org.tarndb.storage.error.TarnException;
 /**
  * A trial of migration files on a database that nobody else uses. A statement blocks if {@code online_ddl = require}
  * rejects it, and then runs under {@code prefer}. It also blocks if it processes a table while the transaction holds a
- * lock that excludes writers, which {@code require} detects only if a writer is waiting. Not thread-safe.
+ * lock that excludes writers, which {@code require} detects only if a writer is waiting. LOCK TABLE, which is
+ * never rejected, blocks if EXPLAIN says so. Not thread-safe.
  */
 final class DryRun implements AutoCloseable {
     /** The statements of a file, including those that begin and end its transaction. Added ones have line 0. */
@@ -59,9 +60,9 @@ final class DryRun implements AutoCloseable {
     }
 
     private static final String WOULD_BLOCK = "statement would block writers";
-    private static final Set<String> DDL = Set.of("CREATE", "ALTER", "DROP", "REINDEX", "TRUNCATE");
+    private static final Set<String> EXPLAINED = Set.of("CREATE", "ALTER", "DROP", "REINDEX", "TRUNCATE", "LOCK");
     private static final Set<String> INSTANT =
-            Set.of("BEGIN", "START", "SET", "RESET", "SAVEPOINT", "RELEASE", "COMMENT", "GRANT", "REVOKE", "LOCK");
+            Set.of("BEGIN", "START", "SET", "RESET", "SAVEPOINT", "RELEASE", "COMMENT", "GRANT", "REVOKE");
     private static final Set<String> ENDS = Set.of("COMMIT", "END");
 
     /** The number of rows that {@code require} lets a transaction write while writers wait. */
@@ -121,7 +122,7 @@ final class DryRun implements AutoCloseable {
         }
         List<String> plan = explain(entry);
         String predicted = field(plan, "Method");
-        String reason = setting.equals("off") ? field(plan, "Reason") : null;
+        String reason = setting.equals("off") || entry.verb().equals("LOCK") ? field(plan, "Reason") : null;
         SQLException error = null;
         Usage usage = new Usage();
         long rows = 0;
@@ -184,10 +185,10 @@ final class DryRun implements AutoCloseable {
         NOTE_LINE.matcher(text).results().forEach(line -> console.println("       %s", line.group()));
     }
 
-    /** Returns the lines of EXPLAIN for DDL, or no lines. */
+    /** Returns the lines of EXPLAIN for DDL or LOCK TABLE, or no lines. */
     private List<String> explain(ScriptEntry entry) {
         try {
-            return DDL.contains(entry.verb()) ? query(connection, "EXPLAIN " + entry.text()) : List.of();
+            return EXPLAINED.contains(entry.verb()) ? query(connection, "EXPLAIN " + entry.text()) : List.of();
         } catch (SQLException e) {
             return List.of(); // Running the statement reports the error.
         }

@@ -59,6 +59,8 @@ class MigrateCommandTest {
             3 | instant instant instant blocking commit | BEGIN; SET LOCAL online_ddl = prefer; ALTER TABLE t ADD b int; UPDATE t SET id = -id; COMMIT
             3 | instant blocking commit | SET online_ddl = off; CREATE INDEX ON t (a)
             3 | instant locked blocking commit | ALTER TABLE t ADD b int; TABLE s.options; CREATE INDEX ON t (a)
+            3 | blocking instant commit | LOCK t; ALTER TABLE t ADD b int
+            0 | instant commit | LOCK t IN ROW SHARE MODE
             1 | instant failed | ALTER TABLE t ADD b int; UPDATE t SET b = a % (a - 7); DROP TABLE t / DROP TABLE t""")
     void reportsMethodsAndChangesNothing(int exitCode, String methods, String files) throws IOException {
         Map<Path, Integer> before = contents();
