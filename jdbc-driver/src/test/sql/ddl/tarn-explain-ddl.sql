@@ -80,12 +80,35 @@ EXPLAIN LOCK unshared /* ORDER BY */;
 -->   Writers: do not wait
 CREATE INDEX ON locked (a);
 ROLLBACK;
--- The writers of a locked table wait for a data statement that could otherwise run online.
+-- The writers of a locked table wait for every later statement, whichever table it uses.
+CREATE TABLE unlocked (id int PRIMARY KEY);
 BEGIN;
 SET LOCAL online_ddl = require;
 LOCK locked;
 EXPLAIN (COSTS OFF) DELETE FROM locked /* ORDER BY */;
 --> Delete locked
 -->   TableScan locked (<key>, <row>)
--->   Writers: wait until the transaction ends. The transaction already makes writers wait.
+-->   Writers: wait until the transaction ends. The transaction blocks the writers of table "locked".
+EXPLAIN (COSTS OFF) DELETE FROM unlocked /* ORDER BY */;
+--> Delete unlocked
+-->   TableScan unlocked (<key>, <row>)
+-->   Writers: wait until the transaction ends. The transaction blocks the writers of table "locked".
+EXPLAIN LOCK unshared /* ORDER BY */;
+--> LOCK TABLE
+-->   Method: instant
+-->   Writers: wait until the transaction ends. The transaction blocks the writers of table "locked".
+EXPLAIN CREATE TABLE unrelated (id int) /* ORDER BY */;
+--> CREATE TABLE
+-->   Method: instant
+-->   Writers: wait until the transaction ends. The transaction blocks the writers of table "locked".
+ROLLBACK;
+-- A migration also locks the tables that it reads.
+BEGIN;
+CREATE TABLE unrelated (id int);
+SELECT count(*) FROM locked WHERE id = 1;
+--> 0
+EXPLAIN LOCK unshared /* ORDER BY */;
+--> LOCK TABLE
+-->   Method: instant
+-->   Writers: wait until the transaction ends. The transaction blocks the writers of table "locked".
 ROLLBACK;

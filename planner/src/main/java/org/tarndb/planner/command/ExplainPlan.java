@@ -17,6 +17,7 @@ import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.command.ddl.CreateTableAsPlan;
 import org.tarndb.planner.command.ddl.DdlCommand;
 import org.tarndb.planner.command.ddl.OnlineDmlPlan;
+import org.tarndb.planner.command.ddl.WriterWaits;
 import org.tarndb.planner.exec.Explainer;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.Profile;
@@ -88,7 +89,8 @@ public record ExplainPlan(Explain options, StatementPlan explained, String name,
             lines.add(online.explainWriters(session));
         } else if (explained instanceof CreateTableAsPlan
                 || (explained instanceof DmlPlan && session.onlineDdl() != OnlineDdl.OFF)) {
-            lines.add(session.explainWriters(options.statement()));
+            String reason = session.blockingReason(options.statement());
+            lines.add(WriterWaits.line(session, reason == null ? WriterWaits.NONE : WriterWaits.untilEnd(reason)));
         }
         return format(explained, null, lines, lines.isEmpty() ? Map.of() : Map.of("Notes", lines));
     }

@@ -12,6 +12,7 @@ import org.tarndb.parser.ast.statement.LockTables;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.api.Rows;
+import org.tarndb.planner.command.ddl.WriterWaits;
 import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.storage.catalog.Authorizer;
@@ -73,7 +74,8 @@ public record LockTablesPlan(LockTables node) implements CommandPlan {
             lines.add("  Reason: The lock blocks writers during all later statements of the transaction.");
         }
         lines.addAll(locks);
-        lines.add("  Writers: " + (blocks ? "wait from this statement until the transaction ends" : "do not wait"));
+        lines.add(WriterWaits.line(
+                session, blocks ? "wait from this statement until the transaction ends" : WriterWaits.NONE));
         return lines;
     }
 

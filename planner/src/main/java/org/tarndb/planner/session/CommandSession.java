@@ -2,6 +2,7 @@ package org.tarndb.planner.session;
 
 import static org.tarndb.planner.session.StatementExecutor.NO_TIMEOUT;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -241,8 +242,8 @@ final class CommandSession implements SessionControl {
     }
 
     @Override
-    public String explainWriters(Statement write) {
-        return session.executor().backfills().explainWriters(write, prepared, context());
+    public @Nullable String blockingReason(Statement write) {
+        return session.executor().backfills().blockingReason(write, prepared, context());
     }
 
     @Override
@@ -253,6 +254,17 @@ final class CommandSession implements SessionControl {
     @Override
     public Set<Long> blockedTableIds() {
         return session.transaction().blockedTableIds();
+    }
+
+    @Override
+    public List<Long> readLockedTableIds() {
+        Transaction current = session.transaction().transactionWithDdl();
+        return current == null
+                ? List.of()
+                : database().confirmedVersion().catalog().tables().stream()
+                        .map(TableDef::id)
+                        .filter(current.migration()::hasLocked)
+                        .toList();
     }
 
     private String description() {

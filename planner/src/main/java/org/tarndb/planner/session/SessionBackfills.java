@@ -55,8 +55,6 @@ final class SessionBackfills {
     /** The estimated number of changed rows up to which a statement first runs as usual, however many it reads. */
     private static final int FEW_ROWS = 100;
 
-    private static final String ALREADY_BLOCKING = "The transaction already makes writers wait.";
-
     private static final Pattern DDL = Pattern.compile("(?i)\\b(alter|create|drop)\\s+(table|index|unique|type)\\b");
 
     private final DefaultSession session;
@@ -378,28 +376,21 @@ final class SessionBackfills {
         }
     }
 
-    /** Returns the line of EXPLAIN output that says whether writers wait for a statement. */
-    String explainWriters(Statement statement, DefaultPreparedSql prepared, StatementContext context) {
+    /** Returns why a data statement would exclude writers, or null. Ignores the locks that are already held. */
+    @Nullable
+    String blockingReason(Statement statement, DefaultPreparedSql prepared, StatementContext context) {
         if (statement instanceof OnlineDml online) {
-            String reason = blockingReason(online, prepared, context);
-            return reason == null
-                    ? "  Writers: do not wait"
-                    : "  Writers: would wait, so the statement cannot run ONLINE. " + reason;
+            return jobBlockingReason(online, prepared, context);
         }
-        String reason = prepared.planned().plan() instanceof ExplainPlan explain
+        return prepared.planned().plan() instanceof ExplainPlan explain
                         && explain.explained() instanceof CreateTableAsPlan copy
                 ? blockingReason(copy, prepared, context)
                 : blockingReason(scope -> stages.split(statement, prepared, scope.view()), false, prepared, context);
-        if (reason == null
-                && tablesOf(prepared.planned()).map(TableDef::id).anyMatch(transaction.blockedTableIds()::contains)) {
-            reason = ALREADY_BLOCKING;
-        }
-        return reason == null ? "  Writers: do not wait" : "  Writers: wait until the transaction ends. " + reason;
     }
 
     /** Returns why no job can run a statement, or null. */
-    @Nullable
-    String blockingReason(OnlineDml statement, DefaultPreparedSql prepared, StatementContext context) {
+    private @Nullable String jobBlockingReason(
+            OnlineDml statement, DefaultPreparedSql prepared, StatementContext context) {
         return prepared.privileges().requirements().stream()
                         .anyMatch(used -> used.object().name().isTemporary())
                 ? "It uses a temporary object, which the session of a job cannot access."
@@ -409,11 +400,8 @@ final class SessionBackfills {
 
     private @Nullable String blockingReason(
             CreateTableAsPlan plan, DefaultPreparedSql prepared, StatementContext context) {
-        if (!locksSources(plan, prepared.planned())) {
+        if (!locksSources(plan, prepared.planned()) || !needsStage(prepared.planned())) {
             return null;
-        }
-        if (!needsStage(prepared.planned())) {
-            return ALREADY_BLOCKING;
         }
         AtomicBoolean exists = new AtomicBoolean();
         String reason = blockingReason(

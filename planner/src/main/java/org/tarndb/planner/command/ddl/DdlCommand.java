@@ -1,7 +1,6 @@
 package org.tarndb.planner.command.ddl;
 
 import java.util.List;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -9,7 +8,6 @@ import org.tarndb.parser.ast.statement.OnlineClause;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.SessionControl;
-import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -202,15 +200,9 @@ public abstract class DdlCommand implements CommandPlan {
         if (plan.work().isEmpty()) {
             return null;
         }
-        Set<Long> blocked = session.blockedTableIds();
-        if (!blocked.isEmpty()) {
-            return "The transaction blocks the writers of "
-                    + session.database()
-                            .confirmedVersion()
-                            .catalog()
-                            .containerOf(ObjectAddress.table(blocked.iterator().next()))
-                            .describe()
-                    + ".";
+        String held = WriterWaits.heldLockReason(session, session.blockedTableIds());
+        if (held != null) {
+            return held;
         }
         return form == Form.DIRECT && plan.locks().values().stream().anyMatch(LockMode::excludesWriters)
                 ? "The setting online_ddl is off."

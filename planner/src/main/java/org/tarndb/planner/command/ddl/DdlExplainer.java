@@ -169,12 +169,12 @@ final class DdlExplainer {
         if (blockingReason != null) {
             wait = "wait during the work and until the transaction ends";
         } else if (!excludes) {
-            wait = "do not wait";
+            wait = WriterWaits.NONE;
         } else if (form == Form.JOB) {
             wait = "wait only for the cut-over";
         } else {
             wait = "wait from " + (deferred ? "the cut-over" : "this statement") + " until the transaction ends";
         }
-        add("Writers", wait);
+        lines.add(WriterWaits.line(session, wait));
     }
 }

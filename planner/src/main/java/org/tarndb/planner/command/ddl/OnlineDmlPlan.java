@@ -56,7 +56,10 @@ public record OnlineDmlPlan(OnlineDml node, DmlPlan dml) implements CommandPlan 
     /** Returns the line of EXPLAIN output that says whether the job can run. */
     public String explainWriters(SessionControl session) {
         OnlineJobs.requireNoBlock(session, tag(node) + " ... ONLINE");
-        return session.explainWriters(node);
+        String reason = session.blockingReason(node);
+        return WriterWaits.line(
+                session,
+                reason == null ? WriterWaits.NONE : "would wait, so the statement cannot run ONLINE. " + reason);
     }
 
     /** Rejects EXPLAIN ANALYZE, which cannot observe another session. */

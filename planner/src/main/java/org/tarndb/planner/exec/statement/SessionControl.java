@@ -1,5 +1,6 @@
 package org.tarndb.planner.exec.statement;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -98,13 +99,17 @@ public interface SessionControl {
      */
     DdlPlan explain(boolean plansJobs, boolean alone, Consumer<StatementScope> ddl);
 
-    /** Returns the line of EXPLAIN output that says whether a data statement runs without excluding writers. */
-    String explainWriters(Statement write);
+    /** Returns why a data statement would exclude writers, or null. Ignores the locks that are already held. */
+    @Nullable
+    String blockingReason(Statement write);
 
     OnlineDdl onlineDdl();
 
     /** Returns the IDs of the committed tables whose writers wait for the open transaction. */
     Set<Long> blockedTableIds();
+
+    /** Returns the IDs of the tables that a migration has locked to read them, which {@link #blockedTableIds} omits. */
+    List<Long> readLockedTableIds();
 
     /** Returns whether a transaction is open. */
     boolean inTransaction();
