@@ -158,11 +158,6 @@ final class ComputedKey {
         return codec;
     }
 
-    @Nullable
-    RowExpression expression(int part) {
-        return parts[part];
-    }
-
     SqlType type(int part) {
         return types.get(part);
     }

@@ -60,21 +60,14 @@ public record UserDef(
         List<Setting> all = new ArrayList<>(settings);
         all.removeIf(setting -> setting.database == database);
         changed.forEach((key, value) -> all.add(new Setting(database, key, value)));
-        return new UserDef(
-                id,
-                name,
-                administrator,
-                canLogIn,
-                verifier,
-                createsDatabases,
-                createsRoles,
-                noInherit,
-                bypassesRowSecurity,
-                all,
-                comment);
+        return with(all, comment);
     }
 
     public UserDef withComment(String changed) {
+        return with(settings, changed);
+    }
+
+    private UserDef with(List<Setting> newSettings, String newComment) {
         return new UserDef(
                 id,
                 name,
@@ -85,8 +78,8 @@ public record UserDef(
                 createsRoles,
                 noInherit,
                 bypassesRowSecurity,
-                settings,
-                changed);
+                newSettings,
+                newComment);
     }
 
     public boolean isBuiltIn() {

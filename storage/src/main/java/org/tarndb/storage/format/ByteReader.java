@@ -26,11 +26,6 @@ public final class ByteReader {
         this(List.of(bytes), bytes.length, source);
     }
 
-    /** Creates a reader over the concatenation of the parts. {@code source} describes the data in error messages. */
-    public ByteReader(List<byte[]> parts, String source) {
-        this(parts, parts.stream().mapToLong(bytes -> bytes.length).sum(), source);
-    }
-
     /** Creates a reader over parts of a known total size in bytes. It accesses each part once, in order. */
     public ByteReader(List<byte[]> parts, long size, String source) {
         this.parts = parts;

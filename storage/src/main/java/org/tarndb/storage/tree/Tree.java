@@ -41,12 +41,7 @@ public final class Tree<V> {
         return new TreeBuilder<>(fanout);
     }
 
-    /** Returns the differences between two trees in key order. */
-    public static <V> DiffCursor<V> diff(Tree<V> from, Tree<V> to) {
-        return diff(from, to, KeyRange.all());
-    }
-
-    /** Returns the differences between two trees within a key range. */
+    /** Returns the differences between two trees within a key range, in key order. */
     public static <V> DiffCursor<V> diff(Tree<V> from, Tree<V> to, KeyRange range) {
         return new TreeDiff<>(from.root, to.root, range);
     }
@@ -143,11 +138,6 @@ public final class Tree<V> {
 
     public Cursor<V> cursor(KeyRange range, boolean descending) {
         return new TreeCursor<>(root, range, descending);
-    }
-
-    /** Returns the number of keys less than the specified key, which need not be present. Takes O(log n) time. */
-    public long rank(byte[] key) {
-        return rank(key, false);
     }
 
     private long rank(byte[] key, boolean orEqual) {

@@ -40,8 +40,10 @@ class ByteWriterTest {
             }
             assertArrayEquals(expected.toByteArray(), writer.toBytes(), "seed " + seed);
             assertRead(values, new ByteReader(writer.toBytes(), "the test"));
-            assertRead(values, new ByteReader(writer.toParts(), "the test"));
-            assertRead(values, new ByteReader(splitRandomly(random, writer.toBytes()), "the test"));
+            assertRead(values, new ByteReader(writer.toParts(), writer.toBytes().length, "the test"));
+            assertRead(
+                    values,
+                    new ByteReader(splitRandomly(random, writer.toBytes()), writer.toBytes().length, "the test"));
         }
     }
 

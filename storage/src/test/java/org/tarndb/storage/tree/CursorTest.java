@@ -72,7 +72,7 @@ class CursorTest {
             ReferenceModel.assertSameEntries(inRange.descendingMap().entrySet(), tree.cursor(bounds, true));
             assertEquals(inRange.size(), tree.count(bounds));
             byte[] key = keys.key(random, range);
-            assertEquals(map.headMap(key, false).size(), tree.rank(key));
+            assertEquals(map.headMap(key, false).size(), tree.count(new KeyRange(null, false, key, false)));
         }
     }
 
@@ -169,7 +169,7 @@ class CursorTest {
         Tree<Object> tree = treeOf(map, random);
         NavigableMap<byte[], Object> remaining = map;
         for (int i = 0; i < map.size(); i++) {
-            assertEquals(i, tree.rank(remaining.firstKey()));
+            assertEquals(i, tree.count(new KeyRange(null, false, remaining.firstKey(), false)));
             remaining = remaining.tailMap(remaining.firstKey(), false);
         }
     }

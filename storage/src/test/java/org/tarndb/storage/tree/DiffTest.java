@@ -40,7 +40,7 @@ class DiffTest {
             int b = random.nextInt(trees.size());
             assertEquals(
                     ReferenceModel.diff(models.get(a), models.get(b)),
-                    ReferenceModel.diff(Tree.diff(trees.get(a), trees.get(b))));
+                    ReferenceModel.diff(Tree.diff(trees.get(a), trees.get(b), KeyRange.all())));
             KeyRange bounds = ReferenceModel.randomRange(keys, random, range);
             assertEquals(
                     ReferenceModel.diff(
@@ -137,7 +137,7 @@ class DiffTest {
             }
         }
         Tree<Object> changed = editor.build();
-        List<String> differences = ReferenceModel.diff(Tree.diff(LARGE, changed));
+        List<String> differences = ReferenceModel.diff(Tree.diff(LARGE, changed, KeyRange.all()));
         long opened = nodesOpened(LARGE, changed, KeyRange.all(), differences.size());
         assertTrue(opened <= 4L * changes * HEIGHT, "opened " + opened + " nodes for " + changes + " changes");
     }

@@ -98,7 +98,7 @@ class TreeShapeTest {
             Tree<Object> tree = ascending(0, N);
             poisonAllBut(tree.root(), id(low), id(high));
             assertEquals(high - low, tree.count(new KeyRange(id(low), true, id(high), false)));
-            assertEquals(high, tree.rank(id(high)));
+            assertEquals(high, tree.count(new KeyRange(null, false, id(high), false)));
         }
     }
 

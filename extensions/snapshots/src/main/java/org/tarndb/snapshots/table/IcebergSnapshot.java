@@ -1,6 +1,5 @@
 package org.tarndb.snapshots.table;
 
-import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.snapshots.schema.FileColumn;
@@ -8,17 +7,12 @@ import org.tarndb.snapshots.schema.FileColumn;
 /**
  * An Iceberg snapshot of a published table.
  *
- * @param committed the commit time according to the publisher's clock
  * @param csn the CSN of the source version, or -1 if another program created the snapshot
  * @param publicationId an ID shared by tables published together, or null if another program created the snapshot
  * @param columns all file columns, including hidden ones
  */
 public record IcebergSnapshot(
-        long snapshotId,
-        Instant committed,
-        long csn,
-        @Nullable String publicationId,
-        List<FileColumn> columns) {
+        long snapshotId, long csn, @Nullable String publicationId, List<FileColumn> columns) {
     public IcebergSnapshot {
         columns = List.copyOf(columns);
     }

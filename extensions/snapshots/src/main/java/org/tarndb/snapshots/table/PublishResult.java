@@ -3,7 +3,6 @@ package org.tarndb.snapshots.table;
 /**
  * The result of publishing one table.
  *
- * @param table the table's key prefix
  * @param version the metadata version that added the snapshot
  * @param snapshotId the Iceberg snapshot ID
  * @param rows the number of rows in the table
@@ -12,7 +11,6 @@ package org.tarndb.snapshots.table;
  * @param bytesWritten the total size of the added files
  */
 public record PublishResult(
-        String table,
         long version,
         long snapshotId,
         Kind kind,

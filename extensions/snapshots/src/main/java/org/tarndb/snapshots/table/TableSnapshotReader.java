@@ -1,6 +1,5 @@
 package org.tarndb.snapshots.table;
 
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -63,7 +62,6 @@ public final class TableSnapshotReader {
     private IcebergSnapshot info(Snapshot snapshot) {
         return new IcebergSnapshot(
                 snapshot.snapshotId(),
-                Instant.ofEpochMilli(snapshot.timestampMillis()),
                 TableIdentity.csnOf(snapshot),
                 snapshot.summary().get(SnapshotProperties.PUBLICATION),
                 IcebergSchemas.columns(schema(snapshot)));

@@ -231,7 +231,6 @@ final class TableUpdate {
         }
         cache.put(operations.location(), snapshot.snapshotId(), source.table().id(), job.version());
         return new PublishResult(
-                target.prefix(),
                 versionOf(snapshot),
                 snapshot.snapshotId(),
                 kind,

@@ -34,7 +34,6 @@ import org.tarndb.storage.type.TypeKind;
  */
 public record KeyBounds(
         List<List<Point>> points, List<Interval> intervals, List<KeyBounds> excluded, List<KeyBounds> alternatives) {
-    private static final KeyBounds ALL = new KeyBounds(List.of(), List.of());
 
     /** The ways in which the value of a {@link Point} selects keys. */
     public enum Match {
@@ -108,15 +107,6 @@ public record KeyBounds(
 
     public KeyBounds(List<List<Point>> points, List<Interval> intervals) {
         this(points, intervals, List.of(), List.of());
-    }
-
-    public static KeyBounds all() {
-        return ALL;
-    }
-
-    /** Returns bounds that fix each leading key part to a single value. */
-    public static KeyBounds equalTo(List<? extends Expr> values) {
-        return new KeyBounds(Lists.map(values, value -> List.of(Point.of(value))), List.of());
     }
 
     /** Returns whether searching a key part for a value of the specified type is equivalent to the SQL comparison. */

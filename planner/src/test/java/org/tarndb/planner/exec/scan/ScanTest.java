@@ -53,6 +53,7 @@ import org.tarndb.txn.view.ReadView;
 
 /** Compares key lookups and index scans with filtered full table scans. */
 class ScanTest {
+    private static final KeyBounds UNBOUNDED = new KeyBounds(List.of(), List.of());
     private static final AtomicInteger NUMBER = new AtomicInteger();
     private static final ObjectName NAME = new ObjectName("public", "t");
     /** The ordinals of both columns, id and v. */
@@ -121,7 +122,7 @@ class ScanTest {
     }
 
     private static Plan scan(TableDef table) {
-        return new TableScan(table, null, false, ALL_COLUMNS, KeyBounds.all(), ScanOrder.FORWARD, null, 1);
+        return new TableScan(table, null, false, ALL_COLUMNS, UNBOUNDED, ScanOrder.FORWARD, null, 1);
     }
 
     private static IndexDef index(TableDef table) {
@@ -168,7 +169,10 @@ class ScanTest {
 
     private void assertAllComparisonsAgree(TableDef table, SqlType type, Expr value) {
         assertTrue(KeyBounds.isSearchable(type, value.type()));
-        assertAgree(table, KeyBounds.equalTo(List.of(value)), compare(Intrinsic.EQUAL, type, value));
+        assertAgree(
+                table,
+                new KeyBounds(List.of(List.of(KeyBounds.Point.of(value))), List.of()),
+                compare(Intrinsic.EQUAL, type, value));
         assertAgree(table, from(value, true), compare(Intrinsic.GREATER_OR_EQUAL, type, value));
         assertAgree(table, from(value, false), compare(Intrinsic.GREATER, type, value));
         assertAgree(table, to(value, true), compare(Intrinsic.LESS_OR_EQUAL, type, value));
@@ -345,14 +349,7 @@ class ScanTest {
         TableDef table = table(SqlType.INTEGER, false, false, values);
         Expr condition = compare(Intrinsic.EQUAL, SqlType.INTEGER, new Literal(SqlType.INTEGER, 3L));
         Plan filtered = new TableScan(
-                table,
-                null,
-                false,
-                ALL_COLUMNS,
-                KeyBounds.all(),
-                ScanOrder.FORWARD,
-                ExprCompiler.compile(condition),
-                1);
+                table, null, false, ALL_COLUMNS, UNBOUNDED, ScanOrder.FORWARD, ExprCompiler.compile(condition), 1);
         assertEquals(run(Filter.of(scan(table), condition, 1)), run(filtered));
         assertEquals(300, run(filtered).size());
     }
@@ -373,7 +370,7 @@ class ScanTest {
         TableDef table = table(SqlType.INTEGER, false, false, values(10L));
         List<Integer> columns = List.of(TableColumns.KEY, TableColumns.ROW, 1);
         List<@Nullable Object> row = run(new TableScan(
-                        table, null, false, columns, KeyBounds.all(), ScanOrder.FORWARD, null, 1))
+                        table, null, false, columns, UNBOUNDED, ScanOrder.FORWARD, null, 1))
                 .get(0);
         byte[] key = (byte[]) Objects.requireNonNull(row.get(0));
         assertSame(database.confirmed().table(table).get(key), row.get(1));
