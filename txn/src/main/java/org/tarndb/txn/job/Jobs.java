@@ -25,6 +25,7 @@ import org.tarndb.storage.catalog.StatementJobDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.Signal;
+import org.tarndb.storage.env.ThreadScope;
 import org.tarndb.storage.env.Threads;
 import org.tarndb.storage.env.Waits;
 import org.tarndb.storage.error.Cancellation;
@@ -64,8 +65,7 @@ public final class Jobs implements AutoCloseable {
     @GuardedBy("lock")
     private final Map<Long, Job> jobs = new LinkedHashMap<>();
 
-    @GuardedBy("lock")
-    private final List<Threads.Handle> threads = new ArrayList<>();
+    private final ThreadScope threads;
 
     @GuardedBy("lock")
     private boolean closed;
@@ -90,6 +90,7 @@ public final class Jobs implements AutoCloseable {
         this.pipeline = context.pipeline();
         this.locks = context.transactions().locks;
         this.env = context.env();
+        this.threads = new ThreadScope(env);
         this.objectIds = context.transactions()::nextObjectId;
         this.running = running;
     }
@@ -102,7 +103,7 @@ public final class Jobs implements AutoCloseable {
             if (pipeline.isReplicated()) {
                 context.peers().share(() -> NodeProgress.encode(localProgress()));
                 pipeline.addRoleListener(running::signalChange);
-                threads.add(env.threads().start("tarn-job-coordinator", this::followLog));
+                threads.start("tarn-job-coordinator", this::followLog);
             }
         } finally {
             lock.unlock();
@@ -316,13 +317,11 @@ public final class Jobs implements AutoCloseable {
         lock.lock();
         try {
             shutdown.throwIfCancelled();
-            threads.removeIf(thread -> thread.ended().isSet());
             try {
-                threads.add(env.threads().start("tarn-job-" + jobName, work));
+                return threads.start("tarn-job-" + jobName, work);
             } catch (RuntimeException | Error e) {
                 throw new TarnException(ErrorCode.OUT_OF_MEMORY, "could not start job \"" + jobName + "\": " + e, e);
             }
-            return threads.get(threads.size() - 1);
         } finally {
             lock.unlock();
         }
@@ -474,11 +473,7 @@ public final class Jobs implements AutoCloseable {
             job.cancelIfDropped(pipeline.confirmed()); // Covers a drop confirmed before running.add().
             JobWorker worker = worker(job);
             try {
-                if (!job.isForeign()
-                        || threads.stream()
-                                        .filter(thread -> !thread.ended().isSet())
-                                        .count()
-                                < BUSY_THREADS) {
+                if (!job.isForeign() || threads.size() < BUSY_THREADS) {
                     startThread(job.name().name(), () -> {
                         worker.run();
                         completeIndexes();
@@ -630,17 +625,15 @@ public final class Jobs implements AutoCloseable {
      */
     @Override
     public void close() {
-        List<Threads.Handle> unfinished;
         lock.lock();
         try {
             closed = true;
             shutdown.cancel(databaseClosed());
             running.signalChange();
-            unfinished = List.copyOf(threads);
         } finally {
             lock.unlock();
         }
-        unfinished.forEach(thread -> env.waits().awaitUninterruptibly(thread.ended()));
+        threads.join(Waits.NO_DEADLINE);
     }
 
     private static TarnException databaseClosed() {
