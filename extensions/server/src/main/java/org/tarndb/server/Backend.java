@@ -7,8 +7,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.RemoteSession;
-import org.tarndb.storage.env.Signal;
-import org.tarndb.storage.env.Waits;
+import org.tarndb.storage.env.Env;
+import org.tarndb.storage.env.ThreadScope;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
@@ -27,9 +27,11 @@ final class Backend {
     private final Transport transport;
     private final long connectedNanos;
     private final AtomicReference<@Nullable TarnException> termination = new AtomicReference<>();
-    private final Signal ended = new Signal();
+    private final ThreadScope thread;
+    /** Joined by the connection's thread. The group cannot join them while that thread executes SHUTDOWN. */
+    private final ThreadScope helpers;
+
     private volatile long terminatedNanos;
-    private volatile @Nullable Thread thread;
     private volatile @Nullable RemoteSession session;
     private volatile @Nullable QueryProcessor queries;
     private volatile byte @Nullable [] cancelKey;
@@ -38,15 +40,20 @@ final class Backend {
     private long lastProgress = -1;
     private long lastProgressNanos;
 
-    Backend(BackendGroup group, Gateway gateway, Transport transport) {
+    Backend(Env env, BackendGroup group, Gateway gateway, Transport transport) {
         this.group = group;
+        this.thread = new ThreadScope(env, group::startThread);
+        this.helpers = new ThreadScope(env);
         this.gateway = gateway;
         this.transport = transport;
         this.connectedNanos = group.nanoTime();
     }
 
-    void run() {
-        thread = Thread.currentThread();
+    void start(String task) {
+        thread.start(task, this::run);
+    }
+
+    private void run() {
         try (transport) {
             try {
                 TarnException error = serve();
@@ -65,7 +72,7 @@ final class Backend {
         } finally {
             transport.in().release();
             transport.out().release();
-            ended.set();
+            helpers.join();
         }
     }
 
@@ -112,7 +119,7 @@ final class Backend {
                 opened,
                 transport,
                 new Notices(opened, transport, group::nanoTime),
-                task -> group.startThread("notifications", task));
+                task -> helpers.start(group.threadName("notifications"), task));
         queries = processor;
         processor.run();
     }
@@ -166,14 +173,14 @@ final class Backend {
             processor.checkIdle(stalledNanos, this::terminate);
         } else if (processor != null && !writing) {
             transport.readAhead(
-                    task -> group.startThread("read-ahead", task),
+                    task -> helpers.start(group.threadName("read-ahead"), task),
                     () -> terminate(new TarnException(ErrorCode.CONNECTION_CLOSED, "connection to client lost")));
         }
     }
 
     /** Waits for the connection to end, unless the caller is its own thread, which is then executing SHUTDOWN. */
-    void awaitEnd(Waits waits, long deadlineNanos) {
-        if (!Thread.currentThread().equals(thread) && !waits.awaitUninterruptibly(ended, deadlineNanos)) {
+    void awaitEnd(long deadlineNanos) {
+        if (!thread.join(deadlineNanos)) {
             transport.close();
         }
     }

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.server.protocol.MessageMemory;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.Signal;
+import org.tarndb.storage.env.ThreadScope;
 import org.tarndb.storage.env.Threads;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -23,6 +24,7 @@ final class BackendGroup {
     private static final int MAX_RESERVED_CONNECTIONS = 3;
 
     private final Env env = Env.system();
+    private final ThreadScope threads = new ThreadScope(env);
     private final String name;
     private final int maxConnections;
     private final long timeoutNanos;
@@ -55,7 +57,11 @@ final class BackendGroup {
     }
 
     Threads.Handle startThread(String task, Runnable body) {
-        return env.threads().start("tarn server " + name + " " + task, body);
+        return threads.start(threadName(task), body);
+    }
+
+    String threadName(String task) {
+        return "tarn server " + name + " " + task;
     }
 
     /** Waits for one interval. Returns false if the signal is set. */
@@ -67,9 +73,9 @@ final class BackendGroup {
     Backend accept(Socket client, Gateway gateway) throws IOException {
         Backend backend = null;
         try {
-            backend = new Backend(this, gateway, new Transport(client, incoming, outgoing));
+            backend = new Backend(env, this, gateway, new Transport(client, incoming, outgoing));
             register(backend);
-            startThread("connection " + client.getPort(), backend::run);
+            backend.start("connection " + client.getPort());
             return backend;
         } catch (IOException | OutOfMemoryError e) {
             client.close();
@@ -145,18 +151,14 @@ final class BackendGroup {
 
     /** Terminates all connections, and waits for the threads until a deadline. */
     void close(long deadlineNanos) {
-        Threads.Handle running;
         synchronized (this) {
             closing = true;
-            running = watchdog;
         }
         TarnException reason = new TarnException(
                 ErrorCode.ADMIN_SHUTDOWN, "terminating connection because the server is shutting down");
         backends.forEach(backend -> backend.terminate(reason));
-        backends.forEach(backend -> backend.awaitEnd(env.waits(), deadlineNanos));
+        backends.forEach(backend -> backend.awaitEnd(deadlineNanos));
         closed.set();
-        if (running != null) {
-            env.waits().awaitUninterruptibly(running.ended(), deadlineNanos);
-        }
+        threads.join(deadlineNanos);
     }
 }

@@ -14,7 +14,6 @@ import org.tarndb.planner.api.ConnectionSettings;
 import org.tarndb.planner.api.RemoteSession;
 import org.tarndb.planner.api.SessionFactory;
 import org.tarndb.planner.api.TableInfo;
-import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.Waits;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -79,7 +78,7 @@ public final class InProcessSocketFactory extends SocketFactory {
             public void close() {
                 super.close();
                 backend.terminate(new TarnException(ErrorCode.CONNECTION_CLOSED, "connection to client lost"));
-                backend.awaitEnd(Env.system().waits(), Waits.NO_DEADLINE);
+                backend.awaitEnd(Waits.NO_DEADLINE);
             }
         };
     }

@@ -7,7 +7,6 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.security.MessageDigest;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -21,7 +20,6 @@ import org.tarndb.planner.api.ServerSettings;
 import org.tarndb.planner.api.Session;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.Signal;
-import org.tarndb.storage.env.Threads;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
@@ -40,7 +38,6 @@ final class Listener implements Server, Gateway {
     private final Session trusted;
     private final InitialPassword password;
     private final BackendGroup backends;
-    private final List<Threads.Handle> threads = new ArrayList<>();
     private final Signal closing = new Signal();
 
     private Listener(ServerSettings options, Server.Host host) {
@@ -61,9 +58,9 @@ final class Listener implements Server, Gateway {
         Listener listener = new Listener(options, host);
         try {
             if (!listener.password.ensure()) {
-                listener.threads.add(listener.backends.startThread("setup", listener::awaitPassword));
+                listener.backends.startThread("setup", listener::awaitPassword);
             }
-            listener.threads.add(listener.backends.startThread("listener", listener::acceptAll));
+            listener.backends.startThread("listener", listener::acceptAll);
             return listener;
         } catch (RuntimeException | Error e) {
             listener.close();
@@ -169,9 +166,7 @@ final class Listener implements Server, Gateway {
             LOG.log(Level.WARNING, "could not release the server's port or password file", e);
         }
         trusted.stop();
-        long deadlineNanos = env.clock().deadlineAfter(SHUTDOWN_TIMEOUT_NANOS);
-        backends.close(deadlineNanos);
-        threads.forEach(thread -> env.waits().awaitUninterruptibly(thread.ended(), deadlineNanos));
+        backends.close(env.clock().deadlineAfter(SHUTDOWN_TIMEOUT_NANOS));
         trusted.close();
     }
 }

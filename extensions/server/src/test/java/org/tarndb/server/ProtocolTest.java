@@ -1,6 +1,7 @@
 package org.tarndb.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.tarndb.server.WireClient.NONE;
 import static org.tarndb.server.WireClient.ONE;
@@ -728,5 +729,22 @@ class ProtocolTest {
         client.query("BEGIN; INSERT INTO t VALUES (1); SET idle_in_transaction_session_timeout = 1");
         assertEquals("E(FATAL 25P03) closed", client.until('Z'));
         assertEquals("C(INSERT 0 1) Z(I)", other.query("INSERT INTO t VALUES (1)"));
+    }
+
+    @Test
+    void closeJoinsConnectionThread() throws Exception {
+        try (TestServer closing = new TestServer();
+                WireClient listening = closing.logIn()) {
+            listening.query("LISTEN c");
+            Thread thread = Thread.getAllStackTraces().keySet().stream()
+                    .filter(candidate -> candidate.getName().startsWith("tarn server " + closing.port + " connection"))
+                    .findFirst()
+                    .orElseThrow();
+            // A thread needs its own monitor to terminate, and only Thread.join releases the monitor here.
+            synchronized (thread) {
+                closing.embedded.close();
+                assertFalse(thread.isAlive());
+            }
+        }
     }
 }
