@@ -12,6 +12,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.Signal;
+import org.tarndb.storage.env.ThreadScope;
 import org.tarndb.storage.env.Waits;
 
 /**
@@ -29,6 +30,7 @@ final class ResourceCache<K, R> implements AutoCloseable {
     static final long MAX_AGE_NANOS = TimeUnit.HOURS.toNanos(1);
 
     private final Env env;
+    private final ThreadScope threads;
     private final Consumer<R> closer;
 
     @GuardedBy("this")
@@ -44,6 +46,7 @@ final class ResourceCache<K, R> implements AutoCloseable {
 
     ResourceCache(Env env, Consumer<R> closer) {
         this.env = env;
+        this.threads = new ThreadScope(env);
         this.closer = closer;
     }
 
@@ -129,7 +132,7 @@ final class ResourceCache<K, R> implements AutoCloseable {
     private boolean ensureSweeper() {
         if (!sweeping) {
             try {
-                env.threads().start("tarn-store-cache-sweeper", this::sweep);
+                threads.start("tarn-store-cache-sweeper", this::sweep);
                 sweeping = true;
             } catch (OutOfMemoryError e) {
                 return false;
@@ -183,6 +186,7 @@ final class ResourceCache<K, R> implements AutoCloseable {
             entries.clear();
         }
         shutdown.set();
+        threads.join();
         idle.forEach(closer);
     }
 

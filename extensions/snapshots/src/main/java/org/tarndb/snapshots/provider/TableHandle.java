@@ -24,6 +24,7 @@ import org.tarndb.snapshots.objectstore.StoreCancellation;
 import org.tarndb.snapshots.objectstore.StoreErrors;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.Signal;
+import org.tarndb.storage.env.ThreadScope;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -209,6 +210,7 @@ final class TableHandle implements AutoCloseable {
         private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
         private final Env env;
+        private final ThreadScope threads;
         private final Cancellation source;
         private final Cancellation delayed = new Cancellation();
         private final Signal closed = new Signal();
@@ -216,6 +218,7 @@ final class TableHandle implements AutoCloseable {
 
         GracePeriod(Env env, Cancellation source) {
             this.env = env;
+            this.threads = new ThreadScope(env);
             this.source = source;
             this.registration = source.onCancel(this::begin);
         }
@@ -227,7 +230,7 @@ final class TableHandle implements AutoCloseable {
 
         private void begin() {
             try {
-                env.threads().start("tarn-cancellation-grace", this::run);
+                threads.start("tarn-cancellation-grace", this::run);
             } catch (OutOfMemoryError e) {
                 cancel(); // no thread could be started, so skip the delay
             }
@@ -250,6 +253,7 @@ final class TableHandle implements AutoCloseable {
         public void close() {
             registration.close();
             closed.set();
+            threads.join();
         }
     }
 

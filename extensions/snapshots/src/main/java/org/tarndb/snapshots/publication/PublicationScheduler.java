@@ -18,7 +18,7 @@ import org.tarndb.storage.catalog.PublicationDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.Signal;
-import org.tarndb.storage.env.Threads;
+import org.tarndb.storage.env.ThreadScope;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.snapshot.PublicationService;
 import org.tarndb.txn.snapshot.PublicationService.Source;
@@ -42,7 +42,7 @@ public final class PublicationScheduler implements PublicationService {
     private final Source source;
     private final PublicationBackend backend;
     private final Publisher publisher;
-    private final Queue<Threads.Handle> threads = new ConcurrentLinkedQueue<>();
+    private final ThreadScope threads;
 
     @GuardedBy("this")
     private final Map<Long, PublicationWorker> workers = new TreeMap<>();
@@ -67,6 +67,7 @@ public final class PublicationScheduler implements PublicationService {
     public PublicationScheduler(Source source, PublicationBackend backend) {
         this.database = source.name();
         this.env = source.env();
+        this.threads = new ThreadScope(env);
         this.source = source;
         this.backend = backend;
         this.publisher = new Publisher(source, backend);
@@ -88,7 +89,7 @@ public final class PublicationScheduler implements PublicationService {
 
     private void supervise() {
         try {
-            threads.add(env.threads().start("tarn-publications of " + database, this::run));
+            threads.start("tarn-publications of " + database, this::run);
             supervised = true;
         } catch (OutOfMemoryError e) {
             supervised = false; // do not fail the commit; the next commit retries
@@ -120,8 +121,7 @@ public final class PublicationScheduler implements PublicationService {
             if (worker == null) {
                 worker = new PublicationWorker(source, backend, publisher, publication, tables);
                 workers.put(publication.id(), worker);
-                threads.removeIf(thread -> thread.ended().isSet());
-                threads.add(worker.start(database, this::onWorkerExit));
+                worker.start(threads, database, this::onWorkerExit);
             } else {
                 worker.change(publication, tables);
             }
@@ -175,7 +175,6 @@ public final class PublicationScheduler implements PublicationService {
 
     @Override
     public void awaitTermination() {
-        long deadlineNanos = env.clock().deadlineAfter(TERMINATION_NANOS);
-        threads.forEach(thread -> env.waits().awaitUninterruptibly(thread.ended(), deadlineNanos));
+        threads.join(env.clock().deadlineAfter(TERMINATION_NANOS));
     }
 }

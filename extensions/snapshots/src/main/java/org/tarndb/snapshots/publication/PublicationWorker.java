@@ -103,8 +103,8 @@ final class PublicationWorker {
     }
 
     /** Starts the thread, which calls {@code onExit} just before it exits. */
-    Threads.Handle start(String database, Consumer<PublicationWorker> onExit) {
-        return env.threads().start("tarn-publication-" + definition().name() + " of " + database, () -> {
+    void start(Threads threads, String database, Consumer<PublicationWorker> onExit) {
+        threads.start("tarn-publication-" + definition().name() + " of " + database, () -> {
             run();
             onExit.accept(this);
         });

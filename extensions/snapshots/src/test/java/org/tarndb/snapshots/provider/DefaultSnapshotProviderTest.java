@@ -36,9 +36,11 @@ import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.env.Clock;
 import org.tarndb.storage.env.Env;
+import org.tarndb.storage.env.Threads;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.testkit.DeterministicScheduler;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.access.ExternalAccess;
 import org.tarndb.txn.snapshot.ColumnRange;
@@ -80,6 +82,29 @@ class DefaultSnapshotProviderTest {
             database.put(1, id, "value " + id);
         }
         database.put(2, 1L, "one");
+    }
+
+    @Test
+    void canceledCallJoinsGracePeriodThread() {
+        publish(at("t"), 1);
+        try (DeterministicScheduler scheduler = new DeterministicScheduler(1)) {
+            List<Threads.Handle> started = new ArrayList<>();
+            Threads recording = (name, body) -> {
+                Threads.Handle thread = scheduler.start(name, body);
+                started.add(thread);
+                return thread;
+            };
+            Cancellation canceled = new Cancellation();
+            SnapshotCall canceledCall = new SnapshotCall(
+                    new Env(env.files(), scheduler, scheduler, recording, env.entropy()),
+                    access,
+                    warnings::add,
+                    canceled);
+            var opened = snapshots.open(canceledCall, at("t"), LATEST);
+            canceled.cancel(new TarnException(ErrorCode.QUERY_CANCELED, "canceled by test"));
+            opened.close();
+            assertTrue(started.get(0).ended().isSet());
+        }
     }
 
     private static TableDef table(long id, String name) {

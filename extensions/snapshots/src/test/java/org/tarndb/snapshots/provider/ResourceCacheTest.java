@@ -16,7 +16,7 @@ import org.tarndb.storage.env.Waits;
 
 class ResourceCacheTest {
     private final ManualClock clock = new ManualClock();
-    /** The bodies of started threads, which the test runs manually. Waiting advances the clock. */
+    /** The bodies of started threads, which the test runs manually. Waiting runs one, and advances the clock. */
     private final Deque<Runnable> threads = new ArrayDeque<>();
 
     private final List<String> closed = new ArrayList<>();
@@ -26,10 +26,17 @@ class ResourceCacheTest {
     private Env env() {
         Env system = Env.system();
         Threads deferredThreads = (name, body) -> {
-            threads.add(body);
-            return Signal::new;
+            Signal ended = new Signal();
+            threads.add(() -> {
+                body.run();
+                ended.set();
+            });
+            return () -> ended;
         };
         Waits advancingWaits = (signal, deadlineNanos) -> {
+            if (!threads.isEmpty()) {
+                threads.remove().run();
+            }
             clock.advanceNanos(deadlineNanos - clock.nanoTime());
             return signal.isSet();
         };
@@ -90,11 +97,11 @@ class ResourceCacheTest {
         ResourceCache.Lease<String> used = acquire("used");
         acquire("idle").close();
         cache.close();
+        assertEquals(0, threads.size(), "close waits for the sweeper");
         assertEquals(List.of("idle2"), closed);
         used.close();
         acquire("late").close();
         assertEquals(List.of("idle2", "used1", "late3"), closed);
-        threads.remove().run();
     }
 
     @Test
