@@ -16,7 +16,7 @@ import org.tarndb.planner.api.NotificationListener;
 public interface Notifications {
     /**
      * Sets or replaces the listener, which also receives the notifications that are already waiting. The first call
-     * starts a thread that ends when the connection closes.
+     * starts a thread that ends when the connection closes. Closing waits up to five seconds for that thread.
      *
      * @throws SQLException if the connection is closed
      */

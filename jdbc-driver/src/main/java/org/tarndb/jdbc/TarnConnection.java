@@ -449,6 +449,7 @@ final class TarnConnection
             session.close();
         } finally {
             lock.unlock();
+            session.awaitNotificationListener();
         }
     }
 

@@ -1,6 +1,7 @@
 package org.tarndb.jdbc;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -11,6 +12,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -121,5 +123,28 @@ class NotificationsTest {
         assertEquals("late " + id, events.poll(1, TimeUnit.MINUTES));
         listener.close();
         assertEquals("closed", events.poll(1, TimeUnit.MINUTES));
+    }
+
+    @Test
+    void closeJoinsListenerThatUsesConnection() throws Exception {
+        CompletableFuture<Thread> started = new CompletableFuture<>();
+        listener.unwrap(Notifications.class).setNotificationListener(new NotificationListener() {
+            @Override
+            public void onNotification(Notification notification) {
+                started.complete(Thread.currentThread());
+            }
+
+            @Override
+            public void onClose() {
+                assertThrows(SQLException.class, listener::commit);
+            }
+        });
+        run(sender, "NOTIFY c");
+        Thread thread = started.get();
+        // A thread needs its own monitor to terminate, and only Thread.join releases the monitor here.
+        synchronized (thread) {
+            listener.close();
+            assertFalse(thread.isAlive());
+        }
     }
 }

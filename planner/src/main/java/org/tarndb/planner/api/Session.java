@@ -68,6 +68,12 @@ public interface Session extends AutoCloseable {
     /** Sets or replaces the listener for the channels of LISTEN. The first call starts its thread. */
     void setNotificationListener(NotificationListener listener);
 
+    /**
+     * Waits a limited time for the listener's thread after {@link #close}. The caller must have released the lock that
+     * guards the session, because the listener may need it. Thread-safe.
+     */
+    void awaitNotificationListener();
+
     /** Sets the listener for the notices and warnings that pass {@code client_min_messages}. */
     void setNoticeListener(Consumer<Notice> listener);
 

@@ -259,6 +259,11 @@ public final class DefaultSession implements Session {
     }
 
     @Override
+    public void awaitNotificationListener() {
+        notifications.awaitListener();
+    }
+
+    @Override
     public SessionNotifications notifications() {
         return notifications;
     }

@@ -7,6 +7,7 @@ import org.tarndb.parser.ast.Identifier;
 import org.tarndb.planner.api.Notification;
 import org.tarndb.planner.api.NotificationInbox;
 import org.tarndb.planner.api.NotificationListener;
+import org.tarndb.storage.env.ThreadScope;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -20,6 +21,7 @@ final class SessionNotifications implements NotificationInbox {
     private final DefaultSession session;
     private final Database database;
     private final NotificationQueue.Subscriber subscriber;
+    private final ThreadScope threads;
     private boolean hasListened;
     private volatile @Nullable NotificationListener listener;
 
@@ -28,6 +30,7 @@ final class SessionNotifications implements NotificationInbox {
         this.session = session;
         this.database = session.engine().database();
         this.subscriber = database.notifications().new Subscriber(session.processId());
+        this.threads = new ThreadScope(database.env());
         end.onCancel(subscriber::close);
     }
 
@@ -99,8 +102,12 @@ final class SessionNotifications implements NotificationInbox {
         boolean first = listener == null;
         listener = replacement;
         if (first) {
-            database.env().threads().start("tarn-notify-" + database.name() + "-" + session.processId(), this::deliver);
+            threads.start("tarn-notify-" + database.name() + "-" + session.processId(), this::deliver);
         }
+    }
+
+    void awaitListener() {
+        threads.join();
     }
 
     private void deliver() {
