@@ -1,5 +1,6 @@
 package org.tarndb.jdbc;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -40,21 +41,16 @@ class StatementPathTest {
         }
     }
 
-    /** HotSpot inlines hot methods of up to 325 bytes. Its copies of these would delay a new JVM by seconds. */
+    /** HotSpot inlines hot methods of up to 325 bytes. The build pads them, unless they run once for each value. */
     @ParameterizedTest
     @CsvSource({
-        "storage/tree/Keys, compare",
-        "storage/tree/SortedKeys, find",
-        "storage/store/StoreEditor, replace",
-        "storage/store/DeadRanges, skip",
-        "storage/run/RunCursor, enter",
-        "txn/statement/RunningStatement, lock",
-        "txn/commit/RowChangeApplier, apply",
-        "txn/commit/RowChangeApplier, applyToIndexes",
-        "planner/exec/scan/ScanOperator, read",
-        "planner/optimizer/PhysicalPlanner, choose" // The build pads this one.
+        "storage/tree/Tree, get, true",
+        "txn/Transaction, beginAttempt, true",
+        "planner/optimizer/PhysicalPlanner, choose, true",
+        "storage/codec/RowFormat, getObject, false",
+        "planner/exec/sort/RowComparator, compareValues, false"
     })
-    void sharedLoopIsTooLargeToInline(String type, String method) {
+    void buildLimitsInlining(String type, String method, boolean padded) {
         StringWriter listing = new StringWriter();
         PrintWriter out = new PrintWriter(listing, true);
         String url = String.valueOf(getClass().getResource("/org/tarndb/" + type + ".class"));
@@ -67,6 +63,6 @@ class StatementPathTest {
                 .mapToInt(offset -> Integer.parseInt(offset.group(1)))
                 .max()
                 .orElseThrow();
-        assertTrue(lastOffset >= 325, "last offset: " + lastOffset);
+        assertEquals(padded, lastOffset >= 325, "last offset: " + lastOffset);
     }
 }

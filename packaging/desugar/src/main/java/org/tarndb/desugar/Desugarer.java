@@ -67,8 +67,12 @@ final class Desugarer {
             }
         }
         nodes.removeIf(node -> node.name.contains(LAMBDA));
-        nodes.forEach(this::rewrite);
-        InliningLimit.apply(nodes, changed::add);
+        for (ClassNode node : nodes) {
+            rewrite(node);
+            if (InliningLimit.apply(node)) {
+                changed.add(node);
+            }
+        }
         // In this order, no class refers to a missing one, so the next run completes an interrupted run.
         List<ClassNode> ordered = new ArrayList<>(changed);
         ordered.sort(

@@ -28,7 +28,7 @@ class InliningLimitTest {
     Path root;
 
     @Test
-    void compilerInlinesOnlyMethodsThatAreSmallWithTheirCallees() throws Exception {
+    void compilerInlinesOnlySmallMethods() throws Exception {
         assumeTrue(System.getProperty("java.vm.name").contains("Server VM"));
         String name = Calls.class.getName().replace('.', '/') + ".class";
         Files.createDirectories(root.resolve(name).getParent());
@@ -37,7 +37,7 @@ class InliningLimitTest {
 
         Desugarer.run(root);
 
-        assertEquals(Set.of("arithmetic", "forwarder"), inlinedMethods());
+        assertEquals(Set.of("forwarder"), inlinedMethods());
     }
 
     /** Byte Buddy's advice, which monitoring agents apply to JDBC drivers, requires this. */
@@ -46,7 +46,7 @@ class InliningLimitTest {
         ClassNode node = new ClassNode();
         new ClassReader(Calls.class.getResourceAsStream("InliningLimitTest$Calls.class")).accept(node, 0);
 
-        InliningLimit.apply(List.of(node), changed -> {});
+        InliningLimit.apply(node);
 
         assertEquals(
                 List.of(List.of(Opcodes.LONG, Opcodes.INTEGER)),
