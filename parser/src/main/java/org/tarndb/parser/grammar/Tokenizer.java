@@ -1,10 +1,7 @@
 package org.tarndb.parser.grammar;
 
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import org.antlr.v4.runtime.CharStreams;
-import org.antlr.v4.runtime.CodePointBuffer;
-import org.antlr.v4.runtime.CodePointCharStream;
 import org.antlr.v4.runtime.CommonTokenStream;
 
 /** The lexer entry point. Tokenizing never fails; invalid input produces error tokens. */
@@ -21,12 +18,11 @@ public final class Tokenizer {
 
     /** Returns a lexer that produces the tokens of a text on demand. */
     public static TarnLexer lexer(String text) {
-        // For Latin-1 text, this saves two copies.
 
         byte[] bytes = text.getBytes(StandardCharsets.ISO_8859_1);
         TarnLexer lexer;
         if (text.equals(new String(bytes, StandardCharsets.ISO_8859_1))) {
-            lexer = new TarnLexer(CodePointCharStream.fromBuffer(CodePointBuffer.withBytes(ByteBuffer.wrap(bytes))));
+            lexer = new TarnLexer(new StringCharStream(text));
             lexer.setLatin1(bytes);
         } else {
             lexer = new TarnLexer(CharStreams.fromString(text));
