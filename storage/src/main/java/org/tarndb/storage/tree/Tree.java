@@ -102,9 +102,10 @@ public final class Tree<V> {
             } else {
                 TreeEditor<V> editor = new TreeEditor<>(this, fanout.singleInsertLeaf());
                 if (added == 0) {
-                    editor.remove(key); // Inserting it again splits the leaf.
+                    editor.splitAndReplace(key, value);
+                } else {
+                    editor.put(key, value);
                 }
-                editor.put(key, value);
                 return editor.build();
             }
             if (parent == null) {

@@ -95,7 +95,7 @@ public final class TreeEditor<V> {
         if (right == null) {
             path.countInsertion(path.depth());
         } else {
-            addToParents(new Split(right.key(0), right));
+            path.countInsertion(addToParents(right));
         }
         appending = atEnd && right == null;
         slack = Math.min(slack + 1, MAX_SLACK);
@@ -103,19 +103,28 @@ public final class TreeEditor<V> {
         return null;
     }
 
-    /** Updates the inner nodes after an insertion has split a leaf. */
-    private void addToParents(Split leafSplit) {
+    /** Splits the leaf of an existing key, and replaces its value. */
+    void splitAndReplace(byte[] key, V value) {
+        appending = false;
+        makePathEditable(path.descend(root, key).size());
+        LeafNode leaf = path.leaf();
+        leaf.setValue(leaf.find(key), value);
+        addToParents(leaf.splitOff(leaf.size() / 2));
+    }
+
+    /** Adds the right half of a split leaf. Returns the depth above which the counts have not been updated. */
+    private int addToParents(LeafNode right) {
         int depth = path.depth();
-        Split split = leafSplit;
+        Split split = new Split(right.key(0), right);
         while (split != null && depth > 0) {
             split = insertChild(--depth, split);
         }
-        path.countInsertion(depth);
         if (split != null) {
             Node[] children = {root, split.right()};
             int[] counts = {root.entryCount(), split.right().entryCount()};
             root = new InnerNode(owner, root.level() + 1, new byte[][] {split.separator()}, children, counts);
         }
+        return depth;
     }
 
     /**
