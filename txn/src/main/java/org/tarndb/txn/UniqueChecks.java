@@ -26,6 +26,7 @@ import org.tarndb.txn.statement.ConstraintModes;
 import org.tarndb.txn.statement.RunningStatement;
 import org.tarndb.txn.statement.TransactionState;
 import org.tarndb.txn.view.ReadView;
+import org.tarndb.txn.view.TableWrites;
 import org.tarndb.txn.view.WriteSet;
 
 /**
@@ -135,7 +136,7 @@ final class UniqueChecks {
         Map<IndexEntries, Boolean> distinct = new HashMap<>();
         addedKeys.drain(item -> {
             AddedKey added = new AddedKey(item.tag().table(), item.tag(), item.get(0), item.get(1));
-            SortedStore own = transaction.changes().writeSet().changesOf(added.table.id());
+            TableWrites own = transaction.changes().writeSet().writesOf(added.table.id());
             // One sort is cheaper than indexing a spilled write set and searching it for most of its keys.
             if (own.hasRuns()
                     && count > own.size() / 2
@@ -151,10 +152,10 @@ final class UniqueChecks {
         });
     }
 
-    private boolean hasDistinctKeys(IndexEntries index, SortedStore own) {
+    private boolean hasDistinctKeys(IndexEntries index, TableWrites own) {
         try (EntryChangeSorter sorter =
                 new EntryChangeSorter(index, own.size(), transaction.sorts(), statement::throwIfCancelled)) {
-            for (Cursor<byte[]> rows = own.uncachedCursor(KeyRange.all()); rows.next(); ) {
+            for (Cursor<byte[]> rows = own.rows().uncachedCursor(KeyRange.all()); rows.next(); ) {
                 statement.throwIfCancelled();
                 byte[] key = keyOf(index, rows.value());
                 if (key != null && index.mustBeUnique(key)) {
@@ -169,7 +170,7 @@ final class UniqueChecks {
     void check(IndexEntries index, byte[] key, byte[] rowKey) {
         AddedKey added = new AddedKey(index.table(), index, key, rowKey);
         statement.cancellation().throwIfCancelled();
-        SortedStore own = transaction.changes().writeSet().changesOf(added.table.id());
+        TableWrites own = transaction.changes().writeSet().writesOf(added.table.id());
         byte[] row = own.get(added.rowKey);
         // The statement may have changed the row again.
         if (Arrays.equals(keyOf(added.index, row), added.key)) {
@@ -185,20 +186,20 @@ final class UniqueChecks {
     /** Returns the key of the row that has a unique key in the write set or in the tip, or null. Does not wait. */
     byte @Nullable [] findHolder(TableDef table, IndexEntries index, byte[] key) {
         byte[] noRow = {};
-        SortedStore own = transaction.changes().writeSet().changesOf(table.id());
+        TableWrites own = transaction.changes().writeSet().writesOf(table.id());
         byte[] holder = own.isEmpty() ? null : DuplicateKeys.findDuplicate(ownEntries(index, own), index, key, noRow);
         return holder != null
                 ? index.rowKey(holder)
                 : findConflict(statement.tip(), new AddedKey(table, index, key, noRow), own);
     }
 
-    private SortedStore ownEntries(IndexEntries index, SortedStore own) {
+    private SortedStore ownEntries(IndexEntries index, TableWrites own) {
         return transaction
                 .writeSetIndexes()
-                .computableEntries(index, own, statement.values().in(statement.tip(), index.table()));
+                .computableEntries(index, own.rows(), statement.values().in(statement.tip(), index.table()));
     }
 
-    private void checkOwn(AddedKey added, SortedStore own) {
+    private void checkOwn(AddedKey added, TableWrites own) {
         if (own.size() > 1) {
             SortedStore entries = ownEntries(added.index, own);
             byte[] holder = DuplicateKeys.findDuplicate(entries, added.index, added.key, added.rowKey);
@@ -209,7 +210,7 @@ final class UniqueChecks {
     }
 
     /** Waits until the first conflicting row stays the same. A range can overlap several rows being deleted. */
-    private void awaitWriterOfHolder(AddedKey added, SortedStore own) {
+    private void awaitWriterOfHolder(AddedKey added, TableWrites own) {
         byte[] awaited = null;
         for (byte[] holder;
                 (holder = findConflict(statement.tip(), added, own)) != null && !Arrays.equals(holder, awaited);
@@ -220,7 +221,7 @@ final class UniqueChecks {
         }
     }
 
-    private void checkOthers(AddedKey added, SortedStore own) {
+    private void checkOthers(AddedKey added, TableWrites own) {
         while (true) {
             DatabaseVersion tip = statement.tip();
             byte[] holder = findConflict(tip, added, own);
@@ -240,7 +241,7 @@ final class UniqueChecks {
     }
 
     /** If an unconfirmed commit freed the key, makes later statements read that commit too. */
-    private void advanceIfFreed(DatabaseVersion tip, AddedKey added, SortedStore own) {
+    private void advanceIfFreed(DatabaseVersion tip, AddedKey added, TableWrites own) {
         DatabaseVersion confirmed = statement.confirmed();
         if (confirmed.csn() < tip.csn() && findConflict(confirmed, added, own) != null) {
             transaction.advanceReadVersion(tip);
@@ -252,7 +253,7 @@ final class UniqueChecks {
     }
 
     /** Returns the row key of another row with a conflicting key, ignoring rows in the write set, or null. */
-    private byte @Nullable [] findConflict(DatabaseVersion database, AddedKey added, SortedStore own) {
+    private byte @Nullable [] findConflict(DatabaseVersion database, AddedKey added, TableWrites own) {
         if (transaction.changes().writeSet().isTruncated(added.table.id())) {
             return null; // All rows are in the write set.
         }
@@ -278,7 +279,7 @@ final class UniqueChecks {
         return hints.findHolder(entries, data.rows(entries), added.key, rowKey -> own.get(rowKey) != null);
     }
 
-    private static byte @Nullable [] findIn(SortedStore store, AddedKey added, SortedStore own) {
+    private static byte @Nullable [] findIn(SortedStore store, AddedKey added, TableWrites own) {
         for (Cursor<byte[]> entries = added.index.conflicting(store, added.key); entries.next(); ) {
             byte[] holder = added.index.rowKey(entries);
             if (!Arrays.equals(holder, added.rowKey) && own.get(holder) == null) {
