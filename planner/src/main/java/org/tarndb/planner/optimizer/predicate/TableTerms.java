@@ -224,6 +224,11 @@ public final class TableTerms {
         return !termsByExpression.isEmpty();
     }
 
+    /** Returns whether no usable index has an expression or a predicate. */
+    public boolean isPlain() {
+        return termsByExpression.isEmpty() && termsByIndex.isEmpty() && predicates.isEmpty();
+    }
+
     /** Returns the normal forms of the indexed expressions. */
     public Set<Expr> expressions() {
         return Collections.unmodifiableSet(termsByExpression.keySet());

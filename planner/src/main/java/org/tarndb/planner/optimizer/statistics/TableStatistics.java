@@ -30,6 +30,7 @@ import org.tarndb.planner.expr.Logical;
 import org.tarndb.planner.expr.NormalForm;
 import org.tarndb.planner.expr.ParameterRef;
 import org.tarndb.planner.function.EvaluationContext;
+import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.planner.optimizer.predicate.ImplicationProver;
 import org.tarndb.planner.optimizer.predicate.InvertedAccess;
 import org.tarndb.planner.optimizer.predicate.KeyAccess;
@@ -59,6 +60,9 @@ public final class TableStatistics {
     private static final int ROWS_PER_SAMPLE = 32;
     private static final int TOAST_POINTER_BYTES = 18;
 
+    /** The number of conditions for which a table definition remembers its searches. */
+    private static final int MAX_SHARED_SEARCHES = 32;
+
     /** Fewer values than this are counted, because their frequencies are often too skewed for a sample. */
     private static final int FEW_GROUPS = 64;
 
@@ -80,10 +84,10 @@ public final class TableStatistics {
 
     private final Map<Map.Entry<TableDef, Integer>, Double> sampledValues = new HashMap<>();
 
-    private final Map<Map.Entry<TableDef, List<Expr>>, List<KeyAccess>> searches = new HashMap<>();
-
     /** The facts about one table, which are null or negative until they are needed. */
     private static final class TableFacts {
+        final Map<List<Expr>, List<KeyAccess>> searches = new HashMap<>();
+
         @Nullable
         TableTerms terms;
 
@@ -165,15 +169,39 @@ public final class TableStatistics {
     /**
      * Returns the search of the primary key and of each index that the conditions allow, starting with the one that uses
      * the most conditions. A lookup by a unique key comes first, and makes the other indexes irrelevant.
+     *
+     * <p>Statements share a result that depends only on the table definition and the condition.
      */
     public List<KeyAccess> searches(TableDef table, List<Expr> conjuncts) {
-        Map.Entry<TableDef, List<Expr>> key = Map.entry(table, List.copyOf(conjuncts));
-        List<KeyAccess> known = searches.get(key);
+        boolean shared = conjuncts.size() == 1
+                && isPlainComparison(conjuncts.get(0))
+                && terms(table).isPlain();
+        Map<List<Expr>, List<KeyAccess>> cache =
+                shared ? table.derive(KeyAccess.class, same -> new ConcurrentHashMap<>()) : facts(table).searches;
+        List<Expr> key = List.copyOf(conjuncts);
+        List<KeyAccess> known = cache.get(key);
         if (known == null) {
-            known = findSearches(table, conjuncts);
-            searches.put(key, known);
+            known = findSearches(table, key);
+            if (shared && cache.size() >= MAX_SHARED_SEARCHES) {
+                cache.clear();
+            }
+            cache.put(key, known);
         }
         return known;
+    }
+
+    /** Returns whether a condition holds no value, no part of a plan and no type that DDL can change. */
+    private static boolean isPlainComparison(Expr condition) {
+        return condition instanceof Call call
+                && call.function() instanceof Intrinsic operator
+                && operator.isComparison()
+                && isPlainReference(call.arguments().get(0))
+                && isPlainReference(call.arguments().get(1));
+    }
+
+    private static boolean isPlainReference(Expr expr) {
+        return (expr instanceof ColumnRef || expr instanceof ParameterRef || expr instanceof CorrelationRef)
+                && expr.type().version() == expr.type();
     }
 
     private List<KeyAccess> findSearches(TableDef table, List<Expr> conjuncts) {
