@@ -36,8 +36,7 @@ class FunctionEvaluator extends CompiledExpr {
         this.operands = ExprCompiler.compileAll(call.arguments());
         this.function = function;
         this.type = call.type();
-        this.prototype =
-                new Arguments(call.arguments().stream().map(Expr::type).toList(), type, ConstantContext.INSTANCE);
+        this.prototype = new Arguments(Exprs.types(call.arguments()), type, ConstantContext.INSTANCE);
         this.name = call.function().sqlName();
         this.strict = call.function().nullPolicy().isStrict();
         this.hasSideEffects = call.function().hasSideEffects();

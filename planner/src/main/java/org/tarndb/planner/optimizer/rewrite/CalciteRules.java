@@ -14,13 +14,12 @@ import org.apache.calcite.rel.core.Filter;
 import org.apache.calcite.rel.core.RelFactories;
 import org.apache.calcite.rel.rules.FilterCorrelateRule;
 import org.apache.calcite.rel.rules.FilterSetOpTransposeRule;
-import org.apache.calcite.rel.rules.FilterSortTransposeRule;
 import org.apache.calcite.tools.RelBuilder;
 import org.apache.calcite.tools.RelBuilderFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rules that {@link LogicalRules} takes from Calcite, which move a filter below a set operation, a sort or
+ * The rules that {@link LogicalRules} takes from Calcite, which move a filter below a set operation or
  * a correlated join. They need 600 classes, so only a query with such a filter loads them. They are instantiated
  * individually because referring to CoreRules would load hundreds more.
  */
@@ -30,10 +29,8 @@ final class CalciteRules {
             RelBuilder.Config.DEFAULT.withSimplify(false).withSimplifyValues(false),
             (RelFactories.FilterFactory) (input, condition, variables) -> Rels.filter(input, List.of(condition))));
 
-    private static final List<RelOptRule> RULES = List.of(
-            toRule(FilterSetOpTransposeRule.Config.DEFAULT),
-            toRule(FilterSortTransposeRule.Config.DEFAULT),
-            toRule(FilterCorrelateRule.Config.DEFAULT));
+    private static final List<RelOptRule> RULES =
+            List.of(toRule(FilterSetOpTransposeRule.Config.DEFAULT), toRule(FilterCorrelateRule.Config.DEFAULT));
 
     private CalciteRules() {}
 

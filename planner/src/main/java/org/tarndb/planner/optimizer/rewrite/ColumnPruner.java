@@ -209,19 +209,17 @@ public final class ColumnPruner {
             Pruned rows = prune(sort.getInput(), used);
             return sort.offset == null && sort.fetch == null
                     ? rows
-                    : new Pruned(sort.copy(sort.getTraitSet(), rows.rel, Rels.collation(List.of())), rows.kept);
+                    : new Pruned(new Rels.SortRel(rows.rel, List.of(), sort.offset, sort.fetch), rows.kept);
         }
         List<SortKey> order = Rels.sortKeys(sort);
-        ImmutableBitSet.Builder needed = used.rebuild();
+        ImmutableBitSet needed = used;
         for (SortKey key : order) {
-            needed.set(key.column());
+            needed = needed.get(key.column()) ? needed : needed.set(key.column());
         }
-        Pruned input = prune(sort.getInput(), needed.build());
-        if (input.kept.length() == input.kept.cardinality()) { // No key has moved.
-            return new Pruned(sort.copy(sort.getTraitSet(), List.of(input.rel)), input.kept);
-        }
+        Pruned input = prune(sort.getInput(), needed);
+
         List<SortKey> keys = Lists.map(
                 order, key -> new SortKey(input.kept.indexOf(key.column()), key.descending(), key.nullsFirst()));
-        return new Pruned(sort.copy(sort.getTraitSet(), input.rel, Rels.collation(keys)), input.kept);
+        return new Pruned(new Rels.SortRel(input.rel, keys, sort.offset, sort.fetch), input.kept);
     }
 }

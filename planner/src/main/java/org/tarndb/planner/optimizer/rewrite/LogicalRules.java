@@ -147,8 +147,10 @@ public final class LogicalRules {
         }
         if (input instanceof LogicalAggregate aggregate) {
             return pushBelowAggregate(conjuncts, aggregate);
-        } else if (input instanceof Sort sort && (sort.offset != null || sort.fetch != null)) {
-            return null;
+        } else if (input instanceof Sort sort) {
+            return sort.offset != null || sort.fetch != null
+                    ? null
+                    : Rels.mapInputs(sort, rows -> Rels.filter(rows, conjuncts));
         }
         Clusters.builder(filter.getCluster());
         return CalciteRules.applyFirst(filter);

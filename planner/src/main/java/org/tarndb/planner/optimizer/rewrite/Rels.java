@@ -3,6 +3,7 @@ package org.tarndb.planner.optimizer.rewrite;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.IntUnaryOperator;
@@ -17,6 +18,7 @@ import org.apache.calcite.rel.RelFieldCollation;
 import org.apache.calcite.rel.RelFieldCollation.Direction;
 import org.apache.calcite.rel.RelFieldCollation.NullDirection;
 import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.RelWriter;
 import org.apache.calcite.rel.SingleRel;
 import org.apache.calcite.rel.core.Correlate;
 import org.apache.calcite.rel.core.CorrelationId;
@@ -28,7 +30,6 @@ import org.apache.calcite.rel.core.Sort;
 import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rel.logical.LogicalAggregate;
 import org.apache.calcite.rel.logical.LogicalFilter;
-import org.apache.calcite.rel.logical.LogicalSort;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rel.type.RelDataTypeField;
 import org.apache.calcite.rex.RexCall;
@@ -210,30 +211,12 @@ public final class Rels {
         if (keys.isEmpty() && offset == null && fetch == null) {
             return input;
         }
-        return LogicalSort.create(
-                input,
-                collation(keys),
-                offset == null ? null : Rexes.toRex(offset),
-                fetch == null ? null : Rexes.toRex(fetch));
-    }
-
-    /** Returns Calcite's form of an order. */
-    static RelCollation collation(List<SortKey> keys) {
-        return RelCollations.of(Lists.map(
-                keys,
-                key -> new RelFieldCollation(
-                        key.column(),
-                        key.descending() ? Direction.DESCENDING : Direction.ASCENDING,
-                        key.nullsFirst() ? NullDirection.FIRST : NullDirection.LAST)));
+        return new SortRel(
+                input, keys, offset == null ? null : Rexes.toRex(offset), fetch == null ? null : Rexes.toRex(fetch));
     }
 
     public static List<SortKey> sortKeys(Sort sort) {
-        return Lists.map(
-                sort.getCollation().getFieldCollations(),
-                key -> new SortKey(
-                        key.getFieldIndex(),
-                        key.getDirection().isDescending(),
-                        key.nullDirection == NullDirection.FIRST));
+        return ((SortRel) sort).keys;
     }
 
     public static RelNode limit(RelNode input, long rows) {
@@ -474,6 +457,13 @@ public final class Rels {
      * type would have a unique name for each field.
      */
     static final class JoinRel extends Join {
+        private static final RexNode NO_CONDITION = new RexInputRef(0, Rexes.TRUE.getType()) {
+            @Override
+            public boolean isAlwaysTrue() {
+                return true;
+            }
+        };
+
         private final RexNode test;
         private final int leaves;
 
@@ -488,7 +478,7 @@ public final class Rels {
                     ImmutableList.of(),
                     left,
                     right,
-                    Rexes.TRUE,
+                    NO_CONDITION,
                     ImmutableSet.of(),
                     type);
             this.test = condition;
@@ -560,6 +550,62 @@ public final class Rels {
         @Override
         public boolean isValid(Litmus litmus, @Nullable Context context) {
             return litmus.succeed();
+        }
+    }
+
+    /**
+     * A sort that creates Calcite's form of its order only on demand, because Calcite interns each one. It is the only
+     * kind of sort in a tree, so {@link CalciteRules} must include no rule that creates a sort.
+     */
+    static final class SortRel extends Sort {
+        private final List<SortKey> keys;
+
+        SortRel(RelNode input, List<SortKey> order, @Nullable RexNode offset, @Nullable RexNode fetch) {
+            super(
+                    input.getCluster(),
+                    input.getTraitSet(),
+                    ImmutableList.of(),
+                    input,
+                    RelCollations.PRESERVE,
+                    offset,
+                    fetch);
+            this.keys = order.size() < 2 ? List.copyOf(order) : firstOfEachColumn(order);
+        }
+
+        private static List<SortKey> firstOfEachColumn(List<SortKey> order) {
+            Set<Integer> columns = new HashSet<>();
+            return List.copyOf(Lists.filter(order, key -> columns.add(key.column())));
+        }
+
+        @Override
+        public RelCollation getCollation() {
+            return RelCollations.of(Lists.map(
+                    keys,
+                    key -> new RelFieldCollation(
+                            key.column(),
+                            key.descending() ? Direction.DESCENDING : Direction.ASCENDING,
+                            key.nullsFirst() ? NullDirection.FIRST : NullDirection.LAST)));
+        }
+
+        @Override
+        public Sort copy(
+                RelTraitSet traits,
+                RelNode input,
+                RelCollation order,
+                @Nullable RexNode offset,
+                @Nullable RexNode fetch) {
+            if (order != collation && !order.equals(getCollation())) {
+                throw new UnsupportedOperationException("a copy cannot change the order");
+            }
+            return new SortRel(input, keys, offset, fetch);
+        }
+
+        @Override
+        public RelWriter explainTerms(RelWriter writer) {
+            return writer.input("input", input)
+                    .item("keys", keys)
+                    .itemIf("offset", offset, offset != null)
+                    .itemIf("fetch", fetch, fetch != null);
         }
     }
 
