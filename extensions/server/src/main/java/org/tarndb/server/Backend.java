@@ -13,8 +13,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * One client connection, from the handshake to the final error. {@link #run} is the body of its thread; the other
- * methods are thread-safe.
+ * One client connection, from the handshake to the final error. Thread-safe.
  */
 final class Backend {
     /** How long a terminated connection may block in a write before its socket is closed. */

@@ -74,8 +74,7 @@ final class BackendGroup {
         Backend backend = null;
         try {
             backend = new Backend(env, this, gateway, new Transport(client, incoming, outgoing));
-            register(backend);
-            backend.start("connection " + client.getPort());
+            start(backend, "connection " + client.getPort());
             return backend;
         } catch (IOException | OutOfMemoryError e) {
             client.close();
@@ -87,7 +86,7 @@ final class BackendGroup {
     }
 
     /** Evicts the oldest unauthenticated connection if there are too many, so that silent clients cannot lock others out. */
-    private synchronized void register(Backend backend) throws IOException {
+    private synchronized void start(Backend backend, String task) throws IOException {
         if (closing) {
             throw new IOException("the server is closed");
         }
@@ -101,6 +100,7 @@ final class BackendGroup {
         }
         unauthenticated.add(backend);
         backends.add(backend);
+        backend.start(task); // Within the lock, so that close finds a thread to wait for.
     }
 
     /** Takes a connection slot. The last slots are reserved, so that an administrator can terminate other connections. */
