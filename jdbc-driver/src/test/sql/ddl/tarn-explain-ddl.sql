@@ -101,6 +101,19 @@ EXPLAIN CREATE TABLE unrelated (id int) /* ORDER BY */;
 --> CREATE TABLE
 -->   Method: instant
 -->   Writers: wait until the transaction ends. The transaction blocks the writers of table "locked".
+LOCK unlocked;
+EXPLAIN LOCK unshared /* ORDER BY */;
+--> LOCK TABLE
+-->   Method: instant
+-->   Writers: wait until the transaction ends. The transaction blocks the writers of table "locked", table "unlocked".
+ROLLBACK;
+BEGIN;
+LOCK locked;
+EXPLAIN ALTER TABLE unlocked ADD a int /* ORDER BY */;
+--> ALTER TABLE
+-->   Method: instant
+-->   Lock: ACCESS EXCLUSIVE on table "unlocked" at the cut-over
+-->   Writers: wait until the transaction ends. The transaction blocks the writers of table "locked". Other writers wait from the cut-over until the transaction ends
 ROLLBACK;
 -- A migration also locks the tables that it reads.
 BEGIN;

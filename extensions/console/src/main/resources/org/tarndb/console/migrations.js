@@ -73,7 +73,7 @@ async function check(steps) {
       const lines = (await session.select(EXPLAIN + step.text)).map(row => row['QUERY PLAN'].trim());
       const field = name => lines.filter(line => line.startsWith(`${name}: `)).map(line => line.slice(name.length + 2));
       const [[method], [writers], [reason]] = ['Method', 'Writers', 'Reason'].map(field);
-      const deferred = /^do not wait|the cut-over/.test(writers);
+      const deferred = /^do not wait|^[^.]*the cut-over/.test(writers);
       if (/^(commit|end|rollback(?![^]*\bto\b))\b/i.test(step.text)) locked = false;
       locked ||= /^lock\b/i.test(step.text) && method === 'blocking';
       if (/^(commit|end)\b/i.test(step.text)) label('commit', 'Catches up with the writers, and cuts over.');

@@ -262,6 +262,7 @@ final class CommandSession implements SessionControl {
         return current == null
                 ? List.of()
                 : database().confirmedVersion().catalog().tables().stream()
+                        .filter(table -> table.query() == null)
                         .map(TableDef::id)
                         .filter(current.migration()::hasLocked)
                         .toList();

@@ -376,7 +376,7 @@ final class SessionBackfills {
         }
     }
 
-    /** Returns why a data statement would exclude writers, or null. Ignores the locks that are already held. */
+    /** Returns why a data statement would exclude writers, or null. A lock that is already held is no reason. */
     @Nullable
     String blockingReason(Statement statement, DefaultPreparedSql prepared, StatementContext context) {
         if (statement instanceof OnlineDml online) {

@@ -2,11 +2,13 @@ package org.tarndb.planner.command.ddl;
 
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.statement.SessionControl;
+import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ObjectAddress;
 
-/** The Writers line of EXPLAIN. The locks that the transaction holds take precedence over the statement's effect. */
+/** The Writers line of EXPLAIN. It describes the locks that the transaction holds, and then the statement's effect. */
 public final class WriterWaits {
     public static final String NONE = "do not wait";
 
@@ -17,7 +19,8 @@ public final class WriterWaits {
         Set<Long> locked = new TreeSet<>(session.blockedTableIds());
         locked.addAll(session.readLockedTableIds());
         String held = heldLockReason(session, locked);
-        return "  Writers: " + (held == null ? effect : untilEnd(held));
+        String others = effect.equals(NONE) ? "" : " Other writers " + effect;
+        return "  Writers: " + (held == null ? effect : untilEnd(held) + others);
     }
 
     /** Returns the effect of locks that last until the transaction ends. */
@@ -25,17 +28,14 @@ public final class WriterWaits {
         return "wait until the transaction ends. " + reason;
     }
 
-    /** Returns a sentence that names the first of the blocked tables, or null if there are none. */
+    /** Returns a sentence that names the blocked tables, or null if there are none. */
     static @Nullable String heldLockReason(SessionControl session, Set<Long> blocked) {
         if (blocked.isEmpty()) {
             return null;
         }
-        ObjectAddress table = ObjectAddress.table(blocked.iterator().next());
-        return "The transaction blocks the writers of "
-                + session.database()
-                        .confirmedVersion()
-                        .catalog()
-                        .containerOf(table)
-                        .describe() + ".";
+        Catalog catalog = session.database().confirmedVersion().catalog();
+        return blocked.stream()
+                .map(id -> catalog.containerOf(ObjectAddress.table(id)).describe())
+                .collect(Collectors.joining(", ", "The transaction blocks the writers of ", "."));
     }
 }

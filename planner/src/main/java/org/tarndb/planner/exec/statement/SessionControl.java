@@ -99,7 +99,7 @@ public interface SessionControl {
      */
     DdlPlan explain(boolean plansJobs, boolean alone, Consumer<StatementScope> ddl);
 
-    /** Returns why a data statement would exclude writers, or null. Ignores the locks that are already held. */
+    /** Returns why a data statement would exclude writers, or null. A lock that is already held is no reason. */
     @Nullable
     String blockingReason(Statement write);
 
