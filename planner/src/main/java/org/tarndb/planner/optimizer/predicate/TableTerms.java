@@ -224,9 +224,9 @@ public final class TableTerms {
         return !termsByExpression.isEmpty();
     }
 
-    /** Returns whether no usable index has an expression or a predicate. */
+    /** Returns whether no usable index has an expression, a predicate or its own collation. */
     public boolean isPlain() {
-        return termsByExpression.isEmpty() && termsByIndex.isEmpty() && predicates.isEmpty();
+        return termsByExpression.isEmpty() && termsByIndex.isEmpty();
     }
 
     /** Returns the normal forms of the indexed expressions. */

@@ -457,6 +457,7 @@ public final class Rels {
      * type would have a unique name for each field.
      */
     static final class JoinRel extends Join {
+        /** A placeholder that is not a call, so that Calcite finds nothing to analyze. */
         private static final RexNode NO_CONDITION = new RexInputRef(0, Rexes.TRUE.getType()) {
             @Override
             public boolean isAlwaysTrue() {
@@ -493,6 +494,14 @@ public final class Rels {
         @Override
         public JoinInfo analyzeCondition() {
             return JoinInfo.of(left, right, test);
+        }
+
+        @Override
+        public RelWriter explainTerms(RelWriter writer) {
+            return writer.input("left", left)
+                    .input("right", right)
+                    .item("condition", test)
+                    .item("joinType", joinType);
         }
 
         @Override
@@ -558,23 +567,24 @@ public final class Rels {
      * kind of sort in a tree, so {@link CalciteRules} must include no rule that creates a sort.
      */
     static final class SortRel extends Sort {
+        /** Calcite's constructor rejects an empty order. */
+        private static final RelCollation PLACEHOLDER = RelCollations.of(0);
+
         private final List<SortKey> keys;
 
         SortRel(RelNode input, List<SortKey> order, @Nullable RexNode offset, @Nullable RexNode fetch) {
-            super(
-                    input.getCluster(),
-                    input.getTraitSet(),
-                    ImmutableList.of(),
-                    input,
-                    RelCollations.PRESERVE,
-                    offset,
-                    fetch);
+            super(input.getCluster(), input.getTraitSet(), ImmutableList.of(), input, PLACEHOLDER, offset, fetch);
             this.keys = order.size() < 2 ? List.copyOf(order) : firstOfEachColumn(order);
         }
 
         private static List<SortKey> firstOfEachColumn(List<SortKey> order) {
             Set<Integer> columns = new HashSet<>();
             return List.copyOf(Lists.filter(order, key -> columns.add(key.column())));
+        }
+
+        @Override
+        public List<RexNode> getSortExps() {
+            return Lists.map(keys, key -> RexInputRef.of(key.column(), input.getRowType()));
         }
 
         @Override

@@ -53,7 +53,8 @@ import org.tarndb.txn.view.TableView;
 
 /**
  * Statistics read directly from the stores during planning: row counts, range sizes and sampled duplicate counts. Each
- * instance caches its results for one statement and is not thread-safe.
+ * instance caches its results for one statement and is not thread-safe. Table definitions retain samples and
+ * searches.
  */
 public final class TableStatistics {
     private static final int SAMPLES = 9;
@@ -181,7 +182,7 @@ public final class TableStatistics {
         List<Expr> key = List.copyOf(conjuncts);
         List<KeyAccess> known = cache.get(key);
         if (known == null) {
-            known = findSearches(table, key);
+            known = List.copyOf(findSearches(table, key));
             if (shared && cache.size() >= MAX_SHARED_SEARCHES) {
                 cache.clear();
             }
@@ -199,6 +200,7 @@ public final class TableStatistics {
                 && isPlainReference(call.arguments().get(1));
     }
 
+    /** Enum, nested and extension types have a separate version. */
     private static boolean isPlainReference(Expr expr) {
         return (expr instanceof ColumnRef || expr instanceof ParameterRef || expr instanceof CorrelationRef)
                 && expr.type().version() == expr.type();
