@@ -18,7 +18,6 @@ public final class Tokenizer {
 
     /** Returns a lexer that produces the tokens of a text on demand. */
     public static TarnLexer lexer(String text) {
-
         byte[] bytes = text.getBytes(StandardCharsets.ISO_8859_1);
         TarnLexer lexer;
         if (text.equals(new String(bytes, StandardCharsets.ISO_8859_1))) {

@@ -48,7 +48,7 @@ public final class ThreadScope implements Threads {
         members.removeIf(member -> member.ended().isSet());
     }
 
-    /** Waits at most five seconds, for threads that run foreign code, which may block or wait for the caller. */
+    /** Waits at most five seconds. Use this method for threads that run application or library code, which may block. */
     public void join() {
         if (!members.isEmpty()) {
             join(env.clock().deadlineAfter(TIMEOUT_NANOS));
