@@ -702,10 +702,18 @@
           </configuration>
         </plugin>
         <plugin>
-          <!-- This plugin generates the classes of lambdas, which the JVM would generate in every run. -->
+          <!-- This plugin rewrites the compiled classes, so that a new JVM runs them sooner. -->
           <groupId>org.tarndb</groupId>
           <artifactId>tarn-desugar</artifactId>
           <version>${project.version}</version>
+          <configuration>
+            <!-- Applications see these classes, so their fields must not become public. See PublicApiTest. -->
+            <api>
+              org/tarndb/( jdbc/ | planner/api/(Job|Notification) | storage/error/ | storage/type/(DataType|Interval|Json)
+                | storage/index/(KeyQuery|OperatorClass|DistanceClass)
+                | planner/function/(Arguments|Declarations|Extension|ScalarFunction|SetReturningFunction) ).*
+            </api>
+          </configuration>
           <executions>
             <execution>
               <phase>compile</phase>

@@ -11,15 +11,25 @@
       <implementation>org.tarndb.desugar.DesugarMojo</implementation>
       <language>java</language>
       <instantiationStrategy>per-lookup</instantiationStrategy>
+      <requiresDependencyResolution>compile</requiresDependencyResolution>
       <threadSafe>true</threadSafe>
       <parameters>
         <parameter>
           <name>classes</name>
           <type>java.io.File</type>
         </parameter>
+        <parameter>
+          <name>classpath</name>
+          <type>java.util.List</type>
+        </parameter>
+        <parameter>
+          <name>api</name>
+          <type>java.lang.String</type>
+        </parameter>
       </parameters>
       <configuration>
         <classes default-value="${project.build.outputDirectory}"/>
+        <classpath default-value="${project.compileClasspathElements}"/>
       </configuration>
     </mojo>
   </mojos>

@@ -37,6 +37,10 @@ class DesugarerTest {
         }
     }
 
+    private void rewrite() throws IOException {
+        Desugarer.run(root, ClassLoader.getPlatformClassLoader(), name -> false);
+    }
+
     private Map<String, String> classFiles() throws IOException {
         Map<String, String> contents = new TreeMap<>();
         try (DirectoryStream<Path> files = Files.newDirectoryStream(directory)) {
@@ -49,7 +53,7 @@ class DesugarerTest {
 
     @Test
     void rewrittenClassesComputeWhatTheJvmComputes() throws Exception {
-        Desugarer.run(root);
+        rewrite();
 
         try (URLClassLoader loader = new URLClassLoader(new URL[] {root.toUri().toURL()}, null)) {
             Class<?> rewritten = loader.loadClass(Samples.class.getName());
@@ -63,9 +67,9 @@ class DesugarerTest {
     @Test
     void secondRunChangesNothing() throws IOException {
         Map<String, String> compiled = classFiles();
-        Desugarer.run(root);
+        rewrite();
         Map<String, String> rewritten = classFiles();
-        Desugarer.run(root);
+        rewrite();
 
         assertNotEquals(compiled, rewritten);
         assertEquals(rewritten, classFiles());
@@ -75,25 +79,25 @@ class DesugarerTest {
     void completesInterruptedRun() throws IOException {
         Path inner = directory.resolve("Samples$Inner.class");
         byte[] compiled = Files.readAllBytes(inner);
-        Desugarer.run(root);
+        rewrite();
         Map<String, String> rewritten = classFiles();
         Files.write(inner, compiled);
         Files.write(directory.resolve("Samples$Inner.tmp"), new byte[0]);
-        Desugarer.run(root);
+        rewrite();
 
         assertEquals(rewritten, classFiles());
     }
 
     @Test
     void recompilationLeavesNoStaleClasses() throws Exception {
-        Desugarer.run(root);
+        rewrite();
         Map<String, String> rewritten = classFiles();
         copySamples();
-        Desugarer.run(root);
+        rewrite();
         assertEquals(rewritten, classFiles());
 
         Files.delete(directory.resolve("Samples.class"));
-        Desugarer.run(root);
+        rewrite();
         assertFalse(classFiles().keySet().stream().anyMatch(name -> name.contains("$$Lambda")));
     }
 }

@@ -35,7 +35,7 @@ class InliningLimitTest {
         Files.copy(Path.of(Calls.class.getResource("/" + name).toURI()), root.resolve(name));
         assertEquals(Set.of("arithmetic", "forwarder", "lookups", "lookup", "recursion"), inlinedMethods());
 
-        Desugarer.run(root);
+        Desugarer.run(root, ClassLoader.getPlatformClassLoader(), type -> false);
 
         assertEquals(Set.of("forwarder"), inlinedMethods());
     }
