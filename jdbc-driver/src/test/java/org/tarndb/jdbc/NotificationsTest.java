@@ -111,6 +111,9 @@ class NotificationsTest {
             @Override
             public void onNotification(Notification notification) {
                 events.add(notification.payload() + " " + notification.processId());
+                if (notification.payload().equals("early")) {
+                    throw new NoClassDefFoundError("a failure must not stop the delivery");
+                }
             }
 
             @Override

@@ -121,7 +121,7 @@ final class SessionNotifications implements NotificationInbox {
                 } else if (current != null && !open) {
                     current.onClose();
                 }
-            } catch (RuntimeException | AssertionError e) {
+            } catch (RuntimeException | Error e) {
                 System.getLogger("org.tarndb.notify").log(System.Logger.Level.WARNING, "listener failed", e);
             }
         }
