@@ -48,6 +48,29 @@ class SharedSearchTest {
         }
     }
 
+    @Test
+    void findsEnumLabelThatIsAddedLater() throws SQLException {
+        execute("CREATE TYPE size AS ENUM ('small', 'large')");
+        execute("CREATE TABLE box (id int PRIMARY KEY, size size)");
+        execute("CREATE INDEX ON box (size)");
+        execute("INSERT INTO box SELECT i, 'large' FROM generate_series(1, 1000) i");
+        assertEquals(0, countBoxesUpTo("small"));
+
+        execute("ALTER TYPE size ADD VALUE 'medium' BEFORE 'large'");
+        execute("INSERT INTO box VALUES (-1, 'small'), (-2, 'medium')");
+        assertEquals(2, countBoxesUpTo("medium"));
+    }
+
+    private int countBoxesUpTo(String size) throws SQLException {
+        try (PreparedStatement select =
+                connection.prepareStatement("SELECT count(id) AS c" + statements++ + " FROM box WHERE size <= ?")) {
+            select.setString(1, size);
+            ResultSet rows = select.executeQuery();
+            rows.next();
+            return rows.getInt(1);
+        }
+    }
+
     private boolean usesIndex(int value) throws SQLException {
         return query("EXPLAIN ", value).contains("by_n");
     }
