@@ -79,7 +79,7 @@ public sealed class IndexEntries permits TaskEntries {
         return table;
     }
 
-    public IndexDef index() {
+    public final IndexDef index() {
         return index;
     }
 
@@ -130,7 +130,7 @@ public sealed class IndexEntries permits TaskEntries {
                 : table.columns().get(column.ordinal()).type();
     }
 
-    public boolean isInverted() {
+    public final boolean isInverted() {
         return isInverted;
     }
 
@@ -331,9 +331,14 @@ public sealed class IndexEntries permits TaskEntries {
         }
         int[] ordinals = readOrdinals;
         if (ordinals == null) {
-            ordinals = IntStream.range(0, table.columns().size())
-                    .filter(this::reads)
-                    .toArray();
+            ordinals = new int[table.columns().size()];
+            int count = 0;
+            for (int i = 0; i < ordinals.length; i++) {
+                if (reads(i)) {
+                    ordinals[count++] = i;
+                }
+            }
+            ordinals = Arrays.copyOf(ordinals, count);
             readOrdinals = ordinals;
         }
         for (int ordinal : ordinals) {

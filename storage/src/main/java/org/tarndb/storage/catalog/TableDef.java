@@ -63,6 +63,7 @@ public final class TableDef implements SchemaObject {
     private final List<IndexEntries> deferrableKeys;
     private final List<IndexEntries> filledIndexes;
     private final boolean hasComputedUniqueIndex;
+    private final boolean hasInvertedIndex;
     private final List<Integer> droppedColumnNumbers;
     private final List<JobDef> jobs;
     private final long completedJobId;
@@ -154,7 +155,9 @@ public final class TableDef implements SchemaObject {
         this.entries = List.copyOf(mappings);
         List<IndexEntries> deferrable = new ArrayList<>();
         List<IndexEntries> filled = new ArrayList<>();
+        boolean inverted = false;
         for (IndexEntries index : entries) {
+            inverted |= index.isInverted();
             if (index.index().unique() && index.index().deferral().isDeferrable()) {
                 deferrable.add(index);
             }
@@ -165,6 +168,7 @@ public final class TableDef implements SchemaObject {
         this.deferrableKeys = List.copyOf(deferrable);
         this.filledIndexes = List.copyOf(filled);
         this.hasComputedUniqueIndex = computedUnique;
+        this.hasInvertedIndex = inverted;
     }
 
     /**
@@ -722,12 +726,7 @@ public final class TableDef implements SchemaObject {
     }
 
     public boolean hasInvertedIndex() {
-        for (int i = 0; i < entries.size(); i++) {
-            if (entries.get(i).isInverted()) {
-                return true;
-            }
-        }
-        return false;
+        return hasInvertedIndex;
     }
 
     /** Returns the row-to-entry mapping of each index, in the order of {@link #storedIndexes()}. */

@@ -9,6 +9,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.format.BigEndian;
 import org.tarndb.storage.format.Varint;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
@@ -34,7 +35,6 @@ import org.tarndb.storage.type.TypeKind;
 final class RowFormat implements RowReader {
     static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
     static final VarHandle INT = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
-    static final VarHandle SHORT = MethodHandles.byteArrayViewVarHandle(short[].class, ByteOrder.BIG_ENDIAN);
     static final int WIDTH_OFFSET = 0;
     static final int SCHEMA_OFFSET = 1;
     static final int NULLS_OFFSET = 3;
@@ -107,7 +107,7 @@ final class RowFormat implements RowReader {
     public long getLong(byte[] row, int column) {
         int offset = positions[column];
         return switch (widths[column]) {
-            case Short.BYTES -> (short) SHORT.get(row, offset);
+            case Short.BYTES -> BigEndian.getShort(row, offset);
             case Integer.BYTES -> (int) INT.get(row, offset);
             default -> (long) LONG.get(row, offset);
         };
@@ -200,7 +200,12 @@ final class RowFormat implements RowReader {
         }
         int offset = positions[column];
         if (offset >= 0) {
-            return Arrays.equals(row, offset, offset + widths[column], other, offset, offset + widths[column]);
+            // For so few bytes, Arrays.equals is slower until it is fully compiled.
+            int end = offset + widths[column];
+            while (offset < end && row[offset] == other[offset]) {
+                offset++;
+            }
+            return offset == end;
         }
         LargeValue large = largeValue(row, column);
         LargeValue otherLarge = largeValue(other, column);
@@ -230,7 +235,7 @@ final class RowFormat implements RowReader {
         int offset = fixedEnd + width * variableIndex;
         return switch (width) {
             case 1 -> row[offset] & 0xFF;
-            case 2 -> (short) SHORT.get(row, offset) & 0xFFFF;
+            case 2 -> BigEndian.getShort(row, offset) & 0xFFFF;
             default -> (int) INT.get(row, offset) & Integer.MAX_VALUE;
         };
     }
@@ -266,7 +271,7 @@ final class RowFormat implements RowReader {
     }
 
     static boolean isFill(byte[] row, int start) {
-        return row.length - start >= FILL_HEADER_BYTES && (short) SHORT.get(row, start) == FILL_MARKER;
+        return row.length - start >= FILL_HEADER_BYTES && BigEndian.getShort(row, start) == FILL_MARKER;
     }
 
     static int stampEnd(byte[] row, int valuesEnd) {
@@ -368,7 +373,7 @@ final class RowFormat implements RowReader {
         int width = largeBytes > 0 || variableBytes >= 1 << 16 ? 4 : variableBytes >= 1 << 8 ? 2 : 1;
         byte[] row = new byte[fixedEnd + width * variable.length + (int) variableBytes + stampBytes];
         row[WIDTH_OFFSET] = (byte) width;
-        SHORT.set(row, SCHEMA_OFFSET, (short) schemaId);
+        BigEndian.putShort(row, SCHEMA_OFFSET, (short) schemaId);
         for (int i = 0; i < types.length; i++) {
             Object value = values[i];
             if (value == null) {
@@ -435,9 +440,9 @@ final class RowFormat implements RowReader {
         if (width == 1) {
             row[offset] = (byte) end;
         } else if (width == 2) {
-            SHORT.set(row, offset, (short) end);
+            BigEndian.putShort(row, offset, (short) end);
         } else {
-            INT.set(row, offset, end);
+            BigEndian.putInt(row, offset, end);
         }
     }
 
@@ -446,9 +451,9 @@ final class RowFormat implements RowReader {
         int offset = positions[column];
         int width = widths[column];
         if (value instanceof Long number && width == Long.BYTES) {
-            LONG.set(row, offset, number.longValue());
+            BigEndian.putLong(row, offset, number.longValue());
         } else if (value instanceof Long number && width == Integer.BYTES) {
-            INT.set(row, offset, number.intValue());
+            BigEndian.putInt(row, offset, number.intValue());
         } else {
             System.arraycopy(types[column].encode(value), 0, row, offset, width);
         }

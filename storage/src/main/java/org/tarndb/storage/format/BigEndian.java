@@ -7,6 +7,15 @@ package org.tarndb.storage.format;
 public final class BigEndian {
     private BigEndian() {}
 
+    public static short getShort(byte[] bytes, int offset) {
+        return (short) (bytes[offset] << 8 | (bytes[offset + 1] & 0xFF));
+    }
+
+    public static void putShort(byte[] bytes, int offset, short value) {
+        bytes[offset] = (byte) (value >> 8);
+        bytes[offset + 1] = (byte) value;
+    }
+
     public static int getInt(byte[] bytes, int offset) {
         return bytes[offset] << 24
                 | (bytes[offset + 1] & 0xFF) << 16

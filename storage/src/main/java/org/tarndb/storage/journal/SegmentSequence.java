@@ -35,6 +35,8 @@ final class SegmentSequence implements AutoCloseable {
     /** Completed segments, oldest first. The newest segment is kept even if released, to continue the numbering. */
     private final Deque<SegmentInfo> completed;
 
+    private long completedBytes;
+
     private @Nullable SegmentWriter current;
     private long lastSequence;
     private long lastSalt;
@@ -56,6 +58,9 @@ final class SegmentSequence implements AutoCloseable {
         this.watermark = new Watermark(files, location.watermark(), databaseId);
         this.segmentBytes = segmentBytes;
         this.completed = new ArrayDeque<>(end.segments());
+        for (SegmentInfo segment : completed) {
+            completedBytes += segment.sizeBytes();
+        }
         this.lastCsn = end.lastCsn();
         this.lastSalt = end.lastSalt();
         SegmentInfo last = completed.peekLast();
@@ -145,6 +150,7 @@ final class SegmentSequence implements AutoCloseable {
     /** Closes the current segment. All its records must already be forced and acknowledged. */
     void completeCurrent(SegmentWriter segment) {
         completed.addLast(segment.info());
+        completedBytes += completed.getLast().sizeBytes();
         lastSequence = segment.header().sequence();
         nextFirstCsn = 0;
         lastSalt = segment.header().salt();
@@ -192,13 +198,11 @@ final class SegmentSequence implements AutoCloseable {
 
     /** Returns the total size of the segments, excluding a last segment that is fully released. */
     long sizeBytes() {
-        long size = current == null ? 0 : current.size();
-        for (SegmentInfo segment : completed) {
-            size += segment.sizeBytes();
+        if (current != null) {
+            return completedBytes + current.size();
         }
         SegmentInfo last = completed.peekLast();
-        boolean lastReleased = current == null && last != null && lastCsn <= releasedCsn;
-        return lastReleased ? size - last.sizeBytes() : size;
+        return last != null && lastCsn <= releasedCsn ? completedBytes - last.sizeBytes() : completedBytes;
     }
 
     /** Records the checkpoint CSN and deletes the segments that are no longer needed. */
@@ -245,7 +249,7 @@ final class SegmentSequence implements AutoCloseable {
                 return;
             }
             files.delete(oldest.name().path());
-            completed.removeFirst();
+            completedBytes -= completed.removeFirst().sizeBytes();
         }
     }
 

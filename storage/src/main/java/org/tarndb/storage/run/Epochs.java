@@ -2,7 +2,7 @@ package org.tarndb.storage.run;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.stream.IntStream;
 
@@ -94,7 +94,9 @@ final class Epochs {
     private final class CountedPin implements Pin {
         private final Epoch epoch;
         private final int counter;
-        private final AtomicBoolean released = new AtomicBoolean();
+
+        /** 1 once closed. AtomicBoolean uses a VarHandle, which is slow until it is compiled. */
+        private final AtomicInteger closed = new AtomicInteger();
 
         CountedPin(Epoch epoch, int counter) {
             this.epoch = epoch;
@@ -110,7 +112,7 @@ final class Epochs {
 
         @Override
         public void close() {
-            if (!released.getAndSet(true)
+            if (closed.compareAndSet(0, 1)
                     && epoch.pins.decrementAndGet(counter) == 0
                     && epoch != current
                     && epoch.isDrained()) {

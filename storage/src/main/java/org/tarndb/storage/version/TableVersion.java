@@ -89,18 +89,17 @@ public final class TableVersion {
 
     /** Returns a copy with the index added or replaced. */
     public TableVersion withIndex(IndexVersion index) {
-        for (int i = 0; i < indexes.length; i++) {
-            if (indexes[i].indexId() == index.indexId()) {
-                if (indexes[i] == index) {
-                    return this;
-                }
-                IndexVersion[] changed = indexes.clone();
-                changed[i] = index;
-                return new TableVersion(rows, largeValues, changed);
-            }
+        int position = 0;
+        while (position < indexes.length && indexes[position].indexId() != index.indexId()) {
+            position++;
         }
-        IndexVersion[] changed = Arrays.copyOf(indexes, indexes.length + 1);
-        changed[indexes.length] = index;
+        if (position < indexes.length && indexes[position] == index) {
+            return this;
+        }
+        // Arrays.copyOf would use reflection until the last tier of the JIT compiler.
+        IndexVersion[] changed = new IndexVersion[Math.max(indexes.length, position + 1)];
+        System.arraycopy(indexes, 0, changed, 0, indexes.length);
+        changed[position] = index;
         return new TableVersion(rows, largeValues, changed);
     }
 

@@ -112,12 +112,12 @@ public sealed class LockKey {
         return getClass() != LockKey.class;
     }
 
-    public Kind kind() {
+    public final Kind kind() {
         return kind;
     }
 
     /** Returns the table ID, index ID or namespace, depending on the kind. */
-    public long objectId() {
+    public final long objectId() {
         return objectId;
     }
 

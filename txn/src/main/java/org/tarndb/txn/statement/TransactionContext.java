@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
@@ -73,7 +72,7 @@ public final class TransactionContext {
     /** The total duration of the committed writers, except for migrations and schema changes. */
     public final LongAdder writerNanos = new LongAdder();
     /** For the even and the odd seconds, the latest such second in the high half and its longest writer in the low. */
-    private final AtomicLongArray slowestWriterMicros = new AtomicLongArray(2);
+    private final AtomicLong[] slowestWriterMicros = {new AtomicLong(), new AtomicLong()};
 
     private final long openedNanos;
 
@@ -277,9 +276,9 @@ public final class TransactionContext {
         writerNanos.add(nowNanos - startNanos);
         long second = NANOSECONDS.toSeconds(nowNanos - openedNanos);
         long entry = second << 32 | Math.min(NANOSECONDS.toMicros(nowNanos - startNanos), Integer.MAX_VALUE);
-        int slot = (int) (second & 1);
-        for (long old = slowestWriterMicros.get(slot); old < entry; old = slowestWriterMicros.get(slot)) {
-            slowestWriterMicros.compareAndSet(slot, old, entry);
+        AtomicLong slowest = slowestWriterMicros[(int) (second & 1)];
+        for (long old = slowest.get(); old < entry; old = slowest.get()) {
+            slowest.compareAndSet(old, entry);
         }
     }
 
@@ -288,7 +287,7 @@ public final class TransactionContext {
         long second = NANOSECONDS.toSeconds(env.clock().nanoTime() - openedNanos);
         int micros = 0;
         for (int slot = 0; slot < 2; slot++) {
-            long entry = slowestWriterMicros.get(slot);
+            long entry = slowestWriterMicros[slot].get();
             micros = Math.max(micros, entry >> 32 >= second - 1 ? (int) entry : 0);
         }
         return micros * 1000L;
