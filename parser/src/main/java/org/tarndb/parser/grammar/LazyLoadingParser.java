@@ -23,6 +23,8 @@ abstract class LazyLoadingParser<C> extends Parser {
     }
 
     final void enterOuterAlt(C context, int alternative) {
-        enterOuterAlt((ParserRuleContext) context, alternative);
+        if (context != _ctx) {
+            enterOuterAlt((ParserRuleContext) context, alternative);
+        }
     }
 }

@@ -35,7 +35,7 @@ public abstract class NestingLimitedParser extends LazyLoadingParser<CompactCont
         if (++depth > MAX_DEPTH) {
             throw new NestingException(getCurrentToken());
         }
-        if (context instanceof TarnParser.ParameterContext && getCurrentToken().getType() == TarnLexer.QUESTION) {
+        if (context instanceof TarnParser.ParameterContext && tokens.LA(1) == TarnLexer.QUESTION) {
             markers.put(getCurrentToken(), markers.size());
         }
         setState(state);
@@ -44,13 +44,6 @@ public abstract class NestingLimitedParser extends LazyLoadingParser<CompactCont
             parent.addAnyChild(context);
         }
         _ctx = context;
-    }
-
-    @Override
-    public void enterOuterAlt(ParserRuleContext context, int alternative) {
-        if (context != _ctx) {
-            super.enterOuterAlt(context, alternative);
-        }
     }
 
     @Override

@@ -42,6 +42,8 @@ import org.tarndb.storage.type.TypeKind;
 
 /** The resolver of object names, which looks them up in a catalog along a search path. */
 public record NameResolver(Catalog catalog, SearchPath path) {
+    private static final Catalog EMPTY_CATALOG = Catalog.empty();
+
     /**
      * Returns a resolver that knows only the types of some columns, for expressions that are bound without a catalog.
      */
@@ -72,7 +74,9 @@ public record NameResolver(Catalog catalog, SearchPath path) {
 
     /** Returns a catalog that has only some objects, and the default collation of a table's database. */
     public static Catalog catalogOf(TableDef table, List<SchemaObject> objects) {
-        Catalog catalog = Catalog.empty().withProperty(DatabaseProperty.ICU_LOCALE.name(), table.icuLocale());
+        Catalog catalog = table.icuLocale() == null
+                ? EMPTY_CATALOG
+                : EMPTY_CATALOG.withProperty(DatabaseProperty.ICU_LOCALE.name(), table.icuLocale());
         for (SchemaObject object : objects) {
             catalog = catalog.withSchema(object.name().schema()).withObject(object);
         }

@@ -77,7 +77,7 @@ public record PlannedStatement(
         PlannedStatement planned = new PlannedStatement(
                 view.catalog(),
                 plan,
-                Collections.unmodifiableMap(new HashMap<>(parameterTargets)),
+                parameterTargets.isEmpty() ? Map.of() : Collections.unmodifiableMap(new HashMap<>(parameterTargets)),
                 new ArrayList<>(0),
                 new ArrayList<>(0),
                 privileges.relationsIn(view.catalog()),

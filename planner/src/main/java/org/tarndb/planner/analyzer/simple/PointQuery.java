@@ -184,7 +184,7 @@ public final class PointQuery implements QueryPlan {
         /** Returns the values of the key, or null if a parameter is NULL, is out of range or needs conversion. */
         @Nullable
         Object @Nullable [] values(Parameters arguments) {
-            @Nullable Object[] values = constants.clone();
+            @Nullable Object[] values = Arrays.copyOf(constants, constants.length); // In cold code, clone() is slower.
             for (int i = 0; i < values.length; i++) {
                 int parameter = parameters[i];
                 if (parameter >= 0) {
