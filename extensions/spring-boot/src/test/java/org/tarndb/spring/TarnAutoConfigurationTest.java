@@ -28,6 +28,7 @@ import org.jooq.SQLDialect;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -65,6 +66,7 @@ import org.tarndb.console.TarnConsole;
 
 /** Tests of complete applications. */
 @Tag("slow")
+@Isolated("Applications that start concurrently race to configure Logback")
 class TarnAutoConfigurationTest {
     @Test
     void initializesInMemoryDatabaseForEveryModule() throws Exception {
