@@ -596,6 +596,7 @@ public final class Transaction {
 
     /** Starts following the rows of a cursor that is about to choose its read version. */
     public RowTracker trackRows() {
+        requireActive();
         return state.trackRows();
     }
 
@@ -1006,10 +1007,13 @@ public final class Transaction {
             state.clear();
             state.decideNotifications(false);
             removeUndoneJobs(); // Other DDL would otherwise get the locks and still find the jobs.
-            end();
-            removeUndoneJobs();
-            pin.close();
-            state.releaseMemory();
+            try {
+                end();
+                removeUndoneJobs();
+            } finally {
+                pin.close();
+                state.releaseMemory();
+            }
             count(context.aborts);
         }
     }

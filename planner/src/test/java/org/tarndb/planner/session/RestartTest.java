@@ -1,6 +1,7 @@
 package org.tarndb.planner.session;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.lang.management.LockInfo;
@@ -107,6 +108,30 @@ class RestartTest {
         other.run("DELETE FROM t WHERE id = 1");
         other.run("INSERT INTO t VALUES (1, 1)");
         assertEquals("error 40001", holder.outcome("DELETE FROM t WHERE CURRENT OF c"));
+    }
+
+    /** Two cursors overlap, so the log always has a reader. */
+    @Test
+    void cutsKeyMovesOnlyBehindTheOldestReader() throws Exception {
+        Object node = field(db.database(), "runtime", "context", "keyMoves", "head");
+        Client mover = db.connect();
+        List<Client> readers = List.of(holder, db.connect());
+        readers.get(1).run("BEGIN");
+        for (int round = 0; round < 6; round++) {
+            Client reader = readers.get(round % 2);
+            if (round >= 2) {
+                assertEquals(
+                        "[[" + (6000 + 5 * round) + "]]",
+                        reader.outcome("UPDATE t SET n = 1 WHERE CURRENT OF c RETURNING id"));
+                reader.run("COMMIT AND CHAIN");
+            }
+            reader.run("DECLARE c CURSOR FOR SELECT * FROM t WHERE id >= 6000");
+            reader.run("FETCH c");
+            for (int move = 0; move < 5; move++) {
+                mover.run("UPDATE t SET id = id + 1 WHERE id >= 6000");
+            }
+        }
+        assertSame(node, field(node, "next"), "a cut node links to itself");
     }
 
     /** Stops the committer at the monitor of the log, which the scheduler cannot do. */

@@ -2,11 +2,14 @@ package org.tarndb.txn.statement;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.lang.ref.SoftReference;
+import java.lang.ref.WeakReference;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.commit.PendingCommit;
 import org.tarndb.txn.lock.LockKey;
 
@@ -18,6 +21,9 @@ import org.tarndb.txn.lock.LockKey;
  * <p>The log is a linked list. Statements, cursors and read snapshots refer to its confirmed part only softly, so that
  * they cannot fill the heap. A statement that has lost the list cannot continue if a key has changed meanwhile, and
  * otherwise takes a row with the same key for the newest version.
+ *
+ * <p>The list is cut once all transactions that could read its older part have ended. Otherwise one dead node in the
+ * heap's old generation would keep all later nodes alive in each young collection, which is known as nepotism.
  *
  * <p>A transaction that has locked a whole table records the table's lock key instead of each row. So do TRUNCATE and
  * a statement that rewrites the keys.
@@ -41,7 +47,16 @@ public final class KeyMoves {
         /** Null once {@code newKeys} reflects the outcome, because a commit retains whole versions. */
         private volatile @Nullable PendingCommit commit;
 
+        /** This node itself once the list has been cut here. */
         private volatile @Nullable Node next;
+
+        private @Nullable Node next() {
+            Node following = next;
+            if (following == this) {
+                throw TarnException.internal("key moves were read after the end of the transaction");
+            }
+            return following;
+        }
     }
 
     /** The position before the first commit that may be unconfirmed. */
@@ -53,12 +68,42 @@ public final class KeyMoves {
 
     private volatile SoftReference<Node> start = new SoftReference<>(head);
 
+    /** The node at which to cut the list next. */
+    @GuardedBy("this")
+    private WeakReference<Node> boundary = new WeakReference<>(null);
+
+    /** The number of open subscriptions that may have a position at or before the boundary. */
+    @GuardedBy("this")
+    private AtomicInteger olderSubscriptions = new AtomicInteger();
+
+    /** The number of all other open subscriptions. */
+    private volatile AtomicInteger newerSubscriptions = new AtomicInteger();
+
     /** The highest CSN that has changed a key, as opposed to deleting a row. */
     private volatile long lastMoveCsn;
 
-    /** Returns the start of the log for a statement that is about to choose its read version. */
-    SoftReference<Node> start() {
-        return start;
+    /** A transaction's source of positions in the log, which prevents a cut until it is closed. Not thread-safe. */
+    final class Subscription {
+        private @Nullable AtomicInteger count;
+
+        /** Returns the start of the log for a statement that is about to choose its read version. */
+        SoftReference<Node> start() {
+            while (count == null) {
+                count = newerSubscriptions;
+                count.incrementAndGet();
+                if (count != newerSubscriptions) {
+                    close(); // trim() may have found this count at zero and discarded it.
+                }
+            }
+            return start;
+        }
+
+        void close() {
+            if (count != null) {
+                count.decrementAndGet();
+                count = null;
+            }
+        }
     }
 
     /** Appends the moves of a prepared commit. Its version must not be visible yet. */
@@ -81,14 +126,26 @@ public final class KeyMoves {
 
     /** Removes the commits that have been confirmed or rolled back from the log of future statements. */
     synchronized void trim() {
+        Node removed = null;
         for (PendingCommit commit; (commit = head.commit) != null && commit.isDecided(); ) {
             if (!commit.isConfirmed()) {
                 head.newKeys = Map.of();
             }
             head.commit = null;
+            removed = head;
             head = Objects.requireNonNull(head.next);
         }
         start = new SoftReference<>(head);
+        if (removed != null && olderSubscriptions.get() == 0) {
+            Node cutPoint = boundary.get();
+            if (cutPoint != null) {
+                cutPoint.next = cutPoint;
+            }
+            boundary = new WeakReference<>(removed);
+            olderSubscriptions = newerSubscriptions;
+            // The new start must be visible first, so that a newer subscription cannot get the old one.
+            newerSubscriptions = new AtomicInteger();
+        }
     }
 
     /** One reader's access to the log. Not thread-safe. */
@@ -146,7 +203,7 @@ public final class KeyMoves {
 
         /** Returns a position before which the row has not moved since the read version. */
         Node find(LockKey row, long readCsn) {
-            for (Node next; (next = end.next) != null && firstMoves.size() + end.newKeys.size() <= MAX_KEYS; ) {
+            for (Node next; (next = end.next()) != null && firstMoves.size() + end.newKeys.size() <= MAX_KEYS; ) {
                 if (end.csn > readCsn) {
                     end.newKeys.keySet().forEach(key -> firstMoves.putIfAbsent(key, end));
                 }
@@ -173,7 +230,7 @@ public final class KeyMoves {
 
         /** Follows a row, which need not be locked, through the commits up to a CSN. */
         byte @Nullable [] follow(LockKey row, long lastCsn) {
-            for (Node next; (next = position.next) != null; ) {
+            for (Node next; (next = position.next()) != null; ) {
                 PendingCommit commit = position.commit;
                 boolean applies = position.csn > readCsn
                         && position.csn <= lastCsn

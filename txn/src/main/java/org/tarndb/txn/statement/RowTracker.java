@@ -42,9 +42,9 @@ public final class RowTracker {
     private int indexedEnd;
     private @Nullable Map<LockKey, byte[]> lastIndexed;
 
-    RowTracker(TransactionState transaction, List<Map<LockKey, byte[]>> ownMoves) {
+    RowTracker(TransactionState transaction, SoftReference<KeyMoves.Node> start, List<Map<LockKey, byte[]>> ownMoves) {
         this.transaction = transaction;
-        this.start = transaction.context().keyMoves.start();
+        this.start = start;
         this.ownMoves = ownMoves;
         this.firstOwnMove = ownMoves.size();
         this.indexedEnd = firstOwnMove;

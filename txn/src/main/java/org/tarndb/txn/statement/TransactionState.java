@@ -108,6 +108,7 @@ public final class TransactionState extends ActiveTransaction {
     /** This transaction's primary key changes and deletions, in batches of simultaneous moves. */
     private List<Map<LockKey, byte[]>> keyMoves = NO_MOVES;
 
+    private final KeyMoves.Subscription keyMovesSubscription;
     private NotificationQueue.@Nullable Batch notifications;
     private long keyMoveBytes;
     private boolean tracksRows;
@@ -139,6 +140,7 @@ public final class TransactionState extends ActiveTransaction {
         this.readOnly = readOnly;
         this.evaluator = evaluator;
         this.memory = new TransactionMemory(context.memory);
+        this.keyMovesSubscription = context.keyMoves.new Subscription();
     }
 
     private void throwIfStatementCancelled() {
@@ -483,7 +485,7 @@ public final class TransactionState extends ActiveTransaction {
 
     /** Returns the version for an attempt to run a writing statement. A READ COMMITTED restart reads the tip. */
     public DatabaseVersion versionForAttempt(boolean restart) {
-        Objects.requireNonNull(frame).keyMovesStart = context.keyMoves.start();
+        Objects.requireNonNull(frame).keyMovesStart = keyMovesSubscription.start();
         return restart && isolation == IsolationLevel.READ_COMMITTED ? context.pipeline.tipFor(this) : versionToRead();
     }
 
@@ -561,7 +563,7 @@ public final class TransactionState extends ActiveTransaction {
     /** Starts following the rows of a cursor that is about to choose its read version. */
     public RowTracker trackRows() {
         tracksRows = true;
-        return new RowTracker(this, ownKeyMoves());
+        return new RowTracker(this, keyMovesSubscription.start(), ownKeyMoves());
     }
 
     private List<Map<LockKey, byte[]>> ownKeyMoves() {
@@ -603,7 +605,7 @@ public final class TransactionState extends ActiveTransaction {
         }
         DatabaseVersion version = snapshot;
         if (version == null) {
-            SoftReference<KeyMoves.Node> start = context.keyMoves.start();
+            SoftReference<KeyMoves.Node> start = readOnly ? null : keyMovesSubscription.start();
             version = context.pipeline.confirmed();
             setSnapshot(version);
             snapshotMoves = readOnly ? null : context.keyMoves.new Reader(start, version.csn());
@@ -939,6 +941,7 @@ public final class TransactionState extends ActiveTransaction {
     /** Releases the memory of a transaction that has ended. */
     public void releaseMemory() {
         memory.release();
+        keyMovesSubscription.close();
         if (!keyMoves.isEmpty()) {
             keyMoves.clear();
             context.keyMoves.trim();
