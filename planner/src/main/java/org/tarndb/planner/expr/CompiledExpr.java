@@ -38,6 +38,10 @@ public abstract class CompiledExpr {
 
     CompiledExpr(Expr source) {
         this.source = source;
+        if (source instanceof ColumnRef) { // Avoids three traversals for each column of a wide projection.
+            largeValues = Boolean.FALSE;
+            sensitivity = Sensitivity.NEVER;
+        }
     }
 
     /** Returns the expression that was compiled. */

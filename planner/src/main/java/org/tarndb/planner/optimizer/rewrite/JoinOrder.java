@@ -41,7 +41,7 @@ public final class JoinOrder {
     public RelNode apply(RelNode rel) {
         cancellation.throwIfCancelled();
         if (rel instanceof Join join && isReorderable(rel)) {
-            if (join.getLeft() instanceof Join && extendsOneRow(join)) {
+            if (join.getLeft() instanceof Join && (extendsOneRow(join) || keepsRowCount(join))) {
                 return keepOrder(join);
             }
             int inputs = countInputs(rel);
@@ -65,6 +65,13 @@ public final class JoinOrder {
         return join.getLeft() instanceof Join left
                 ? ColumnFacts.hasSingleMatches(left) && extendsOneRow(left)
                 : !isReorderable(join.getLeft()) && ColumnFacts.isUnique(join.getLeft(), ImmutableBitSet.of());
+    }
+
+    /** Returns whether all joins are left joins with at most one match. Every order then has the same row counts. */
+    private static boolean keepsRowCount(Join join) {
+        return join.getJoinType() == JoinRelType.LEFT
+                && (join.getLeft() instanceof Join left ? keepsRowCount(left) : !isReorderable(join.getLeft()))
+                && ColumnFacts.hasSingleMatches(join);
     }
 
     private RelNode keepOrder(Join join) {
@@ -153,9 +160,20 @@ public final class JoinOrder {
             }
         }
 
-        /** A join tree over a bit mask of inputs. A leaf has null children. */
+        /**
+         * A join tree over a bit mask of inputs. A leaf has null children.
+         *
+         * @param neighbors the bit mask of the inputs that share an edge with any of its inputs
+         * @param ownCost the part of the cost that is not due to its children
+         */
         private record Tree(
-                long inputs, @Nullable Tree left, @Nullable Tree right, double rows, double cost) {}
+                long inputs,
+                long neighbors,
+                @Nullable Tree left,
+                @Nullable Tree right,
+                double rows,
+                double cost,
+                double ownCost) {}
 
         JoinGraph(RowEstimator estimator, UnaryOperator<RelNode> optimizeInput) {
             this.estimator = estimator;
@@ -294,7 +312,13 @@ public final class JoinOrder {
         }
 
         private Tree leaf(int input) {
-            return new Tree(1L << input, null, null, Math.max(1, estimator.rows(inputs.get(input).rel)), 0);
+            long set = 1L << input;
+            long neighbors = 0;
+            for (int i = 0; i < edges.size(); i++) {
+                long ends = edges.get(i).inputs;
+                neighbors |= (ends & set) == 0 ? 0 : ends;
+            }
+            return new Tree(set, neighbors, null, null, Math.max(1, estimator.rows(inputs.get(input).rel)), 0, 0);
         }
 
         /** Returns the join of two trees, or null if it would change the result or cost more than a limit. */
@@ -308,15 +332,26 @@ public final class JoinOrder {
             }
             double rows = left.rows * (dependency == null ? right.rows : dependency.factor);
             boolean connected = dependency != null;
-            for (int i = 0; i < edges.size(); i++) {
+            boolean mayHaveEdges = connected || (left.neighbors & right.inputs) != 0;
+            for (int i = 0; mayHaveEdges && i < edges.size(); i++) {
                 Edge edge = edges.get(i);
                 if (edge.appliesAt(left, right, dependency != null)) {
                     rows *= edge.selectivity;
                     connected = true;
                 }
             }
-            double cost = left.cost + right.cost + rows + (connected ? 0 : rows);
-            return cost > maxCost ? null : new Tree(left.inputs | right.inputs, left, right, Math.max(1, rows), cost);
+            double ownCost = connected ? rows : 2 * rows;
+            double cost = left.cost + right.cost + ownCost;
+            return cost > maxCost
+                    ? null
+                    : new Tree(
+                            left.inputs | right.inputs,
+                            left.neighbors | right.neighbors,
+                            left,
+                            right,
+                            Math.max(1, rows),
+                            cost,
+                            ownCost);
         }
 
         /** Returns the best tree, ignoring the subtrees that cost more than a known one. */
@@ -374,7 +409,10 @@ public final class JoinOrder {
         /** Adds a tree, and its possible join with each earlier one. */
         private void addTree(Tree tree, List<Tree> trees, List<Tree> joins) {
             for (int i = 0; i < trees.size(); i++) {
-                Tree joined = join(trees.get(i), tree, Double.POSITIVE_INFINITY);
+                // A new join stays on the left, so that a lookup in the next table needs no reordering of columns.
+                Tree joined = tree.left == null
+                        ? join(trees.get(i), tree, Double.POSITIVE_INFINITY)
+                        : join(tree, trees.get(i), Double.POSITIVE_INFINITY);
                 if (joined != null) {
                     joins.add(joined);
                 }
@@ -384,18 +422,14 @@ public final class JoinOrder {
 
         /** Compares a join with an earlier one. On a tie, the one with the oldest tree is better. */
         private static boolean isBetter(Tree join, Tree earlier, List<Tree> trees) {
-            if (incrementalCost(join) != incrementalCost(earlier)) {
-                return incrementalCost(join) < incrementalCost(earlier);
+            if (join.ownCost != earlier.ownCost) {
+                return join.ownCost < earlier.ownCost;
             }
             int oldest = 0;
             while ((trees.get(oldest).inputs & (join.inputs | earlier.inputs)) == 0) {
                 oldest++;
             }
             return (trees.get(oldest).inputs & earlier.inputs) == 0;
-        }
-
-        private static double incrementalCost(Tree tree) {
-            return tree.cost - (tree.left == null ? 0 : tree.left.cost) - (tree.right == null ? 0 : tree.right.cost);
         }
 
         /** A reordered join and, for each of its fields, the field index in the original join. */

@@ -15,6 +15,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.tarndb.planner.exec.Explainer;
 
 /**
@@ -33,6 +35,8 @@ class JoinWorkTest {
         blocks.addAll(List.of(
                 Files.readString(Path.of("src/test/scripts/plans/joins.txt")).split("\n\n")));
         Stream.of(blocks.remove(0).split(";")).forEach(tarn::run);
+        tarn.run("CREATE TABLE link (id int PRIMARY KEY, successor int UNIQUE)");
+        tarn.run("INSERT INTO link SELECT n, n + 1 FROM generate_series(1, 2000) n");
     }
 
     @AfterAll
@@ -43,6 +47,20 @@ class JoinWorkTest {
     @TestFactory
     Stream<DynamicTest> readsFewRows() {
         return blocks.stream().map(block -> DynamicTest.dynamicTest(block, () -> check(block)));
+    }
+
+    /** The query has too many tables for the exhaustive search, and starts from more than one row. */
+    @ParameterizedTest
+    @CsvSource({"JOIN, 0", "LEFT JOIN, 0", "JOIN, 19"})
+    void followsLongChainWithoutReorderingColumns(String join, int filtered) {
+        StringBuilder sql = new StringBuilder("SELECT t0.id, t19.id FROM link t0");
+        for (int t = 1; t < 20; t++) {
+            sql.append(" " + join + " link t" + t + " ON t" + t + ".id = t" + (t - 1) + ".successor");
+        }
+        sql.append(" WHERE t" + filtered + ".id IN (" + (filtered + 1) + ", " + (filtered + 2) + ") ORDER BY 1");
+        check(sql.toString(), 2 * 20, "[[1, 20], [2, 21]]");
+        List<String> plan = Explainer.explain(tarn.plan(sql.toString()).plan());
+        assertTrue(plan.stream().filter(line -> line.contains("Project")).count() <= 2, String.join("\n", plan));
     }
 
     private void check(String block) {
