@@ -25,8 +25,8 @@ import org.openjdk.jmh.annotations.Warmup;
 /** A benchmark of lookups, inserts and DROP TABLE in an in-memory table of 200,000 rows, with and without partitions. */
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.MICROSECONDS)
-@Warmup(iterations = 6, time = 1)
-@Measurement(iterations = 4, time = 1)
+@Warmup(iterations = 15, time = 1)
+@Measurement(iterations = 10, time = 1)
 @Fork(
         value = 1,
         jvmArgsAppend = {"-Xms2g", "-Xmx2g"})

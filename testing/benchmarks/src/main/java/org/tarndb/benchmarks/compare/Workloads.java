@@ -147,18 +147,22 @@ final class Workloads {
                                         .get(bit))
                                 .collect(Collectors.joining("", "a.amount", ""))));
         firstExecutions("New literals", number -> query(number, "a.amount"));
-        firstExecutions("New join of 9 tables", number -> chain(number, 9, "JOIN", "@.id, @.category"));
+        firstExecutions("New join of 9 tables", number -> chain(number, 9, "JOIN", "@.id, @.category", "= " + number));
         firstExecutions(
                 "New join of 25 tables",
-                number -> chain(number, 25, "LEFT JOIN", "@.id, @.code, @.category, @.amount, @.note"));
+                number -> chain(number, 25, "LEFT JOIN", "@.id, @.code, @.category, @.amount, @.note", "= " + number));
+        firstExecutions("New join of 25 tables, keys only", number -> chain(number, 25, "JOIN", "@.id", "= " + number));
+        firstExecutions(
+                "New join of 25 tables, one page",
+                number -> chain(number, 25, "JOIN", "@.id, @.category", "> " + number + " ORDER BY 1 LIMIT 5"));
     }
 
     private static String query(int number, String expression) {
         return String.format(Locale.ROOT, QUERY_SHAPES.get(number % QUERY_SHAPES.size()), expression, number);
     }
 
-    /** Returns a query that follows primary keys from one row, as an ORM does. Its aliases make it new. */
-    private static String chain(int number, int tables, String join, String columns) {
+    /** Returns a query that follows primary keys from one table, as an ORM does. Its aliases make it new. */
+    private static String chain(int number, int tables, String join, String columns, String keyCondition) {
         StringJoiner outputs = new StringJoiner(", ", "SELECT ", " FROM ");
         StringJoiner from = new StringJoiner(" " + join + " ");
         String prefix = "t" + number + "_";
@@ -167,7 +171,7 @@ final class Workloads {
             from.add("item " + prefix + t
                     + (t == 0 ? "" : " ON " + prefix + t + ".id = " + prefix + (t - 1) + ".category"));
         }
-        return outputs + from.toString() + " WHERE " + prefix + "0.id = " + number;
+        return outputs + from.toString() + " WHERE " + prefix + "0.id " + keyCondition;
     }
 
     /** Reports the mean time of 200 distinct statements, after 200 others. */
