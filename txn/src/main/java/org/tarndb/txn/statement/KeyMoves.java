@@ -72,37 +72,40 @@ public final class KeyMoves {
     @GuardedBy("this")
     private WeakReference<Node> boundary = new WeakReference<>(null);
 
-    /** The number of open subscriptions that may have a position at or before the boundary. */
+    /** The transactions that may have a position at or before the boundary. */
     @GuardedBy("this")
-    private AtomicInteger olderSubscriptions = new AtomicInteger();
+    private Subscribers older = new Subscribers();
 
-    /** The number of all other open subscriptions. */
-    private volatile AtomicInteger newerSubscriptions = new AtomicInteger();
+    /** All other transactions that read the log. */
+    private volatile Subscribers newer = new Subscribers();
 
     /** The highest CSN that has changed a key, as opposed to deleting a row. */
     private volatile long lastMoveCsn;
 
-    /** A transaction's source of positions in the log, which prevents a cut until it is closed. Not thread-safe. */
-    final class Subscription {
-        private @Nullable AtomicInteger count;
+    /** Transactions that subscribed in the same period. They share one object, so subscribing allocates nothing. */
+    final class Subscribers {
+        private final AtomicInteger count = new AtomicInteger();
 
         /** Returns the start of the log for a statement that is about to choose its read version. */
         SoftReference<Node> start() {
-            while (count == null) {
-                count = newerSubscriptions;
-                count.incrementAndGet();
-                if (count != newerSubscriptions) {
-                    close(); // trim() may have found this count at zero and discarded it.
-                }
-            }
             return start;
         }
 
-        void close() {
-            if (count != null) {
-                count.decrementAndGet();
-                count = null;
+        /** Removes a transaction, which must no longer use its positions. */
+        void unsubscribe() {
+            count.decrementAndGet();
+        }
+    }
+
+    /** Keeps the positions that a transaction obtains from the result valid until it unsubscribes. */
+    Subscribers subscribe() {
+        while (true) {
+            Subscribers joined = newer;
+            joined.count.incrementAndGet();
+            if (joined == newer) {
+                return joined;
             }
+            joined.unsubscribe(); // trim() may have found the count at zero and discarded it.
         }
     }
 
@@ -136,15 +139,15 @@ public final class KeyMoves {
             head = Objects.requireNonNull(head.next);
         }
         start = new SoftReference<>(head);
-        if (removed != null && olderSubscriptions.get() == 0) {
+        if (removed != null && older.count.get() == 0) {
             Node cutPoint = boundary.get();
             if (cutPoint != null) {
                 cutPoint.next = cutPoint;
             }
             boundary = new WeakReference<>(removed);
-            olderSubscriptions = newerSubscriptions;
+            older = newer;
             // The new start must be visible first, so that a newer subscription cannot get the old one.
-            newerSubscriptions = new AtomicInteger();
+            newer = new Subscribers();
         }
     }
 

@@ -108,7 +108,7 @@ public final class TransactionState extends ActiveTransaction {
     /** This transaction's primary key changes and deletions, in batches of simultaneous moves. */
     private List<Map<LockKey, byte[]>> keyMoves = NO_MOVES;
 
-    private final KeyMoves.Subscription keyMovesSubscription;
+    private KeyMoves.@Nullable Subscribers subscribers;
     private NotificationQueue.@Nullable Batch notifications;
     private long keyMoveBytes;
     private boolean tracksRows;
@@ -140,7 +140,6 @@ public final class TransactionState extends ActiveTransaction {
         this.readOnly = readOnly;
         this.evaluator = evaluator;
         this.memory = new TransactionMemory(context.memory);
-        this.keyMovesSubscription = context.keyMoves.new Subscription();
     }
 
     private void throwIfStatementCancelled() {
@@ -485,7 +484,7 @@ public final class TransactionState extends ActiveTransaction {
 
     /** Returns the version for an attempt to run a writing statement. A READ COMMITTED restart reads the tip. */
     public DatabaseVersion versionForAttempt(boolean restart) {
-        Objects.requireNonNull(frame).keyMovesStart = keyMovesSubscription.start();
+        Objects.requireNonNull(frame).keyMovesStart = readKeyMoves();
         return restart && isolation == IsolationLevel.READ_COMMITTED ? context.pipeline.tipFor(this) : versionToRead();
     }
 
@@ -563,7 +562,15 @@ public final class TransactionState extends ActiveTransaction {
     /** Starts following the rows of a cursor that is about to choose its read version. */
     public RowTracker trackRows() {
         tracksRows = true;
-        return new RowTracker(this, keyMovesSubscription.start(), ownKeyMoves());
+        return new RowTracker(this, readKeyMoves(), ownKeyMoves());
+    }
+
+    /** Returns the current start of the log, which stays valid until the transaction ends. */
+    private SoftReference<KeyMoves.Node> readKeyMoves() {
+        if (subscribers == null) {
+            subscribers = context.keyMoves.subscribe();
+        }
+        return subscribers.start();
     }
 
     private List<Map<LockKey, byte[]>> ownKeyMoves() {
@@ -605,7 +612,7 @@ public final class TransactionState extends ActiveTransaction {
         }
         DatabaseVersion version = snapshot;
         if (version == null) {
-            SoftReference<KeyMoves.Node> start = readOnly ? null : keyMovesSubscription.start();
+            SoftReference<KeyMoves.Node> start = readOnly ? null : readKeyMoves();
             version = context.pipeline.confirmed();
             setSnapshot(version);
             snapshotMoves = readOnly ? null : context.keyMoves.new Reader(start, version.csn());
@@ -941,7 +948,10 @@ public final class TransactionState extends ActiveTransaction {
     /** Releases the memory of a transaction that has ended. */
     public void releaseMemory() {
         memory.release();
-        keyMovesSubscription.close();
+        if (subscribers != null) {
+            subscribers.unsubscribe();
+            subscribers = null;
+        }
         if (!keyMoves.isEmpty()) {
             keyMoves.clear();
             context.keyMoves.trim();
