@@ -716,6 +716,13 @@
           </configuration>
           <executions>
             <execution>
+              <id>invalidate</id>
+              <phase>process-sources</phase>
+              <goals>
+                <goal>invalidate</goal>
+              </goals>
+            </execution>
+            <execution>
               <phase>compile</phase>
               <goals>
                 <goal>desugar</goal>

@@ -7,6 +7,28 @@
   <goalPrefix>desugar</goalPrefix>
   <mojos>
     <mojo>
+      <goal>invalidate</goal>
+      <implementation>org.tarndb.desugar.InvalidateMojo</implementation>
+      <language>java</language>
+      <instantiationStrategy>per-lookup</instantiationStrategy>
+      <requiresDependencyResolution>compile</requiresDependencyResolution>
+      <threadSafe>true</threadSafe>
+      <parameters>
+        <parameter>
+          <name>classes</name>
+          <type>java.io.File</type>
+        </parameter>
+        <parameter>
+          <name>classpath</name>
+          <type>java.util.List</type>
+        </parameter>
+      </parameters>
+      <configuration>
+        <classes default-value="${project.build.outputDirectory}"/>
+        <classpath default-value="${project.compileClasspathElements}"/>
+      </configuration>
+    </mojo>
+    <mojo>
       <goal>desugar</goal>
       <implementation>org.tarndb.desugar.DesugarMojo</implementation>
       <language>java</language>

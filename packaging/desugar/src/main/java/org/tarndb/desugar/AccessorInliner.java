@@ -72,28 +72,10 @@ final class AccessorInliner {
                         method.instructions.set(call, new FieldInsnNode(GETFIELD, call.owner, field.name, field.desc));
                         changed = true;
                     }
-                } else if (instruction instanceof FieldInsnNode read
-                        && read.getOpcode() == GETFIELD
-                        && isStale(read, caller, classes)) {
-                    throw new IllegalStateException(
-                            caller.name + " was built for an older " + read.owner + "; run mvn clean");
                 }
             }
         }
         return changed;
-    }
-
-    /** Returns whether a field is hidden or gone. Maven does not notice that another module was rebuilt separately. */
-    private static boolean isStale(
-            FieldInsnNode read, ClassNode caller, Function<String, @Nullable ClassNode> classes) {
-        ClassNode owner = packageOf(read.owner).equals(packageOf(caller.name)) ? null : classes.apply(read.owner);
-        return owner != null
-                && owner.fields.stream()
-                        .filter(field -> field.name.equals(read.name))
-                        .map(field -> (field.access & (ACC_PUBLIC | ACC_PROTECTED)) == 0)
-                        .findAny()
-                        .orElse(owner.superName.equals("java/lang/Object")
-                                || owner.superName.equals("java/lang/Record"));
     }
 
     private static boolean isVisible(FieldNode field, String owner, String caller) {

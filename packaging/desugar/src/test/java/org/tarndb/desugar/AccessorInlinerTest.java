@@ -1,7 +1,6 @@
 package org.tarndb.desugar;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.io.IOException;
 import java.net.URL;
@@ -14,8 +13,6 @@ import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.MethodInsnNode;
@@ -83,23 +80,6 @@ class AccessorInlinerTest {
                         .filter(call -> call.owner.startsWith("org/tarndb/") && !call.name.equals("<init>"))
                         .map(call -> call.name)
                         .toList());
-    }
-
-    @ParameterizedTest
-    @CsvSource({"return count;, return count + 1;", "count;, total;"})
-    void rejectsModuleThatHasInlinedAnOlderAccessor(String before, String after) throws Exception {
-        buildAndRun(root, true);
-        Path library = compile(root, "Library", LIBRARY.replace(before, after));
-        try (URLClassLoader dependencies =
-                new URLClassLoader(new URL[] {library.toUri().toURL()}, null)) {
-            Desugarer.run(library, dependencies, type -> false);
-            Exception error = assertThrows(
-                    IllegalStateException.class,
-                    () -> Desugarer.run(root.resolve("Client"), dependencies, type -> false));
-            assertEquals(
-                    "org/tarndb/client/Client was built for an older org/tarndb/library/Library$Counter; run mvn clean",
-                    error.getMessage());
-        }
     }
 
     private static Object buildAndRun(Path directory, boolean rewrites) throws Exception {
