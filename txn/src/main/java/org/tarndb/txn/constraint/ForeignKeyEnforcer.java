@@ -309,7 +309,7 @@ public final class ForeignKeyEnforcer {
                 return mapping;
             }
             mappings.remove(id);
-            return mappingIn(catalog, id, mapping.referenced().id());
+            return mappingIn(catalog, id, catalog.table(mapping.referenced().id()));
         });
     }
 
@@ -364,7 +364,7 @@ public final class ForeignKeyEnforcer {
         SortedStore rows =
                 statement.changes().writeSet().changesOf(mapping.referencing().id());
         deferredReferences.drain(mapping, rowKey -> {
-            byte[] key = keyIn(mapping, false, rows.get(rowKey));
+            byte[] key = referenceOf(mapping, rows.get(rowKey));
             if (key != null) {
                 addCheck(addedReferences, mapping, key);
             }
@@ -442,13 +442,17 @@ public final class ForeignKeyEnforcer {
         new DeferredChecks(statement, true).drain(mapping, key -> checks.requireUnreferenced(mapping, key, false));
     }
 
-    /** Returns the key that a referenced row has, or that a referencing row refers to, or null. */
-    private byte @Nullable [] keyIn(ForeignKeyMapping mapping, boolean referenced, byte @Nullable [] row) {
-        if (row == null || row == WriteSet.DELETED) {
-            return null;
-        }
-        return referenced
-                ? mapping.keyOf(statement.values().attachKeys(mapping.referenced(), row))
+    /** Returns the key that a stored row of the referenced table, or of one of its partitions, has, or null. */
+    private byte @Nullable [] keyOf(ForeignKeyMapping mapping, TableDef table, byte @Nullable [] row) {
+        return row == null || row == WriteSet.DELETED
+                ? null
+                : mapping.keyOf(asReferenced(mapping, table, statement.values().attachKeys(table, row)));
+    }
+
+    /** Returns the key that a stored row references, or null. */
+    private byte @Nullable [] referenceOf(ForeignKeyMapping mapping, byte @Nullable [] row) {
+        return row == null || row == WriteSet.DELETED
+                ? null
                 : mapping.referencedBy(statement.values().attachKeys(mapping.referencing(), row));
     }
 
@@ -459,7 +463,7 @@ public final class ForeignKeyEnforcer {
         SortedStore before = keysBefore(mapping, changed);
         Cursor<byte[]> rows = changed.cursor(KeyRange.all());
         while (rows.next()) {
-            byte[] key = keyIn(mapping, false, rows.value());
+            byte[] key = referenceOf(mapping, rows.value());
             if (key != null && before.get(key) == null) {
                 addCheck(addedReferences, mapping, key);
             }
@@ -490,12 +494,14 @@ public final class ForeignKeyEnforcer {
         long tableId = table.id();
         DatabaseVersion tip = statement.tip();
         TableVersion before = tip.table(tableId);
-        if (before == null) {
+        TableDef tableBefore = tip.catalog().table(tableId);
+        if (before == null || tableBefore == null) {
             return;
         }
-        ForeignKeyMapping mappingBefore = mappingIn(tip.catalog(), mapping.key().id(), tableId);
+
+        ForeignKeyMapping mappingBefore = mappingIn(tip.catalog(), mapping.key().id(), tableBefore);
         if (mappingBefore == null || writeSet.hasOwnBase(tableId)) {
-            // The foreign key is new or references an ancestor, or the write set lacks the removed keys.
+            // The transaction's own DDL hides the removed keys. Other writers never lock or scan a table here.
             statement.lock(LockKey.table(mapping.referencing().id()), LockMode.SHARE);
             ForeignKeyMapping locked = lockTables(mapping);
             if (locked != null) {
@@ -505,18 +511,22 @@ public final class ForeignKeyEnforcer {
         }
         Cursor<byte[]> rows = writeSet.changesOf(tableId).cursor(KeyRange.all());
         while (rows.next()) {
-            byte[] oldKey = keyIn(mappingBefore, true, before.rows().get(rows.key()));
-            byte[] newKey = keyIn(mapping, true, rows.value());
+            byte[] oldKey = keyOf(mappingBefore, tableBefore, before.rows().get(rows.key()));
+            byte[] newKey = keyOf(mapping, table, rows.value());
             if (oldKey != null && !Arrays.equals(oldKey, newKey)) {
                 // The row may have been updated before an online build made its columns a key.
-                statement.lockKey(mapping.referenced(), LockKey.row(tableId, rows.key()), LockMode.KEY_WRITE);
+                statement.lockKey(table, LockKey.row(tableId, rows.key()), LockMode.KEY_WRITE);
                 addCheck(removedKeys, mapping, oldKey);
             }
         }
     }
 
-    private static @Nullable ForeignKeyMapping mappingIn(Catalog catalog, long foreignKeyId, long referencedId) {
-        for (ForeignKeyReference reference : catalog.referencesTo(referencedId)) {
+    private static @Nullable ForeignKeyMapping mappingIn(
+            Catalog catalog, long foreignKeyId, @Nullable TableDef referenced) {
+        if (referenced == null) {
+            return null;
+        }
+        for (ForeignKeyReference reference : catalog.referencesToRowsOf(referenced)) {
             if (reference.key().id() == foreignKeyId) {
                 return ForeignKeyMapping.of(catalog, reference);
             }

@@ -51,7 +51,7 @@ final class ForeignKeyMapping {
         this.referencedIndex = index(referenced, key.referencedIndexId());
         this.referencedCodec = referencedIndex == null ? referenced.keyCodec() : referencedIndex.codec();
         this.referencingCodec = new ReferenceCodec(referencing, key, referencedCodec);
-        this.supportingIndex = index(referencing, key.supportingIndexId());
+        this.supportingIndex = index(referencing, SupportingIndex.forLookups(referencing, key));
         this.supportingCodec = supportingIndex == null ? referencing.keyCodec() : supportingIndex.codec();
     }
 

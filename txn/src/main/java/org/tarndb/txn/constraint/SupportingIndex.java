@@ -27,13 +27,32 @@ public final class SupportingIndex {
             return OptionalLong.of(ForeignKeyDef.PRIMARY_KEY);
         }
         for (IndexDef index : table.indexes()) {
-            List<Integer> ordinals =
-                    index.columns().stream().map(table::orderedColumn).toList();
-            if (index.coversAllRows() && !index.isOwnedByForeignKey() && startsWith(ordinals, columns)) {
+            if (!index.isOwnedByForeignKey() && supports(table, index, columns)) {
                 return OptionalLong.of(index.id());
             }
         }
         return OptionalLong.empty();
+    }
+
+    /**
+     * Returns the ID of the index that a foreign key's lookups use. While its own index is being built, this is any
+     * suitable one, such as that of the key that it replaces, because a lookup scans the rows that lack entries.
+     */
+    static long forLookups(TableDef table, ForeignKeyDef key) {
+        IndexDef own = table.index(key.supportingIndexId());
+        if (own != null && !own.isActive()) {
+            for (IndexDef index : table.indexes()) {
+                if (supports(table, index, key.columns())) {
+                    return index.id();
+                }
+            }
+        }
+        return key.supportingIndexId();
+    }
+
+    private static boolean supports(TableDef table, IndexDef index, List<Integer> columns) {
+        return index.coversAllRows()
+                && startsWith(index.columns().stream().map(table::orderedColumn).toList(), columns);
     }
 
     /**
