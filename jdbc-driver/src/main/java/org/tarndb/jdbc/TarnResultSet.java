@@ -58,7 +58,7 @@ final class TarnResultSet implements ResultSet, JdbcWrapper {
 
     private boolean exhausted;
 
-    /** Whether {@link #isBeforeFirst()} has already fetched the first row. */
+    /** Whether the first row has been fetched, but the cursor is still before it. */
     private boolean peeked;
 
     private int fetchSize;
@@ -145,12 +145,34 @@ final class TarnResultSet implements ResultSet, JdbcWrapper {
         }
     }
 
+    /**
+     * Runs a streaming query up to its first row, so that its execution takes the time and reports the errors. Closes
+     * the rows if it fails. The caller must hold the session lock.
+     */
+    void start() {
+        try {
+            if (rows.isStreaming()) {
+                peek();
+            }
+        } catch (RuntimeException | Error e) {
+            rows.close();
+            throw e;
+        }
+    }
+
+    private boolean peek() {
+        if (position == 0 && !exhausted && !peeked) {
+            peeked = advance();
+        }
+        return peeked;
+    }
+
     private boolean advance() {
+        cancellation.throwIfCancelled();
         if (peeked) {
             peeked = false;
             return true;
         }
-        cancellation.throwIfCancelled();
         if ((maxRows == 0 || position < maxRows) && rows.next()) {
             return true;
         }
@@ -238,10 +260,7 @@ final class TarnResultSet implements ResultSet, JdbcWrapper {
             if (buffer != null) {
                 return position == 0 && buffer.size() > 0;
             }
-            if (position == 0 && !exhausted && !peeked) {
-                peeked = advance();
-            }
-            return peeked;
+            return peek();
         } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
             throw report(SqlErrors.of(e));
         } finally {

@@ -179,7 +179,10 @@ class TarnStatement implements Statement, JdbcWrapper, JobWatcher, CopyStreams {
         if (rows != null) {
             ResultLayout columns = ResultLayout.of(connection, rows.columns(), layout);
             layout = columns;
-            resultSet = new TarnResultSet(connection, this, rows, columns, maxRows, scrollable, current, tookEffect);
+            TarnResultSet opened =
+                    new TarnResultSet(connection, this, rows, columns, maxRows, scrollable, current, tookEffect);
+            opened.start();
+            resultSet = opened;
             if (holdability == ResultSet.CLOSE_CURSORS_AT_COMMIT) {
                 connection.closeWithTransaction(resultSet);
             }

@@ -39,6 +39,15 @@ class ResultSetTest {
         connection.close();
     }
 
+    /** As with pgjdbc, a query runs even if its rows are never read. */
+    @Test
+    void executionReportsErrorOfFirstRow() throws Exception {
+        assertState("22012", () -> statement.execute("SELECT sum(1 / (id - 3)) FROM t"));
+        assertNull(statement.getResultSet());
+        statement.execute("SET statement_timeout = 20");
+        assertState("57014", () -> statement.executeQuery("SELECT pg_sleep(600)"));
+    }
+
     @Test
     void gettersRequireCurrentRow() throws Exception {
         ResultSet rows = statement.executeQuery("SELECT id FROM t");
