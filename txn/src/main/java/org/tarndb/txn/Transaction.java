@@ -240,7 +240,7 @@ public final class Transaction {
         } catch (TarnException e) {
             if (e.code() == ErrorCode.SCHEMA_CHANGED) {
                 // The catalog changes conflict with a commit, so no later statement could be planned.
-                throw rollBackIfFatal(e);
+                throw rollBackIfFatal(e, Cancellation.never());
             }
             throw e;
         }
@@ -257,7 +257,7 @@ public final class Transaction {
         try {
             awaitDependencies(cancellation);
         } catch (TarnException e) {
-            throw rollBackIfFatal(e);
+            throw rollBackIfFatal(e, cancellation);
         }
         return state.viewForReading(state.versionToRead());
     }
@@ -387,7 +387,7 @@ public final class Transaction {
         try {
             state.migration().beforeLock(cancellation);
         } catch (TarnException e) {
-            throw rollBackIfFatal(e);
+            throw rollBackIfFatal(e, cancellation);
         }
     }
 
@@ -436,7 +436,7 @@ public final class Transaction {
                 view().catalog().partitionsOf(table).forEach(partition -> open(partition, cancellation));
             }
         } catch (TarnException e) {
-            throw rollBackIfFatal(e);
+            throw rollBackIfFatal(e, cancellation);
         }
     }
 
@@ -449,7 +449,7 @@ public final class Transaction {
         try {
             return state.migration().open(sequence, changes, cancellation);
         } catch (TarnException e) {
-            throw rollBackIfFatal(e);
+            throw rollBackIfFatal(e, cancellation);
         }
     }
 
@@ -458,7 +458,7 @@ public final class Transaction {
         try {
             state.migration().onErrorCaught(error, cancellation);
         } catch (TarnException e) {
-            throw rollBackIfFatal(e);
+            throw rollBackIfFatal(e, cancellation);
         }
     }
 
@@ -467,7 +467,7 @@ public final class Transaction {
         try {
             state.migration().openDefinition(object, isUsed, cancellation);
         } catch (TarnException e) {
-            throw rollBackIfFatal(e);
+            throw rollBackIfFatal(e, cancellation);
         }
     }
 
@@ -476,7 +476,7 @@ public final class Transaction {
         try {
             state.migration().afterCall(routine, failure);
         } catch (TarnException e) {
-            throw rollBackIfFatal(e);
+            throw rollBackIfFatal(e, Cancellation.never());
         }
     }
 
@@ -588,9 +588,9 @@ public final class Transaction {
             if (!inMigration) {
                 state.migration().onDdlUndone();
             }
-            throw rollBackIfFatal(e);
+            throw rollBackIfFatal(e, cancellation);
         } finally {
-            endStatement(frame, outer, done);
+            endStatement(frame, outer, done, cancellation);
         }
     }
 
@@ -608,16 +608,15 @@ public final class Transaction {
         }
     }
 
-    private void endStatement(StatementFrame frame, @Nullable StatementScope outer, boolean succeeded) {
+    private void endStatement(
+            StatementFrame frame, @Nullable StatementScope outer, boolean succeeded, Cancellation cancellation) {
         if (!succeeded && active) {
             state.restore(frame);
             removeUndoneJobs();
         }
         running = outer;
         state.endStatement(frame);
-        if (fatalError != null && !isRunningStatement()) {
-            rollback();
-        }
+        rollBackIfFailed(cancellation);
     }
 
     /** Returns the reason for an abort instead of SCHEMA_CHANGED, because a cascading rollback also undoes DDL. */
@@ -629,15 +628,40 @@ public final class Transaction {
     }
 
     /** Fails the transaction if the error is of SQLSTATE class 40, and returns the error. */
-    private TarnException rollBackIfFatal(TarnException thrown) {
+    private TarnException rollBackIfFatal(TarnException thrown, Cancellation cancellation) {
         TarnException error = rootCause(thrown);
         if (error.code().sqlState().startsWith("40")) {
             fatalError = error;
-            if (!isRunningStatement()) {
-                rollback();
-            }
+            rollBackIfFailed(cancellation);
         }
         return error;
+    }
+
+    private void rollBackIfFailed(Cancellation cancellation) {
+        TarnException error = fatalError;
+        if (error != null && active && !isRunningStatement()) {
+            rollback();
+            awaitConflictingCommits(error, cancellation);
+        }
+    }
+
+    /**
+     * Delays the report of a conflict until the prepared commits are decided. Conflicts are found in the tip, but a
+     * retry reads the confirmed version, and would fail again because of the same commit. The transaction must have
+     * ended. The lock timeout, a cancellation and an interrupt only end the wait.
+     */
+    private void awaitConflictingCommits(TarnException error, Cancellation cancellation) {
+        boolean isConflict =
+                error.code() == ErrorCode.SERIALIZATION_FAILURE || error.code() == ErrorCode.SCHEMA_CHANGED;
+        PendingCommit newest = isConflict ? context.pipeline.lastPendingUpTo(Long.MAX_VALUE) : null;
+        if (newest != null) {
+            try {
+                newest.awaitDecided(
+                        context.env.waits(), context.env.clock().deadlineAfter(state.lockTimeoutNanos()), cancellation);
+            } catch (TarnException e) {
+                error.addSuppressed(e); // Only the conflict tells the caller that the transaction has been rolled back.
+            }
+        }
     }
 
     /**
@@ -657,9 +681,9 @@ public final class Transaction {
             done = true;
             return result;
         } catch (TarnException e) {
-            throw rollBackIfFatal(e);
+            throw rollBackIfFatal(e, Cancellation.never());
         } finally {
-            endStatement(frame, outer, done);
+            endStatement(frame, outer, done, Cancellation.never());
         }
     }
 
@@ -819,6 +843,15 @@ public final class Transaction {
         if (isRunningStatement()) {
             throw new TarnException(ErrorCode.ACTIVE_TRANSACTION, "cannot commit while a statement is running");
         }
+        try {
+            commitOrRollBack(cancellation);
+        } catch (TarnException e) {
+            awaitConflictingCommits(e, cancellation);
+            throw e;
+        }
+    }
+
+    private void commitOrRollBack(Cancellation cancellation) {
         try {
             cutOver(cancellation);
         } catch (RuntimeException | Error e) {

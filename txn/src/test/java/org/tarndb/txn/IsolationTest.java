@@ -175,7 +175,7 @@ class IsolationTest {
         Call<Integer> second = db.scheduler.actor("loser").call(() -> db.update(loser, 1, 12L));
         assertTrue(second.isBlocked());
         prepare(winner);
-        db.scheduler.runUntilIdle();
+        acknowledge();
         assertFails(ErrorCode.SERIALIZATION_FAILURE, second);
         assertEquals("40001", ErrorCode.SERIALIZATION_FAILURE.sqlState());
         assertFalse(loser.isActive(), "the second updater is rolled back");

@@ -72,18 +72,21 @@ public final class KeyMoves {
     @GuardedBy("this")
     private WeakReference<Node> boundary = new WeakReference<>(null);
 
-    /** The transactions that may have a position at or before the boundary. */
+    /** The epoch of the transactions that may have a position at or before the boundary. */
     @GuardedBy("this")
-    private Subscribers older = new Subscribers();
+    private Epoch older = new Epoch();
 
-    /** All other transactions that read the log. */
-    private volatile Subscribers newer = new Subscribers();
+    /** The epoch of all other transactions that read the log. */
+    private volatile Epoch newer = new Epoch();
 
     /** The highest CSN that has changed a key, as opposed to deleting a row. */
     private volatile long lastMoveCsn;
 
-    /** Transactions that subscribed in the same period. They share one object, so subscribing allocates nothing. */
-    final class Subscribers {
+    /**
+     * The pin count of an epoch, for epoch-based reclamation. Unlike those of runs, these epochs can end with each
+     * commit, so they have one counter and a pin allocates nothing.
+     */
+    final class Epoch {
         private final AtomicInteger count = new AtomicInteger();
 
         /** Returns the start of the log for a statement that is about to choose its read version. */
@@ -91,21 +94,21 @@ public final class KeyMoves {
             return start;
         }
 
-        /** Removes a transaction, which must no longer use its positions. */
-        void unsubscribe() {
+        /** Releases the pin of a transaction, which must no longer use its positions. */
+        void unpin() {
             count.decrementAndGet();
         }
     }
 
-    /** Keeps the positions that a transaction obtains from the result valid until it unsubscribes. */
-    Subscribers subscribe() {
+    /** Keeps the positions that a transaction obtains from the result valid until it unpins that epoch. */
+    Epoch pin() {
         while (true) {
-            Subscribers joined = newer;
+            Epoch joined = newer;
             joined.count.incrementAndGet();
             if (joined == newer) {
                 return joined;
             }
-            joined.unsubscribe(); // trim() may have found the count at zero and discarded it.
+            joined.unpin(); // trim() may have found the count at zero and discarded it.
         }
     }
 
@@ -146,8 +149,8 @@ public final class KeyMoves {
             }
             boundary = new WeakReference<>(removed);
             older = newer;
-            // The new start must be visible first, so that a newer subscription cannot get the old one.
-            newer = new Subscribers();
+            // The new start must be visible first, so that a pin of the next epoch cannot get the old one.
+            newer = new Epoch();
         }
     }
 

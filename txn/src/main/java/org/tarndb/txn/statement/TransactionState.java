@@ -108,7 +108,7 @@ public final class TransactionState extends ActiveTransaction {
     /** This transaction's primary key changes and deletions, in batches of simultaneous moves. */
     private List<Map<LockKey, byte[]>> keyMoves = NO_MOVES;
 
-    private KeyMoves.@Nullable Subscribers subscribers;
+    private KeyMoves.@Nullable Epoch keyMovesEpoch;
     private NotificationQueue.@Nullable Batch notifications;
     private long keyMoveBytes;
     private boolean tracksRows;
@@ -186,7 +186,7 @@ public final class TransactionState extends ActiveTransaction {
         rewrittenTable = table;
     }
 
-    long lockTimeoutNanos() {
+    public long lockTimeoutNanos() {
         return lockTimeoutNanos == 0 ? context.lockTimeoutNanos : lockTimeoutNanos;
     }
 
@@ -567,10 +567,10 @@ public final class TransactionState extends ActiveTransaction {
 
     /** Returns the current start of the log, which stays valid until the transaction ends. */
     private SoftReference<KeyMoves.Node> readKeyMoves() {
-        if (subscribers == null) {
-            subscribers = context.keyMoves.subscribe();
+        if (keyMovesEpoch == null) {
+            keyMovesEpoch = context.keyMoves.pin();
         }
-        return subscribers.start();
+        return keyMovesEpoch.start();
     }
 
     private List<Map<LockKey, byte[]>> ownKeyMoves() {
@@ -948,9 +948,9 @@ public final class TransactionState extends ActiveTransaction {
     /** Releases the memory of a transaction that has ended. */
     public void releaseMemory() {
         memory.release();
-        if (subscribers != null) {
-            subscribers.unsubscribe();
-            subscribers = null;
+        if (keyMovesEpoch != null) {
+            keyMovesEpoch.unpin();
+            keyMovesEpoch = null;
         }
         if (!keyMoves.isEmpty()) {
             keyMoves.clear();

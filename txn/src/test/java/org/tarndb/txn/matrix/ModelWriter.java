@@ -21,6 +21,8 @@ final class ModelWriter {
         IN_STATEMENT,
         /** Waiting for the outcome of {@link #commit}. */
         PREPARED,
+        /** Rolled back by a conflict, and waiting for the outcome of {@link #conflict} before reporting it. */
+        CONFLICTED,
         ENDED
     }
 
@@ -38,6 +40,7 @@ final class ModelWriter {
     private @Nullable ModelStatement statement;
     private Deque<List<Op>> pending = new ArrayDeque<>();
     private @Nullable ModelVersion commit;
+    private @Nullable ModelVersion conflict;
     private @Nullable ModelVersion snapshot;
     private @Nullable ModelVersion baseVersion;
     private long newestOrdinal = -1;
@@ -157,7 +160,15 @@ final class ModelWriter {
                 if (e.code().sqlState().startsWith("40")) {
                     end();
                 }
+                if (e.code() == ErrorCode.SERIALIZATION_FAILURE
+                        && !pipeline.limbo().isEmpty()) {
+                    conflict = pipeline.tip();
+                    state = State.CONFLICTED;
+                }
             }
+        } else if (state == State.CONFLICTED
+                && !Objects.requireNonNull(conflict).isPending()) {
+            state = State.ENDED;
         } else if (state == State.PREPARED) {
             ModelVersion awaited = Objects.requireNonNull(commit);
             if (!awaited.isPending()) {

@@ -141,7 +141,7 @@ final class WriterDriver {
         if (last == null) {
             return;
         }
-        boolean waits = model.state() == ModelWriter.State.IN_STATEMENT || model.state() == ModelWriter.State.PREPARED;
+        boolean waits = !isIdle() && model.state() != ModelWriter.State.ENDED;
         if (waits) {
             assertTrue(last.isBlocked(), () -> model + " should be blocked, but got: " + outcome(last));
             if (model.state() == ModelWriter.State.IN_STATEMENT) {
