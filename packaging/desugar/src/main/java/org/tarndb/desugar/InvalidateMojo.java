@@ -33,19 +33,19 @@ public final class InvalidateMojo extends AbstractMojo {
     public void execute() throws MojoExecutionException {
         Path root = Objects.requireNonNull(classes).toPath();
         try {
-            List<File> inputs = new ArrayList<>(codeIn(Path.of(getClass()
+            List<File> inputs = new ArrayList<>(classFiles(Path.of(getClass()
                     .getProtectionDomain()
                     .getCodeSource()
                     .getLocation()
                     .toURI())));
             for (String element : classpath) {
                 if (!Path.of(element).equals(root)) {
-                    inputs.addAll(codeIn(Path.of(element)));
+                    inputs.addAll(classFiles(Path.of(element)));
                 }
             }
             long newestInput =
                     inputs.stream().mapToLong(File::lastModified).max().orElse(0);
-            List<File> outputs = codeIn(root);
+            List<File> outputs = classFiles(root);
             if (outputs.stream().anyMatch(output -> output.lastModified() < newestInput)) {
                 for (File output : outputs) {
                     Files.delete(output.toPath());
@@ -56,12 +56,13 @@ public final class InvalidateMojo extends AbstractMojo {
         }
     }
 
-    /** Returns the class files in a directory, or a JAR file itself. */
-    private static List<File> codeIn(Path element) throws IOException {
-        if (!Files.isDirectory(element)) {
-            return Files.exists(element) ? List.of(element.toFile()) : List.of();
+    /** Returns the class files of a module, given their directory or the JAR file beside it. A library has none. */
+    private static List<File> classFiles(Path element) throws IOException {
+        Path directory = Files.isRegularFile(element) ? element.resolveSibling("classes") : element;
+        if (!Files.isDirectory(directory)) {
+            return List.of();
         }
-        try (Stream<Path> files = Files.walk(element)) {
+        try (Stream<Path> files = Files.walk(directory)) {
             return files.map(Path::toFile)
                     .filter(file -> file.getName().endsWith(".class"))
                     .toList();

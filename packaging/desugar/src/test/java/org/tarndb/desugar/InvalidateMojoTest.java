@@ -23,14 +23,15 @@ class InvalidateMojoTest {
         "library/a/A.class, 1, true",
         "library/a/A.class, 3, false",
         "library/a/a.properties, 3, true",
-        "other.jar, 1, true",
-        "other.jar, 3, false",
+        "classes/Packaged.class, 1, true",
+        "classes/Packaged.class, 3, false",
         "own/OlderThanPlugin.class, -10000, false"
     })
     void keepsClassesOnlyIfAllAreNewerThanTheirInputs(String file, int day, boolean kept) throws Exception {
         create("own/b/First.class", 2);
         Path last = create("own/b/Last.class", 4);
         Path resource = create("own/b/b.properties", 0);
+        create("other.jar", 5);
         create(file, day);
         InvalidateMojo mojo = new InvalidateMojo();
         mojo.setClasses(root.resolve("own").toFile());
