@@ -127,7 +127,10 @@ public final class PostgresPrograms {
     static Process start(List<String> command) throws IOException {
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().putAll(Map.of("TARN_PASSWORD", PASSWORD, "PGPASSWORD", PASSWORD));
-        return builder.start();
+        Process process = builder.start();
+        // A terminated benchmark would otherwise leave its servers running.
+        Runtime.getRuntime().addShutdownHook(new Thread(process.toHandle()::destroy));
+        return process;
     }
 
     static String finish(Process process) throws IOException, InterruptedException {
