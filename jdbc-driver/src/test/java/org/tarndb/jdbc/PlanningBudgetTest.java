@@ -52,6 +52,7 @@ class PlanningBudgetTest {
         createTables(25);
         assertBudget(178_000, 1, alias -> chain(9, "JOIN", 2, alias));
         assertBudget(782_000, 1, alias -> chain(25, "LEFT JOIN", COLUMNS.size(), alias));
+        assertBudget(169_000, 1, alias -> chain(9, "LEFT JOIN", 2, alias).replace("t0.id = ?", "t0.parent = ?"));
     }
 
     @Test
