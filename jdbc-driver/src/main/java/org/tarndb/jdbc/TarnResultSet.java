@@ -58,6 +58,9 @@ final class TarnResultSet implements ResultSet, JdbcWrapper {
 
     private boolean exhausted;
 
+    /** The error that ended the query. Later fetches repeat it, so that the result does not appear complete. */
+    private @Nullable SQLException failure;
+
     /** Whether the first row has been fetched, but the cursor is still before it. */
     private boolean peeked;
 
@@ -132,6 +135,9 @@ final class TarnResultSet implements ResultSet, JdbcWrapper {
         connection.lockSession();
         try {
             requireOpen();
+            if (failure != null) {
+                throw failure;
+            }
             onRow = !exhausted && advance();
             if (onRow) {
                 position++;
@@ -139,14 +145,15 @@ final class TarnResultSet implements ResultSet, JdbcWrapper {
             return onRow;
         } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
             onRow = false;
-            throw report(SqlErrors.of(e));
+            failure = report(SqlErrors.of(e));
+            throw failure;
         } finally {
             connection.unlockSession();
         }
     }
 
     /**
-     * Runs a streaming query up to its first row, so that its execution takes the time and reports the errors. Closes
+     * Fetches the first row of a streaming query, so that {@code execute} runs it and reports its errors. Closes
      * the rows if it fails. The caller must hold the session lock.
      */
     void start() {

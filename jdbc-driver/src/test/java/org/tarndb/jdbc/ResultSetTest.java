@@ -49,6 +49,17 @@ class ResultSetTest {
     }
 
     @Test
+    void failedResultDoesNotAppearComplete() throws Exception {
+        ResultSet rows = statement.executeQuery("SELECT 1 / (i - 5000) FROM generate_series(1, 9000) i");
+        assertState("22012", () -> {
+            while (rows.next()) {
+                assertTrue(rows.getRow() < 5000);
+            }
+        });
+        assertState("22012", rows::next);
+    }
+
+    @Test
     void gettersRequireCurrentRow() throws Exception {
         ResultSet rows = statement.executeQuery("SELECT id FROM t");
         assertState("24000", () -> rows.getInt(1));
