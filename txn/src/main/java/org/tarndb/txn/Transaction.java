@@ -87,6 +87,8 @@ public final class Transaction {
     /** An error of class 40. The rollback waits until the outermost statement has ended. */
     private @Nullable TarnException fatalError;
 
+    private boolean conflictPending;
+
     /** The locks of the transaction's session, if it has one. */
     @Nullable
     SessionLocks sessionLocks;
@@ -651,8 +653,9 @@ public final class Transaction {
      * ended. The lock timeout, a cancellation and an interrupt only end the wait.
      */
     private void awaitConflictingCommits(TarnException error, Cancellation cancellation) {
-        boolean isConflict =
-                error.code() == ErrorCode.SERIALIZATION_FAILURE || error.code() == ErrorCode.SCHEMA_CHANGED;
+        boolean isConflict = error.code() == ErrorCode.SERIALIZATION_FAILURE
+                || error.code() == ErrorCode.SCHEMA_CHANGED
+                || error.code() == ErrorCode.MIGRATION_CONFLICT;
         PendingCommit newest = isConflict ? context.pipeline.lastPendingUpTo(Long.MAX_VALUE) : null;
         if (newest != null) {
             try {
@@ -661,7 +664,13 @@ public final class Transaction {
             } catch (TarnException e) {
                 error.addSuppressed(e); // Only the conflict tells the caller that the transaction has been rolled back.
             }
+            conflictPending = !newest.isDecided();
         }
+    }
+
+    /** Returns whether a conflict was reported while its cause may still be in the limbo, so a retry would fail too. */
+    public boolean isConflictPending() {
+        return conflictPending;
     }
 
     /**
@@ -681,9 +690,9 @@ public final class Transaction {
             done = true;
             return result;
         } catch (TarnException e) {
-            throw rollBackIfFatal(e, Cancellation.never());
+            throw rollBackIfFatal(e, scope.statement().cancellation());
         } finally {
-            endStatement(frame, outer, done, Cancellation.never());
+            endStatement(frame, outer, done, scope.statement().cancellation());
         }
     }
 
@@ -837,27 +846,30 @@ public final class Transaction {
         commitCancellable(Cancellation.never());
     }
 
-    /** Commits like {@link #commit()}. The cancellation ends only the cut-over and the calls of indexed functions. */
+    /**
+     * Commits like {@link #commit()}. The cancellation ends only the cut-over, the calls of indexed functions, and the
+     * wait after a conflict.
+     */
     public void commitCancellable(Cancellation cancellation) {
         requireActive();
         if (isRunningStatement()) {
             throw new TarnException(ErrorCode.ACTIVE_TRANSACTION, "cannot commit while a statement is running");
         }
         try {
-            commitOrRollBack(cancellation);
+            cutOver(cancellation);
+        } catch (RuntimeException | Error e) {
+            rollback();
+            throw e;
+        }
+        try {
+            prepareAndConfirm(cancellation);
         } catch (TarnException e) {
             awaitConflictingCommits(e, cancellation);
             throw e;
         }
     }
 
-    private void commitOrRollBack(Cancellation cancellation) {
-        try {
-            cutOver(cancellation);
-        } catch (RuntimeException | Error e) {
-            rollback();
-            throw e;
-        }
+    private void prepareAndConfirm(Cancellation cancellation) {
 
         NotificationQueue.Batch notifications = state.notifications();
         // A quorum must confirm that this node is still the leader, to which all listeners are connected.

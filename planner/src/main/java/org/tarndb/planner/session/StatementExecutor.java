@@ -662,7 +662,9 @@ final class StatementExecutor {
                             session.rollBackUnit(); // The blocking form starts with a new transaction.
                         }
                     }
-                    boolean conflicts = e instanceof TarnException error && error.code() == ErrorCode.SCHEMA_CHANGED;
+                    boolean conflicts = e instanceof TarnException error
+                            && error.code() == ErrorCode.SCHEMA_CHANGED
+                            && !current.isConflictPending();
                     if (!isImplicit || !conflicts || attempt == MAX_ATTEMPTS || transaction.commitsAfterNested()) {
                         throw e;
                     }

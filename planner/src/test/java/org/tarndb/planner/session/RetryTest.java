@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -60,6 +61,16 @@ class RetryTest {
         }
         db.scheduler.runUntilIdle();
         assertEquals("error 40001", attempt.result());
+    }
+
+    @Test
+    void autoCommitWaitsForOnlyOneLockTimeout() {
+        prepare("ALTER TABLE r ADD w int");
+        loser.run("SET lock_timeout = '1s'; SET default_transaction_isolation = serializable");
+        Call<String> update = db.scheduler.actor("loser").call(() -> loser.outcome(UPDATE));
+        db.scheduler.advance(TimeUnit.SECONDS.toNanos(1));
+        db.scheduler.runUntilIdle();
+        assertEquals("error 40001", update.result());
     }
 
     /** Creates the table, and leaves the commit of a statement in the limbo. */

@@ -83,8 +83,8 @@ public final class KeyMoves {
     private volatile long lastMoveCsn;
 
     /**
-     * The pin count of an epoch, for epoch-based reclamation. Unlike those of runs, these epochs can end with each
-     * commit, so they have one counter and a pin allocates nothing.
+     * A count of the transactions that pinned the log in one period, for epoch-based reclamation. An epoch can end with
+     * each commit, so it is small, and pinning allocates nothing.
      */
     final class Epoch {
         private final AtomicInteger count = new AtomicInteger();
