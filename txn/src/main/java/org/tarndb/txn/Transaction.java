@@ -668,7 +668,7 @@ public final class Transaction {
         }
     }
 
-    /** Returns whether a conflict was reported while its cause may still be in the limbo, so a retry would fail too. */
+    /** Returns whether a conflict was reported while its cause may still be in the limbo, so a retry might fail too. */
     public boolean isConflictPending() {
         return conflictPending;
     }
@@ -870,7 +870,6 @@ public final class Transaction {
     }
 
     private void prepareAndConfirm(Cancellation cancellation) {
-
         NotificationQueue.Batch notifications = state.notifications();
         // A quorum must confirm that this node is still the leader, to which all listeners are connected.
         journalsOutcome |= notifications != null && context.pipeline.isReplicated() && notifications.needsLeader();

@@ -212,17 +212,18 @@ class AlterTableTest {
         Call<?> commit = db.scheduler.actor("commit").call(transaction::commit);
         Transaction other = db.begin();
         TableDef prepared = db.table();
-        insert(
-                other,
-                prepared,
-                kind.equals("drop")
-                        ? new Object[] {3L}
-                        : kind.equals("add") ? new Object[] {3L, 30L, 3L} : new Object[] {3L, 30L});
-        Call<?> cascade = db.scheduler.actor("cascade").call(other::commit);
+        Object[] row = kind.equals("drop")
+                ? new Object[] {3L}
+                : kind.equals("add") ? new Object[] {3L, 30L, 3L} : new Object[] {3L, 30L};
+        Call<?> cascade = db.scheduler.actor("cascade").call(() -> {
+            insert(other, prepared, row);
+            other.commit();
+        });
         db.journal.reject(db.journal.pendingCsns().get(0));
         db.scheduler.runUntilIdle();
         assertFails(ErrorCode.COMMIT_ROLLED_BACK, commit);
-        assertFails(ErrorCode.COMMIT_ROLLED_BACK, cascade);
+        // After a rewrite, the insert itself waits for the outcome.
+        assertFails(kind.equals("key type") ? ErrorCode.DEPENDENCY_ROLLED_BACK : ErrorCode.COMMIT_ROLLED_BACK, cascade);
         assertEquals("[[1, 10], [2, 20]]", rows());
         assertEquals(before.columns(), db.table().columns());
         commitAlteration(alteration);

@@ -261,7 +261,12 @@ public final class RowLayout implements RowReader {
 
     /** Returns whether this layout knows the row's schema. A table rewrite discards all older schemas. */
     public boolean canRead(byte[] row) {
-        return schemaId(row) == schemaId || find(schemaId(row)) != null;
+        return canRead(schemaId(row));
+    }
+
+    /** Returns whether this layout knows the schema with an ID. */
+    public boolean canRead(int id) {
+        return id == schemaId || find(id) != null;
     }
 
     /** Returns the reader for the row's schema, which avoids a schema lookup for every column. */

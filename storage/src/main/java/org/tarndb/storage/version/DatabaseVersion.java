@@ -310,4 +310,12 @@ public final class DatabaseVersion {
                         tables.with(tableId, null),
                         changedTables);
     }
+
+    /** Returns whether a rewrite has discarded the row schema that a table had in an older version. */
+    public boolean isRewrittenSince(DatabaseVersion older, long tableId) {
+        return catalog() != older.catalog()
+                && catalog().object(tableId) instanceof TableDef table
+                && older.catalog().object(tableId) instanceof TableDef before
+                && !table.layout().canRead(before.layout().schemaId());
+    }
 }

@@ -442,7 +442,7 @@ public final class ForeignKeyEnforcer {
         new DeferredChecks(statement, true).drain(mapping, key -> checks.requireUnreferenced(mapping, key, false));
     }
 
-    /** Returns the key that a stored row of the referenced table, or of one of its partitions, has, or null. */
+    /** Returns the key of a stored row in the referenced table or one of its partitions, or null. */
     private byte @Nullable [] keyOf(ForeignKeyMapping mapping, TableDef table, byte @Nullable [] row) {
         return row == null || row == WriteSet.DELETED
                 ? null
@@ -501,7 +501,7 @@ public final class ForeignKeyEnforcer {
 
         ForeignKeyMapping mappingBefore = mappingIn(tip.catalog(), mapping.key().id(), tableBefore);
         if (mappingBefore == null || writeSet.hasOwnBase(tableId)) {
-            // The transaction's own DDL hides the removed keys. Other writers never lock or scan a table here.
+            // Only a transaction whose own DDL hides the removed keys needs this scan.
             statement.lock(LockKey.table(mapping.referencing().id()), LockMode.SHARE);
             ForeignKeyMapping locked = lockTables(mapping);
             if (locked != null) {

@@ -74,11 +74,12 @@ final class ReferenceChecks {
         RowLookup rows = mapping.rowsWith(referencedKey, statement);
         if (statement.transaction().isolation() != IsolationLevel.READ_COMMITTED
                 && rows.firstInWriteSet(statement) == null) {
+            // After a rewrite, this may find the wrong row, so the key must also exist in the tip.
             FoundRow visible = findInSnapshot(rows);
             if (visible == null || !keepsKey(rows, visible)) {
                 FoundRow referencingRow = findOwnReference(mapping, referencedKey);
                 if (referencingRow != null && isNewerThanSnapshot(rows.table())) {
-                    throw statement.concurrentAlteration(rows.table()); // A migration has replaced the table.
+                    throw statement.concurrentAlteration(rows.table()); // The table has been replaced or rewritten.
                 }
                 if (referencingRow != null) {
                     throw visible == null
@@ -91,8 +92,10 @@ final class ReferenceChecks {
     }
 
     private boolean isNewerThanSnapshot(TableDef table) {
-        return statement.readVersion().table(table.id()) == null
-                && statement.tip().table(table.id()) != null;
+        DatabaseVersion snapshot = statement.readVersion();
+        DatabaseVersion tip = statement.tip();
+        return (snapshot.table(table.id()) == null && tip.table(table.id()) != null)
+                || tip.isRewrittenSince(snapshot, table.id());
     }
 
     private @Nullable FoundRow findInSnapshot(RowLookup rows) {

@@ -35,8 +35,8 @@ public final class SupportingIndex {
     }
 
     /**
-     * Returns the ID of the index that a foreign key's lookups use. While its own index is being built, this is any
-     * suitable one, such as that of the key that it replaces, because a lookup scans the rows that lack entries.
+     * Returns the ID of the index that a foreign key's lookups use. This is another suitable index while the key's own
+     * is being built, because an incomplete index requires a table scan.
      */
     static long forLookups(TableDef table, ForeignKeyDef key) {
         IndexDef own = table.index(key.supportingIndexId());

@@ -260,6 +260,7 @@ public final class RunningStatement {
     /**
      * Locks a table, and ensures that later statements see the commits that excluded its writers. Returns false if this
      * statement's read version may predate such a commit.
+     * A mode for writing or checking rows also waits until a prepared rewrite of the table is decided.
      */
     public boolean lockBeforeReading(long tableId, LockMode mode) {
         if (mode != LockMode.ACCESS_SHARE) {
@@ -269,9 +270,17 @@ public final class RunningStatement {
         lock(LockKey.table(tableId), mode, LockWait.DEFAULT);
         int newCount = transaction.owner().heldCount();
         lockCountAfterTables = transaction.hasStatementLocks() ? newCount : -1;
-        if (newCount == lockCount) {
-            return true;
+        boolean isCurrent = newCount == lockCount || followExclusiveCommits(tableId);
+        DatabaseVersion confirmed = confirmed();
+        DatabaseVersion tip = transaction.context().pipeline.tip();
+        if (mode != LockMode.ACCESS_SHARE && tip.isRewrittenSince(confirmed, tableId)) {
+            awaitConfirmed(tip); // Constraint checks read the confirmed version with the tip's definitions.
         }
+        return isCurrent;
+    }
+
+    /** Makes later attempts read the commits that excluded a table's writers. Returns whether this one already does. */
+    private boolean followExclusiveCommits(long tableId) {
         long requiredCsn = transaction.context().exclusiveCommits.requiredCsn(tableId, readVersion.csn());
         if (requiredCsn <= readVersion.csn()) {
             return true;
