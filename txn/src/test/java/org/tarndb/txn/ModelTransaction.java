@@ -64,6 +64,10 @@ final class ModelTransaction {
     private List<Write> writes = List.of();
     private Set<Long> reads = Set.of();
     private @Nullable Call<?> commit;
+
+    /** The tip at the time of a commit that has prepared nothing, and is waiting to report a conflict. */
+    private @Nullable Map<Long, Object> conflictingTip;
+
     private long csn = -1;
     private boolean hasDdl;
     private boolean hasRun;
@@ -333,12 +337,15 @@ final class ModelTransaction {
     void commit() {
         boolean hasChanges = !changes.isEmpty() || hasDdl;
         Map<Long, Object> tip = model.tip();
+        long tipCsn = db.database.pipeline().tip().csn();
         Call<?> call = actor.call(transaction::commit);
         commit = call;
         Throwable failure = call.isDone() ? call.failure() : null;
         if (failure instanceof TarnException e && e.code() != ErrorCode.COMMIT_ROLLED_BACK) {
             checkCommitError(e, tip);
             finished = true;
+        } else if (hasChanges && !call.isDone() && db.database.pipeline().tip().csn() == tipCsn) {
+            conflictingTip = tip;
         } else if (hasChanges) {
             csn = db.database.pipeline().tip().csn();
             before.forEach((a, original) ->
@@ -407,6 +414,10 @@ final class ModelTransaction {
         if (committing != null && committing.isDone()) {
             committing.failure();
             finished = true;
+            if (conflictingTip != null) {
+                assertEquals(ErrorCode.SERIALIZATION_FAILURE, commitError());
+                checkCommitError(committing.failure(TarnException.class), conflictingTip);
+            }
         }
     }
 
