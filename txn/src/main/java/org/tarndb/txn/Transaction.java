@@ -224,7 +224,7 @@ public final class Transaction {
 
     /** Returns the newest committed catalog with this transaction's changes, regardless of the read snapshot. */
     public Catalog catalog() {
-        return state.viewCatalog(state.newestToRead().catalog());
+        return state.viewCatalog(state.newestToRead());
     }
 
     public boolean hasChanges() {
@@ -242,7 +242,7 @@ public final class Transaction {
         } catch (TarnException e) {
             if (e.code() == ErrorCode.SCHEMA_CHANGED) {
                 // The catalog changes conflict with a commit, so no later statement could be planned.
-                throw rollBackIfFatal(e, Cancellation.never());
+                throw onError(e, Cancellation.never());
             }
             throw e;
         }
@@ -259,7 +259,7 @@ public final class Transaction {
         try {
             awaitDependencies(cancellation);
         } catch (TarnException e) {
-            throw rollBackIfFatal(e, cancellation);
+            throw onError(e, cancellation);
         }
         return state.viewForReading(state.versionToRead());
     }
@@ -389,7 +389,7 @@ public final class Transaction {
         try {
             state.migration().beforeLock(cancellation);
         } catch (TarnException e) {
-            throw rollBackIfFatal(e, cancellation);
+            throw onError(e, cancellation);
         }
     }
 
@@ -438,7 +438,7 @@ public final class Transaction {
                 view().catalog().partitionsOf(table).forEach(partition -> open(partition, cancellation));
             }
         } catch (TarnException e) {
-            throw rollBackIfFatal(e, cancellation);
+            throw onError(e, cancellation);
         }
     }
 
@@ -451,7 +451,7 @@ public final class Transaction {
         try {
             return state.migration().open(sequence, changes, cancellation);
         } catch (TarnException e) {
-            throw rollBackIfFatal(e, cancellation);
+            throw onError(e, cancellation);
         }
     }
 
@@ -460,7 +460,7 @@ public final class Transaction {
         try {
             state.migration().onErrorCaught(error, cancellation);
         } catch (TarnException e) {
-            throw rollBackIfFatal(e, cancellation);
+            throw onError(e, cancellation);
         }
     }
 
@@ -469,7 +469,7 @@ public final class Transaction {
         try {
             state.migration().openDefinition(object, isUsed, cancellation);
         } catch (TarnException e) {
-            throw rollBackIfFatal(e, cancellation);
+            throw onError(e, cancellation);
         }
     }
 
@@ -478,7 +478,7 @@ public final class Transaction {
         try {
             state.migration().afterCall(routine, failure);
         } catch (TarnException e) {
-            throw rollBackIfFatal(e, Cancellation.never());
+            throw onError(e, Cancellation.never());
         }
     }
 
@@ -590,7 +590,7 @@ public final class Transaction {
             if (!inMigration) {
                 state.migration().onDdlUndone();
             }
-            throw rollBackIfFatal(e, cancellation);
+            throw onError(e, cancellation);
         } finally {
             endStatement(frame, outer, done, cancellation);
         }
@@ -630,7 +630,7 @@ public final class Transaction {
     }
 
     /** Fails the transaction if the error is of SQLSTATE class 40, and returns the error. */
-    private TarnException rollBackIfFatal(TarnException thrown, Cancellation cancellation) {
+    private TarnException onError(TarnException thrown, Cancellation cancellation) {
         TarnException error = rootCause(thrown);
         if (error.code().sqlState().startsWith("40")) {
             fatalError = error;
@@ -653,9 +653,9 @@ public final class Transaction {
      * ended. The lock timeout, a cancellation and an interrupt only end the wait.
      */
     private void awaitConflictingCommits(TarnException error, Cancellation cancellation) {
-        boolean isConflict = error.code() == ErrorCode.SERIALIZATION_FAILURE
-                || error.code() == ErrorCode.SCHEMA_CHANGED
-                || error.code() == ErrorCode.MIGRATION_CONFLICT;
+        // The cause of a cascading rollback has already been decided.
+        boolean isConflict =
+                error.code().sqlState().equals("40001") && error.code() != ErrorCode.DEPENDENCY_ROLLED_BACK;
         PendingCommit newest = isConflict ? context.pipeline.lastPendingUpTo(Long.MAX_VALUE) : null;
         if (newest != null) {
             try {
@@ -690,7 +690,7 @@ public final class Transaction {
             done = true;
             return result;
         } catch (TarnException e) {
-            throw rollBackIfFatal(e, scope.statement().cancellation());
+            throw onError(e, scope.statement().cancellation());
         } finally {
             endStatement(frame, outer, done, scope.statement().cancellation());
         }

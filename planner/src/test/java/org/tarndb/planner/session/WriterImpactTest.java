@@ -7,11 +7,13 @@ import com.sun.management.ThreadMXBean;
 import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.tarndb.storage.env.SimulatedFileSystem;
+import org.tarndb.storage.testkit.Call;
 import org.tarndb.txn.DatabaseOptions;
 
 /** Tests that a running job makes writers neither wait nor scan a table, even if they began before it. */
@@ -25,6 +27,7 @@ class WriterImpactTest {
                         "CREATE UNIQUE INDEX ON p (v, id)",
                         "ALTER TABLE c ADD FOREIGN KEY (id) REFERENCES p",
                         "ALTER TABLE c ADD FOREIGN KEY (parent) REFERENCES p ON DELETE CASCADE",
+                        "ALTER TABLE c DROP CONSTRAINT c_parent_fkey, ADD FOREIGN KEY (parent) REFERENCES p",
                         "ALTER TABLE c ADD other int DEFAULT 9 REFERENCES p",
                         "ALTER TABLE p ADD CHECK (v >= 0)",
                         "ALTER TABLE c ALTER v TYPE numeric",
@@ -87,6 +90,28 @@ class WriterImpactTest {
             node.pass(1000);
             node.expect("[[DONE]]", "SELECT DISTINCT phase FROM information_schema.tarn_jobs");
             node.expect("[]", "SELECT parent FROM c EXCEPT SELECT id FROM p");
+        }
+    }
+
+    @Test
+    void keyDroppedDuringCommitLocksNoTable() {
+        try (Node node = withTables(false, 2000)) {
+            node.run("CREATE TABLE d AS SELECT * FROM c WHERE id > 2", "DELETE FROM c WHERE id = 2");
+            Client writer = new Client(node.engine);
+            Client locker = new Client(node.engine);
+            Client idle = new Client(node.engine);
+            node.call(() -> writer.run("BEGIN; DELETE FROM p WHERE id = 2"));
+            node.call(() -> idle.run("BEGIN; INSERT INTO d VALUES (0, 0, NULL)"));
+            node.run(
+                    "ALTER TABLE c ADD FOREIGN KEY (parent) REFERENCES p" + SLOWLY,
+                    "ALTER TABLE d ADD FOREIGN KEY (parent) REFERENCES p" + SLOWLY);
+            node.call(() -> locker.run("BEGIN; LOCK TABLE c"));
+            Call<String> commit = node.scheduler.actor("writer").call(() -> writer.outcome("COMMIT"));
+            assertTrue(commit.isBlocked());
+            node.run("ALTER JOB d_parent_fkey CANCEL");
+            node.call(() -> locker.run("COMMIT"));
+            node.pass(100);
+            assertEquals("0", commit.result());
         }
     }
 

@@ -8,8 +8,6 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.store.SortedStore;
-import org.tarndb.storage.version.BuildCursor;
 import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.commit.Changes;
@@ -65,12 +63,11 @@ final class Inputs {
         TableVersion data = cutOver != null
                 ? cutOver.applyTo(round.version()).retainIndexes(table)
                 : changes.writeSet().baseIn(round.version(), table.id()).retainIndexes(table);
+        data = changes.withBuiltIndexes(table, data);
         for (IndexDef index : table.indexes()) {
-            SortedStore built = changes.builtIndexes().get(index.id());
             if (data.rows().isEmpty()) {
                 data = data.withIndex(IndexVersion.empty(index.id()));
-            } else if (built != null) {
-                data = data.withIndex(new IndexVersion(index.id(), built, BuildCursor.END));
+
             } else if (data.index(index.id()) == null) {
                 data = data.withIndex(IndexVersion.startBuild(index.id()));
             }

@@ -12,6 +12,9 @@ import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.store.SortedStore;
+import org.tarndb.storage.version.BuildCursor;
+import org.tarndb.storage.version.IndexVersion;
+import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.view.WriteSet;
 
@@ -96,6 +99,21 @@ public record Changes(
         Map<Long, SortedStore> built = new HashMap<>(builtIndexes);
         built.put(indexId, entries);
         return new Changes(catalogChanges, writeSet, built, deferredKeys);
+    }
+
+    /** Returns the data to which the write set applies, with the entries that have been built for it. */
+    public TableVersion withBuiltIndexes(TableDef table, TableVersion base) {
+        if (builtIndexes.isEmpty() || base.rows().isEmpty()) {
+            return base; // A truncation has made any entries obsolete.
+        }
+        TableVersion data = base;
+        for (IndexDef index : table.indexes()) {
+            SortedStore built = builtIndexes.get(index.id());
+            if (built != null) {
+                data = data.withIndex(new IndexVersion(index.id(), built, BuildCursor.END));
+            }
+        }
+        return data;
     }
 
     /** Returns a copy whose commit is the cut-over of a provisional job. Cut-overs precede all other changes. */

@@ -500,7 +500,10 @@ public final class ForeignKeyEnforcer {
         }
 
         ForeignKeyMapping mappingBefore = mappingIn(tip.catalog(), mapping.key().id(), tableBefore);
-        if (mappingBefore == null || writeSet.hasOwnBase(tableId)) {
+        if (mappingBefore == null) {
+            return; // The key has been dropped, or no committed row can reference this table yet.
+        }
+        if (writeSet.hasOwnBase(tableId)) {
             // Only a transaction whose own DDL hides the removed keys needs this scan.
             statement.lock(LockKey.table(mapping.referencing().id()), LockMode.SHARE);
             ForeignKeyMapping locked = lockTables(mapping);

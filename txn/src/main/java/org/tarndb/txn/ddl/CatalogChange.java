@@ -653,9 +653,13 @@ public sealed interface CatalogChange extends Catalog.Change {
             return catalog.withTable(requireTable(catalog, tableId).afterJobs(jobIds.get(jobIds.size() - 1)));
         }
 
+        public boolean hasJobsIn(@Nullable TableDef table) {
+            return table != null && jobIds.stream().allMatch(id -> table.job(id) != null);
+        }
+
         /** Returns the last job. Throws SCHEMA_CHANGED if the table has lost one of the jobs. */
         public JobDef lastJobIn(TableDef table) {
-            if (jobIds.stream().anyMatch(id -> table.job(id) == null)) {
+            if (!hasJobsIn(table)) {
                 throw new TarnException(ErrorCode.SCHEMA_CHANGED, "a job on " + table.describe() + " was canceled")
                         .withHint("Retry the transaction.");
             }

@@ -3,7 +3,6 @@ package org.tarndb.txn.isolation;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.version.IndexVersion;
@@ -52,26 +51,23 @@ public final class TableReads {
 
     /** Starts tracking an index scan. */
     public ScanReads scan(long indexId, KeyRange range, boolean descending) {
-        return new ScanReads(reads, entriesOf(indexId), range, descending);
+        IndexVersion index = table.index(indexId);
+        if (index == null) {
+            addAllRows(); // Other commits have no entries in the transaction's own index.
+            return new ScanReads(reads, new RangeSet(SortedStore.empty()), range, descending);
+        }
+        return new ScanReads(reads, entriesOf(indexId, index.entries()), range, descending);
     }
 
-    private RangeSet entriesOf(long indexId) {
+    private RangeSet entriesOf(long indexId, SortedStore entries) {
         for (IndexReads index : indexes) {
             if (index.indexId == indexId) {
                 return index.entries;
             }
         }
-        IndexReads added = new IndexReads(indexId, new RangeSet(treeOf(indexId)));
+        IndexReads added = new IndexReads(indexId, new RangeSet(entries));
         indexes.add(added);
         return added.entries;
-    }
-
-    private SortedStore treeOf(long indexId) {
-        IndexVersion index = table.index(indexId);
-        if (index == null) {
-            throw TarnException.internal("index " + indexId + " is not in the read snapshot");
-        }
-        return index.entries();
     }
 
     RangeSet rows() {

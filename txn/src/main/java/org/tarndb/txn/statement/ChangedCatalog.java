@@ -1,8 +1,8 @@
 package org.tarndb.txn.statement;
 
-import java.util.HashSet;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.IndexDef;
@@ -15,51 +15,67 @@ import org.tarndb.txn.ddl.CatalogChange;
  * each change only once. Not thread-safe.
  */
 final class ChangedCatalog {
-    private final boolean hidesBuiltIndexes;
-    private final Set<Long> hiddenIndexIds = new HashSet<>();
+    record IndexId(long tableId, long indexId) {}
+
+    /** The latest result of {@link #readable}, which is kept because plans compare catalogs by identity. */
+    private record Readable(Catalog changed, List<IndexId> hidden, Catalog result) {}
+
+    /** The indexes that the changes create or rebuild. Those of a new table need only the write set. */
+    private final List<IndexId> built = new ArrayList<>();
+
     private @Nullable Catalog base;
     private List<CatalogChange> applied = List.of();
     private @Nullable Catalog changed;
-    private @Nullable Catalog visible;
+    private @Nullable Readable last;
 
-    /** @param hidesBuiltIndexes whether to mark the indexes that the changes create or rebuild as being built */
-    ChangedCatalog(boolean hidesBuiltIndexes) {
-        this.hidesBuiltIndexes = hidesBuiltIndexes;
-    }
-
-    /** @param newBase the declared catalog, or its usable form, whose incomplete indexes then stay hidden */
-    Catalog of(Catalog declared, Catalog newBase, List<CatalogChange> changes) {
-        if (changed == null || visible == null || base != newBase || !ChangeList.startsWith(changes, applied)) {
-            changed = declared;
-            visible = newBase;
+    Catalog of(Catalog newBase, List<CatalogChange> changes) {
+        if (changed == null || base != newBase || !ChangeList.startsWith(changes, applied)) {
+            changed = newBase;
             applied = List.of();
-            hiddenIndexIds.clear();
-            if (newBase != declared) {
-                newBase.tables().stream()
-                        .flatMap(table -> table.indexes().stream())
-                        .filter(index -> !index.isActive())
-                        .forEach(index -> hiddenIndexIds.add(index.id()));
-            }
+            built.clear();
         }
         base = null; // Invalidates the cache if a change fails.
         for (int i = applied.size(); i < changes.size(); i++) {
             CatalogChange change = changes.get(i);
-            Catalog before = changed;
-            changed = before.after(change);
-            // Indexes of a table that this transaction created stay readable: all rows are in the write set.
-            if (hidesBuiltIndexes
-                    && newBase.table(change.tableId()) != null
-                    && change.builtIndexId() != IndexDef.NO_INDEX) {
-                hiddenIndexIds.add(change.builtIndexId());
+            changed = changed.after(change);
+            if (change.builtIndexId() != IndexDef.NO_INDEX && newBase.table(change.tableId()) != null) {
+                built.add(new IndexId(change.tableId(), change.builtIndexId()));
             }
-            TableDef table = before.table(change.tableId());
-            visible = hiddenIndexIds.isEmpty() || visible == before
-                    ? changed
-                    : change.applyTo(table == null ? visible : visible.withTable(table));
-            visible = visible.withHiddenIndexes(change.tableId(), index -> hiddenIndexIds.contains(index.id()));
         }
         base = newBase;
         applied = changes;
-        return visible;
+        return changed;
+    }
+
+    /**
+     * Returns the changed catalog for queries, in which the indexes without complete entries are being built.
+     *
+     * @param usable the declared catalog, or its usable form, whose incomplete indexes then stay hidden
+     * @param hasEntries tests an index that the changes create or rebuild
+     */
+    Catalog readable(Catalog declared, Catalog usable, List<CatalogChange> changes, Predicate<IndexId> hasEntries) {
+        Catalog all = of(declared, changes);
+        List<IndexId> hidden = new ArrayList<>(built);
+        hidden.removeIf(hasEntries);
+        if (usable != declared) {
+            for (TableDef table : usable.tables()) {
+                for (IndexDef index : table.indexes()) {
+                    if (!index.isActive()) {
+                        hidden.add(new IndexId(table.id(), index.id()));
+                    }
+                }
+            }
+        }
+        if (hidden.isEmpty()) {
+            return all;
+        }
+        if (last == null || last.changed != all || !last.hidden.equals(hidden)) {
+            Catalog result = all;
+            for (IndexId id : hidden) {
+                result = result.withHiddenIndexes(id.tableId, index -> index.id() == id.indexId);
+            }
+            last = new Readable(all, hidden, result);
+        }
+        return last.result;
     }
 }

@@ -5,10 +5,13 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.RowConversion;
+import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.lock.LockMode;
 
 /**
@@ -73,5 +76,16 @@ public record DeferredDdl(
     /** Returns whether a stage writes a table. */
     public boolean isStaged(long tableId) {
         return stages.stream().anyMatch(stage -> stage.tableId() == tableId);
+    }
+
+    /** Returns the result of the last stage that writes a table, or null if there is none. */
+    @Nullable
+    TableVersion resultOf(long tableId) {
+        for (int i = stages.size() - 1; i >= 0; i--) {
+            if (stages.get(i).tableId() == tableId) {
+                return Objects.requireNonNull(stages.get(i).result());
+            }
+        }
+        return null;
     }
 }

@@ -596,14 +596,14 @@ public final class MigrationGuard implements VersionReadView.Guard {
                 || object.name().isTemporary()) {
             return;
         }
-        Catalog catalog = transaction.newestToRead().catalog();
-        SchemaObject committed = catalog.object(object.id());
+        DatabaseVersion newest = transaction.newestToRead();
+        SchemaObject committed = newest.catalog().object(object.id());
         if (committed == null) {
             return;
         }
         // The transaction's own change derives from the committed definition, and may be rolled back.
         boolean isNewest =
-                Objects.equals(object, transaction.viewCatalog(catalog).object(object.id()));
+                Objects.equals(object, transaction.viewCatalog(newest).object(object.id()));
         Read read = new Read(isNewest ? committed : object, 0, reads);
         if (owner != null) {
             RunningStatement statement = newStatement(cancellation);

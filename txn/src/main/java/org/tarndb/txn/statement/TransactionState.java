@@ -2,13 +2,11 @@ package org.tarndb.txn.statement;
 
 import java.lang.ref.SoftReference;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -423,10 +421,11 @@ public final class TransactionState extends ActiveTransaction {
         constraintModes = modes;
     }
 
+    /** Returns a view for DDL, which reads the stored rows and takes no locks. */
     public VersionReadView viewOf(DatabaseVersion version) {
         return new VersionReadView(
                 version,
-                viewCatalog(version.catalog(), version.usableCatalog()),
+                viewCatalog(version, version.usableCatalog()),
                 changes().writeSet(),
                 changes.writeSet().isEmpty() ? VersionReadView.NO_INDEXES : writeSetIndexes(),
                 reads);
@@ -444,26 +443,17 @@ public final class TransactionState extends ActiveTransaction {
     private VersionReadView guardedView(DatabaseVersion version, Set<Long> stale) {
         return new VersionReadView(
                 version,
-                viewCatalog(version.catalog(), version.usableCatalog()),
+                viewCatalog(version, version.usableCatalog()),
                 changes().writeSet(),
                 changes.writeSet().isEmpty() ? VersionReadView.NO_INDEXES : writeSetIndexes(),
                 reads,
                 stale,
-                deferred == DeferredDdl.NONE ? Map.of() : copies(),
+                deferred == DeferredDdl.NONE && changes.catalogChanges().isEmpty() ? null : bases(),
                 migration);
     }
 
-    /** Returns the functions that find the rows that jobs and stages have prepared for the cut-over. */
-    private Map<Long, Function<DatabaseVersion, TableVersion>> copies() {
-        Map<Long, Function<DatabaseVersion, TableVersion>> copies = new HashMap<>();
-        for (long id : deferred.rewrites().keySet()) {
-            CatalogChange.CutOver cutOver = recorder() == null ? changes.cutOverOf(id) : null;
-            copies.put(id, version -> cutOver == null ? TableVersion.empty() : cutOver.applyTo(version));
-        }
-        for (DeferredStage stage : deferred.stages()) {
-            copies.put(stage.tableId(), version -> Objects.requireNonNull(stage.result()));
-        }
-        return copies;
+    private TableBases bases() {
+        return new TableBases(changes, deferred, recorder() == null);
     }
 
     /** Returns the recorder of the running statement or of an enclosing one, whose jobs may not be ready. */
@@ -646,21 +636,27 @@ public final class TransactionState extends ActiveTransaction {
     }
 
     /**
-     * Returns the catalog with this transaction's changes. Indexes that the transaction creates or rebuilds are marked
-     * as building, because the versions that it reads lack their entries.
+     * Returns the catalog of a version with this transaction's changes. An index that the transaction creates or rebuilds
+     * is marked as building unless it has the entries for the rows of that version.
      */
-    public Catalog viewCatalog(Catalog base) {
-        return viewCatalog(base, base);
+    public Catalog viewCatalog(DatabaseVersion version) {
+        return viewCatalog(version, version.catalog());
     }
 
-    private Catalog viewCatalog(Catalog declared, Catalog base) {
+    private Catalog viewCatalog(DatabaseVersion version, Catalog base) {
         if (changes.catalogChanges().isEmpty()) {
             return base;
         }
         if (readCatalog == null) {
-            readCatalog = new ChangedCatalog(true);
+            readCatalog = new ChangedCatalog();
         }
-        return readCatalog.of(declared, base, changes.catalogChanges());
+        TableBases bases = bases();
+        DatabaseVersion tip = context.pipeline.tip();
+        return readCatalog.readable(
+                version.catalog(),
+                base,
+                changes.catalogChanges(),
+                id -> bases.hasEntries(version, tip, id.tableId(), id.indexId()));
     }
 
     /** Returns the tip's catalog with this transaction's changes. */
@@ -669,9 +665,9 @@ public final class TransactionState extends ActiveTransaction {
             return tip;
         }
         if (tipCatalog == null) {
-            tipCatalog = new ChangedCatalog(false);
+            tipCatalog = new ChangedCatalog();
         }
-        return tipCatalog.of(tip, tip, changes.catalogChanges());
+        return tipCatalog.of(tip, changes.catalogChanges());
     }
 
     /** Replaces the changes. Throws OUT_OF_MEMORY, without any effect, if they exceed the memory limit. */

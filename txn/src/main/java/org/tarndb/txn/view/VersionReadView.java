@@ -1,8 +1,6 @@
 package org.tarndb.txn.view;
 
-import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.TableDef;
@@ -21,6 +19,11 @@ public final class VersionReadView implements ReadView {
         DatabaseVersion open(TableDef table, DatabaseVersion version);
     }
 
+    /** The source of the data to which a write set applies, if DDL has made it differ from that of the version. */
+    public interface Bases {
+        TableVersion baseIn(DatabaseVersion version, TableDef table);
+    }
+
     /** A placeholder for views with an empty write set, which never use it. */
     public static final WriteSetIndexes NO_INDEXES = new WriteSetIndexes();
 
@@ -30,7 +33,7 @@ public final class VersionReadView implements ReadView {
     private final WriteSetIndexes writeSetIndexes;
     private final @Nullable ReadSet reads;
     private final Set<Long> staleTables;
-    private final Map<Long, Function<DatabaseVersion, TableVersion>> copies;
+    private final @Nullable Bases bases;
     private final @Nullable Guard guard;
     private @Nullable TableDef overwritten;
 
@@ -46,14 +49,14 @@ public final class VersionReadView implements ReadView {
             WriteSet writeSet,
             WriteSetIndexes writeSetIndexes,
             @Nullable ReadSet reads) {
-        this(version, catalog, writeSet, writeSetIndexes, reads, Set.of(), Map.of(), null);
+        this(version, catalog, writeSet, writeSetIndexes, reads, Set.of(), null, null);
     }
 
     /**
      * Creates a view for a transaction's statement.
      *
      * @param staleTables the IDs of the tables that fail with SERIALIZATION_FAILURE
-     * @param copies the functions that find the converted rows of the tables that await their cut-over, by table ID
+     * @param bases null if the transaction has not changed the catalog
      */
     public VersionReadView(
             DatabaseVersion version,
@@ -62,9 +65,9 @@ public final class VersionReadView implements ReadView {
             WriteSetIndexes writeSetIndexes,
             @Nullable ReadSet reads,
             Set<Long> staleTables,
-            Map<Long, Function<DatabaseVersion, TableVersion>> copies,
+            @Nullable Bases bases,
             @Nullable Guard guard) {
-        this.copies = copies;
+        this.bases = bases;
         this.guard = guard;
         this.staleTables = staleTables;
         this.version = version;
@@ -131,19 +134,15 @@ public final class VersionReadView implements ReadView {
             return catalog.partitions(table)
                     .estimateRows(id -> catalog.object(id) instanceof TableDef partition ? estimateRows(partition) : 0);
         }
-        return copies.isEmpty()
-                ? writeSet.baseIn(version, table.id()).rows().size()
-                : ReadView.super.estimateRows(table);
+        return baseIn(version, table).rows().size();
+    }
+
+    private TableVersion baseIn(DatabaseVersion source, TableDef table) {
+        return bases == null ? writeSet.baseIn(source, table.id()) : bases.baseIn(source, table);
     }
 
     private VersionTableView viewOf(TableDef table, DatabaseVersion source) {
-        Function<DatabaseVersion, TableVersion> copy = copies.isEmpty() ? null : copies.get(table.id());
-        return new VersionTableView(
-                table,
-                copy == null ? writeSet.baseIn(source, table.id()) : copy.apply(source),
-                writeSet,
-                writeSetIndexes,
-                table == overwritten);
+        return new VersionTableView(table, baseIn(source, table), writeSet, writeSetIndexes, table == overwritten);
     }
 
     @Override
