@@ -89,6 +89,20 @@ class BackfillTest {
         }
     }
 
+    static List<Migration> sampleOfMigrations() throws IOException {
+        return Sweep.sample(migrations().toList(), 4);
+    }
+
+    /** After many stages, rounds wait for the cut-over and repeat small statements as a whole. */
+    @Tag("both-tiers")
+    @ParameterizedTest
+    @MethodSource("sampleOfMigrations")
+    void longMigrationsMatchBlockingForm(Migration migration) throws SQLException {
+        List<String> lines = new ArrayList<>(migration.lines());
+        lines.addAll(1, List.of("-- before: CREATE TABLE padding (n int)", "DELETE FROM padding;".repeat(40)));
+        smallTablesMatchBlockingForm(new Migration(lines));
+    }
+
     /** Returns the migrations that only read some tables, with a first step that partitions those. */
     static List<Migration> migrationsOfPartitions() throws IOException {
         return Sweep.sample(

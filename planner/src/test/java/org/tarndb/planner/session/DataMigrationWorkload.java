@@ -297,6 +297,9 @@ final class DataMigrationWorkload implements MigrationSchedule.Workload {
         List<String> statements = new ArrayList<>();
         if (backfills) {
             statements.add("DROP TABLE IF EXISTS missing"); // A small statement starts no migration.
+            if (random.nextInt(3) == 0) { // Many stages change the way in which rounds run.
+                statements.add("DO 'BEGIN FOR i IN 1..33 LOOP DELETE FROM history WHERE version < 0; END LOOP; END'");
+            }
         }
         repeat(4)
                 .forEach(i -> statements.addAll(step(

@@ -17,10 +17,13 @@ import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.ForeignKeyReference;
 import org.tarndb.storage.catalog.ReferentialAction;
+import org.tarndb.storage.catalog.RowConversion;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TriggerDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.store.SortedStore;
+import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.backfill.DataStatement.Kind;
 import org.tarndb.txn.commit.WriteDelayControl;
@@ -29,6 +32,7 @@ import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.job.StatementJob;
 import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.statement.DdlRecorder;
+import org.tarndb.txn.statement.DeferredStage;
 import org.tarndb.txn.statement.RowEvaluator;
 import org.tarndb.txn.statement.RunningStatement;
 import org.tarndb.txn.statement.TransactionState;
@@ -50,6 +54,28 @@ public final class Backfills {
 
     private static final long RECOMPUTED_ROWS_PER_CHANGE = 200;
 
+    /** The number of stages up to which a round precedes every statement. */
+    private static final int FEW_STAGES = 8;
+
+    /** The limit for the stages, each of which keeps its plan and may run again while writers wait. */
+    private static final int MAX_STAGES = 5_000;
+
+    /** The share of the memory limit that each stage needs, which lowers that limit in a small heap. */
+    private static final long STAGE_BYTES = 64 << 10;
+
+    /**
+     * A round that some stages have completed.
+     *
+     * @param builtIndexes the transaction's index entries, which match the round's version
+     * @param isLarge whether the repairs have processed many rows
+     */
+    private record Completed(
+            Round round, List<DeferredStage> stages, Map<Long, SortedStore> builtIndexes, boolean isLarge) {
+        Completed with(Round continued, List<DeferredStage> all) {
+            return new Completed(continued, all, builtIndexes, isLarge);
+        }
+    }
+
     private final TransactionState transaction;
     private final Map<Long, StagedTable> tables = new HashMap<>();
     private final List<StagedTable> obsolete = new ArrayList<>();
@@ -58,6 +84,12 @@ public final class Backfills {
     private @Nullable StatementJob job;
     /** When the latest round started. */
     private long roundStartNanos;
+
+    /** The latest round, or null if it has failed. */
+    private @Nullable Completed latest;
+
+    /** Whether that round started before the running statement. */
+    private boolean isContinued;
 
     public Backfills(TransactionState transaction) {
         this.transaction = transaction;
@@ -94,6 +126,8 @@ public final class Backfills {
      */
     private Round round(RunningStatement statement, boolean mayGrow) {
         roundStartNanos = nanoTime();
+        latest = null;
+        isContinued = false;
         Round round = new Round(statement, job == null ? () -> {} : job::poll);
         List<Stage> stages = stages();
         for (int i = 0; i < stages.size(); i++) {
@@ -116,6 +150,11 @@ public final class Backfills {
                 throw e;
             }
         }
+        latest = new Completed(
+                round,
+                transaction.deferred().stages(),
+                transaction.changes().builtIndexes(),
+                round.rows() > SMALL_ROUND_ROWS);
         return round;
     }
 
@@ -123,7 +162,12 @@ public final class Backfills {
      * Runs the round to which a statement adds its stages. The first also takes over the foreign keys that the jobs do
      * not enforce, which the cut-over would otherwise check against the committed rows.
      */
-    private Round roundBefore(RunningStatement statement, Inputs inputs) {
+    private void roundBefore(RunningStatement statement, Inputs inputs) {
+        if (latest != null && isTooExpensive(latest) && canContinue(latest, statement.tip())) {
+            latest = latest.with(new Round(statement, latest.round), latest.stages);
+            isContinued = true;
+            return;
+        }
         Round round = round(statement, true);
         for (TableDef committed :
                 stages().isEmpty() ? round.version().catalog().tablesWithJobs() : List.<TableDef>of()) {
@@ -132,31 +176,66 @@ public final class Backfills {
                 for (ForeignKeyDef key : table.foreignKeys()) {
                     if (key.isValidated() && committed.foreignKey(key.id()) == null) {
                         requireUnpartitioned(statement, Objects.requireNonNull(statement.recorder()), key);
-                        add(round, new ReferenceStage(inputs, new ForeignKeyReference(table, key), null, false));
+                        add(new ReferenceStage(inputs, new ForeignKeyReference(table, key), null, false));
                     }
                 }
             }
         }
-        return round;
     }
 
-    private void add(Round round, Stage stage) {
+    /**
+     * Returns whether the next round must wait for the cut-over, which can slow down writers. Each write passes through all
+     * stages, so each round would otherwise leave more changes to the next one than it has processed.
+     */
+    private boolean isTooExpensive(Completed last) {
+        return job == null && last.stages.size() > (last.isLarge ? FEW_STAGES : Round.MANY_STAGES);
+    }
+
+    /** Returns whether the transaction's stages, definitions, index entries and rows all apply to a round's version. */
+    private boolean canContinue(Completed last, DatabaseVersion tip) {
+        DatabaseVersion version = last.round.version();
+        WriteSet rows = transaction.changes().writeSet();
+        return last.stages == transaction.deferred().stages()
+                && version.catalog() == tip.catalog()
+                && last.builtIndexes == transaction.changes().builtIndexes()
+                && IntStream.range(0, rows.tableCount())
+                        .mapToLong(rows::tableId)
+                        .allMatch(id -> version.table(id) == tip.table(id));
+    }
+
+    /** Runs a new stage in the latest round. A row that fails must be current, because a writer may have corrected it. */
+    private void add(Stage stage) {
+        Completed last = Objects.requireNonNull(latest);
+        Round round = last.round;
         TableVersion input = stage.tableId() == CatalogChange.NO_TABLE ? null : round.result(stage.tableId());
-        round.run(stage);
+        try {
+            round.run(stage);
+        } catch (TarnException e) {
+            if (!isContinued || !RowConversion.isRowError(e)) {
+                throw e;
+            }
+            round(round.statement(), true);
+            add(stage);
+            return;
+        }
         TableVersion result = stage.result();
         long bytes = result == null
                 ? 0
                 : result.bytesNotIn(input != null ? input : round.version().table(stage.tableId()));
         transaction.setDeferred(transaction.deferred().withStage(stage, bytes));
+        latest = last.with(round, transaction.deferred().stages());
         transaction.reserveMemory(0);
     }
 
     /** Hides the rows that the transaction has written to a table of its own, which are now part of a stage. */
     private void hideOwnRows() {
-        for (Stage stage : stages()) {
-            WriteSet rows = transaction.changes().writeSet();
-            if (!rows.writesOf(stage.tableId()).isEmpty()) {
-                transaction.setChanges(transaction.changes().withWriteSet(rows.truncate(stage.tableId())));
+        WriteSet rows = transaction.changes().writeSet();
+        for (int i = 0; i < rows.tableCount(); i++) {
+            if (!rows.writes(i).isEmpty()
+                    && Objects.requireNonNull(latest).round.result(rows.tableId(i)) != null) {
+                transaction.setChanges(transaction
+                        .changes()
+                        .withWriteSet(transaction.changes().writeSet().truncate(rows.tableId(i))));
             }
         }
     }
@@ -168,6 +247,11 @@ public final class Backfills {
      * @throws BlockingRequiredException if the statement needs its locks at once
      */
     public long run(RunningStatement statement, DdlRecorder recorder, DataStatement data) {
+        long maxStages = Math.min(MAX_STAGES, transaction.context().memory.limitBytes() / STAGE_BYTES);
+        if (job == null && transaction.deferred().stages().size() >= Math.max(Round.MANY_STAGES, maxStages)) {
+            recorder.requireBlocking(
+                    "The migration has too many data statements. Combine them, or split the migration.");
+        }
         TableDef target = data.target();
         lockTarget(statement, recorder, target);
         List<TableDef> levels = statement.catalog().withPartitions(statement.currentTable(target));
@@ -205,24 +289,24 @@ public final class Backfills {
         Set<Long> watchedIds = Stream.concat(actions.stream(), checks.stream())
                 .flatMap(key -> Stream.of(key.table().id(), key.key().referencedTableId()))
                 .collect(Collectors.toSet());
-        Round round = roundBefore(statement, inputs);
+        roundBefore(statement, inputs);
         ResumableScan scan =
                 job != null && data.isOneScan() ? new ResumableScan(job, transaction, inputs.table(target.id())) : null;
         DataStage stage = new DataStage(inputs, data, transaction.evaluator().captureSettings(), watchedIds, scan);
-        add(round, stage);
+        add(stage);
+        stage.stabilizeInputs(transaction.deferred().stages());
         if (target.isPartitioned()) {
             PartitionStage.Routes routes = new PartitionStage.Routes(inputs.catalog(), levels.get(0), stage);
-            leaves.forEach(leaf -> add(round, new PartitionStage(inputs, leaf, routes)));
+            leaves.forEach(leaf -> add(new PartitionStage(inputs, leaf, routes)));
         }
-        if (stage.writtenRows() == 0
-                && !IntStream.range(0, target.columns().size()).allMatch(data.stable())) {
+        if (stage.writtenRows() == 0 && data.generatesValues()) {
             transaction.migration().onStageMayUseAnySequence();
         }
-        actions.forEach(key -> add(round, new ReferenceStage(inputs, key, stage, true)));
+        actions.forEach(key -> add(new ReferenceStage(inputs, key, stage, true)));
         for (ForeignKeyReference key : checks) {
             ReferenceStage check = new ReferenceStage(inputs, key, stage, false);
             try {
-                add(round, check);
+                add(check);
             } catch (TarnException e) {
                 if (check.isDeferredViolation(e, transaction.constraintModes())) {
                     recorder.requireBlocking("The statement violates the deferred foreign key \""
@@ -362,7 +446,7 @@ public final class Backfills {
      */
     public void runDdl(RunningStatement statement, DdlRecorder recorder, TransactionState.Mark before) {
         transaction.setDeferred(transaction.deferred().withRewritesOf(before.deferred()));
-        Catalog oldCatalog = before.changes().applyTo(statement.tip().catalog());
+        Catalog oldCatalog = transaction.withChangesUpTo(before, statement.tip().catalog());
         Catalog catalog = statement.catalog();
         Inputs inputs = new Inputs(before.changes(), oldCatalog);
         Inputs altered = new Inputs(transaction.changes(), catalog);
@@ -405,8 +489,8 @@ public final class Backfills {
             added.add(new ReferenceStage(altered, key, null, false));
         }
         if (!added.isEmpty() && !recorder.explains()) {
-            Round round = roundBefore(statement, inputs);
-            added.forEach(stage -> add(round, stage));
+            roundBefore(statement, inputs);
+            added.forEach(stage -> add(stage));
             hideOwnRows();
         }
     }
@@ -508,6 +592,7 @@ public final class Backfills {
     public void close() {
         Stream.concat(obsolete.stream(), tables.values().stream()).forEach(StagedTable::close);
         obsolete.clear();
+        latest = null;
         tables.clear();
     }
 }

@@ -3,6 +3,7 @@ package org.tarndb.txn.backfill;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -30,6 +31,7 @@ import org.tarndb.txn.backfill.DataStatement.Source;
 import org.tarndb.txn.ddl.BlockingRequiredException;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.index.DuplicateKeys;
+import org.tarndb.txn.statement.DeferredStage;
 import org.tarndb.txn.statement.RowEvaluator;
 import org.tarndb.txn.view.WriteSet;
 
@@ -41,6 +43,9 @@ import org.tarndb.txn.view.WriteSet;
 final class DataStage extends Stage {
     private static final int UNITS_PER_RUN = 1024;
     private static final byte[] EMPTY = {};
+
+    /** The number of written rows up to which a complete run costs no more than a typical repair. */
+    private static final int FEW_ROWS = 100;
 
     private final DataStatement statement;
     private final List<Source> sources;
@@ -65,8 +70,14 @@ final class DataStage extends Stage {
     private SortedStore insertedRows = SortedStore.empty();
 
     private long count;
-    /** The number of rows that the latest run of the plan has affected. */
-    private long latestCount;
+    /** The counts of the latest run of the plan. */
+    private DataStatement.Counts latest = new DataStatement.Counts(0, 0);
+
+    /** Whether the last complete run has read and written only a few rows. */
+    private boolean isSmall;
+
+    /** Whether the statement generates values from which a large stage derives its rows. */
+    private boolean mustKeepValues;
 
     /**
      * @param watchedIds the tables whose foreign keys later stages enforce for this one
@@ -142,7 +153,7 @@ final class DataStage extends Stage {
         }
         if (changed) {
             settings.run(round.statement().cancellation(), () -> {
-                SortedStore units = result == null ? null : affectedUnits(round, current);
+                SortedStore units = result == null || isRepeatedIn(round) ? null : affectedUnits(round, current);
                 if (units == null || !tryRepair(round, current, units)) {
                     runAll(round, current, null);
                 }
@@ -150,6 +161,31 @@ final class DataStage extends Stage {
         }
         watchedIds.forEach(id -> current.put(id, inputs.read(round, id)));
         lastInputs = current;
+    }
+
+    /** Returns whether a round runs the whole statement, so that its work is independent of the number of changes. */
+    boolean isRepeatedIn(Round round) {
+        return isSmall && !mustKeepValues && round.isLong();
+    }
+
+    /** Unless this stage is small, keeps the stages on which it depends from generating new values in each round. */
+    void stabilizeInputs(List<DeferredStage> earlier) {
+        Set<Long> readIds = new HashSet<>(isSmall ? List.of() : joinedTableIds());
+        for (int i = earlier.size() - 1; i >= 0 && !readIds.isEmpty(); i--) {
+            if (earlier.get(i) instanceof DataStage stage && readIds.contains(stage.target.id())) {
+                stage.mustKeepValues = stage.statement.generatesValues();
+                readIds.addAll(stage.joinedTableIds());
+            }
+        }
+    }
+
+    private List<Long> joinedTableIds() {
+        return sources.stream().skip(1).map(source -> source.table().id()).toList();
+    }
+
+    /** Returns whether a watched table is as the statement has left it, so that no later stage has written it. */
+    boolean leaves(long tableId, TableVersion data) {
+        return data == (tableId == target.id() ? result : inputOf(tableId));
     }
 
     /** Returns a watched table as it is before the statement. */
@@ -180,10 +216,17 @@ final class DataStage extends Stage {
             // Later scans need not read the old rows, which have all been replaced.
             fresh = fresh.withRows(changed.asLayer(changed.size()).apply(SortedStore.empty()));
         }
-        result = result == null ? fresh : keepUnchanged(round, result, fresh, changed);
+        isSmall = firstRun == null && changed.size() <= FEW_ROWS && latest.scanned() == 0;
+        if (result == null) {
+            result = fresh;
+        } else {
+            result = isRepeatedIn(round)
+                    ? keepStamps(round, result, fresh, changed)
+                    : keepUnchanged(round, result, fresh, changed);
+        }
         insertedRows = inserts ? changed : SortedStore.empty();
         written = null;
-        count = restored.size() + latestCount;
+        count = restored.size() + latest.affected();
     }
 
     /**
@@ -207,6 +250,18 @@ final class DataStage extends Stage {
         return round.apply(target, previous, WriteSet.EMPTY.with(target.id(), rows.build()), false);
     }
 
+    /** Has the purpose of {@link #keepUnchanged}, but reads only the few rewritten rows. */
+    private TableVersion keepStamps(Round round, TableVersion previous, TableVersion fresh, SortedStore rewritten) {
+        StoreEditor kept = SortedStore.empty().edit();
+        for (Cursor<byte[]> row = rewritten.cursor(KeyRange.all()); row.next(); ) {
+            byte[] old = previous.rows().get(row.key());
+            if (haveSameValues(target, ordinal -> true, old, fresh.rows().get(row.key()))) {
+                kept.put(row.key(), Objects.requireNonNull(Round.attach(target, previous, old)));
+            }
+        }
+        return round.apply(target, fresh, WriteSet.EMPTY.with(target.id(), kept.build()), false);
+    }
+
     /** Runs the statement on private tables, and returns its changes together with the restored ones. */
     private WriteSet run(
             Round round,
@@ -222,9 +277,8 @@ final class DataStage extends Stage {
         return round.statement()
                 .transaction()
                 .runInSandbox(inputs.catalogChanges(), bases, target.id(), rowKeys, scan, () -> {
-                    DataStatement.Counts counts = statement.body().get();
-                    latestCount = counts.affected();
-                    round.countRows(counts.scanned());
+                    latest = statement.body().get();
+                    round.countRows(latest.scanned());
                 });
     }
 
@@ -245,6 +299,9 @@ final class DataStage extends Stage {
 
     @Override
     void prepareRepair(Round round) {
+        if (isRepeatedIn(round)) {
+            return;
+        }
         settings.run(round.statement().cancellation(), () -> {
             written(round);
             for (int i = 1; i < sources.size(); i++) {

@@ -3,6 +3,7 @@ package org.tarndb.txn.backfill;
 import java.util.List;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.TableDef;
 
@@ -92,5 +93,9 @@ public record DataStatement(
 
     public TableDef target() {
         return sources.get(0).table();
+    }
+
+    boolean generatesValues() {
+        return !IntStream.range(0, target().columns().size()).allMatch(stable);
     }
 }

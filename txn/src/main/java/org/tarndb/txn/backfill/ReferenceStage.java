@@ -75,6 +75,16 @@ final class ReferenceStage extends Stage {
         TableVersion children = inputs.read(round, child.id());
         TableVersion parents = inputs.read(round, key.referencedTableId());
         round.statement().awaitForeignKeyIndexes();
+        if (cause != null
+                && !performsAction
+                && cause.isRepeatedIn(round)
+                && cause.leaves(child.id(), children)
+                && cause.leaves(key.referencedTableId(), parents)) {
+            // As in the first round, check the small effect of the cause instead of the changes since the last round.
+            lastChildren = null;
+            lastParents = null;
+            lastOriginal = null;
+        }
         boolean isFirst = lastChildren == null;
         TableVersion oldChildren = lastChildren != null ? lastChildren : before(child.id(), children);
         TableVersion oldParents = lastParents != null ? lastParents : before(key.referencedTableId(), parents);

@@ -28,12 +28,16 @@ import org.tarndb.txn.view.WriteSet;
 final class Round {
     static final int ROWS_PER_CHECK = 256;
 
+    /** The number of stages above which passing every change through each stage is too slow. */
+    static final int MANY_STAGES = 32;
+
     private final RunningStatement statement;
     private final Runnable pacer;
     private final DatabaseVersion version;
     /** The results of the stages so far, by table ID. */
-    private final Map<Long, TableVersion> results = new HashMap<>();
+    private final Map<Long, TableVersion> results;
 
+    private final boolean isLong;
     private long rows;
     private long changedRows;
 
@@ -42,8 +46,19 @@ final class Round {
         this.pacer = pacer;
         this.statement = statement;
         this.version = statement.tip();
+        this.results = new HashMap<>();
+        this.isLong = statement.transaction().deferred().stages().size() > MANY_STAGES;
         statement.awaitConfirmed(version);
         statement.transaction().advanceReadVersion(version);
+    }
+
+    /** Continues a complete round for a later statement, at the same version. The earlier object must not be used again. */
+    Round(RunningStatement statement, Round earlier) {
+        this.pacer = earlier.pacer;
+        this.statement = statement;
+        this.version = earlier.version;
+        this.results = earlier.results;
+        this.isLong = earlier.isLong;
     }
 
     RunningStatement statement() {
@@ -52,6 +67,11 @@ final class Round {
 
     DatabaseVersion version() {
         return version;
+    }
+
+    /** Returns whether the round started with more than {@link #MANY_STAGES}. */
+    boolean isLong() {
+        return isLong;
     }
 
     SortSpace sorts() {

@@ -1,7 +1,9 @@
 package org.tarndb.txn.statement;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
@@ -17,27 +19,34 @@ import org.tarndb.txn.ddl.CatalogChange;
 final class ChangedCatalog {
     record IndexId(long tableId, long indexId) {}
 
-    /** The latest result of {@link #readable}, which is kept because plans compare catalogs by identity. */
-    private record Readable(Catalog changed, List<IndexId> hidden, Catalog result) {}
-
     /** The indexes that the changes create or rebuild. Those of a new table need only the write set. */
     private final List<IndexId> built = new ArrayList<>();
 
     private @Nullable Catalog base;
     private List<CatalogChange> applied = List.of();
     private @Nullable Catalog changed;
-    private @Nullable Readable last;
+
+    /** The changed catalog in which the {@link #hidden} indexes are being built, or null if there are none. */
+    private @Nullable Catalog visible;
+
+    private Set<IndexId> hidden = Set.of();
 
     Catalog of(Catalog newBase, List<CatalogChange> changes) {
         if (changed == null || base != newBase || !ChangeList.startsWith(changes, applied)) {
             changed = newBase;
             applied = List.of();
             built.clear();
+            visible = null;
         }
         base = null; // Invalidates the cache if a change fails.
         for (int i = applied.size(); i < changes.size(); i++) {
             CatalogChange change = changes.get(i);
+            TableDef table = visible == null ? null : changed.table(change.tableId());
             changed = changed.after(change);
+            if (visible != null) {
+                visible = hideIndexes(
+                        change.applyTo(table == null ? visible : visible.withTable(table)), change.tableId());
+            }
             if (change.builtIndexId() != IndexDef.NO_INDEX && newBase.table(change.tableId()) != null) {
                 built.add(new IndexId(change.tableId(), change.builtIndexId()));
             }
@@ -55,27 +64,38 @@ final class ChangedCatalog {
      */
     Catalog readable(Catalog declared, Catalog usable, List<CatalogChange> changes, Predicate<IndexId> hasEntries) {
         Catalog all = of(declared, changes);
-        List<IndexId> hidden = new ArrayList<>(built);
-        hidden.removeIf(hasEntries);
+        if (built.isEmpty() && usable == declared) {
+            return all;
+        }
+        Set<IndexId> missing = new HashSet<>();
+        for (IndexId id : built) {
+            if (!hasEntries.test(id)) {
+                missing.add(id);
+            }
+        }
         if (usable != declared) {
             for (TableDef table : usable.tables()) {
                 for (IndexDef index : table.indexes()) {
                     if (!index.isActive()) {
-                        hidden.add(new IndexId(table.id(), index.id()));
+                        missing.add(new IndexId(table.id(), index.id()));
                     }
                 }
             }
         }
-        if (hidden.isEmpty()) {
-            return all;
-        }
-        if (last == null || last.changed != all || !last.hidden.equals(hidden)) {
-            Catalog result = all;
-            for (IndexId id : hidden) {
-                result = result.withHiddenIndexes(id.tableId, index -> index.id() == id.indexId);
+        // Plans compare catalogs by identity, so the result changes only if necessary.
+        Catalog result = visible != null && missing.containsAll(hidden) ? visible : all;
+        Set<IndexId> done = result == all ? Set.of() : hidden;
+        hidden = missing;
+        for (IndexId id : missing) {
+            if (!done.contains(id)) {
+                result = hideIndexes(result, id.tableId);
             }
-            last = new Readable(all, hidden, result);
         }
-        return last.result;
+        visible = result == all ? null : result;
+        return result;
+    }
+
+    private Catalog hideIndexes(Catalog catalog, long tableId) {
+        return catalog.withHiddenIndexes(tableId, index -> hidden.contains(new IndexId(tableId, index.id())));
     }
 }

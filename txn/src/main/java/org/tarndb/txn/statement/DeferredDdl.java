@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.RowConversion;
 import org.tarndb.storage.version.TableVersion;
@@ -66,11 +65,10 @@ public record DeferredDdl(
     }
 
     public DeferredDdl withStage(DeferredStage stage, long bytes) {
-        return new DeferredDdl(
-                locks,
-                rewrites,
-                Stream.concat(stages.stream(), Stream.of(stage)).toList(),
-                stageBytes + bytes);
+        List<DeferredStage> changed = new ArrayList<>(stages.size() + 1);
+        changed.addAll(stages);
+        changed.add(stage);
+        return new DeferredDdl(locks, rewrites, changed, stageBytes + bytes);
     }
 
     /** Returns whether a stage writes a table. */

@@ -1,7 +1,9 @@
 package org.tarndb.txn.statement;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -246,10 +248,11 @@ public final class MigrationGuard implements VersionReadView.Guard {
     public void onUndo() {
         if (ddlState != null && !ddl().scans.isEmpty()) {
             long csn = transaction.context().pipeline.tip().csn();
+            Set<CatalogChange> kept = Collections.newSetFromMap(new IdentityHashMap<>());
+            kept.addAll(transaction.changes().catalogChanges());
             ddl().scans
-                    .replaceAll(scan -> scan.change == null || hasChange(change -> change == scan.change)
-                            ? scan
-                            : new Scan(scan.table, null, csn));
+                    .replaceAll(scan ->
+                            scan.change == null || kept.contains(scan.change) ? scan : new Scan(scan.table, null, csn));
         }
     }
 
@@ -283,7 +286,7 @@ public final class MigrationGuard implements VersionReadView.Guard {
     private boolean discardsValues(RunningStatement statement, TransactionState.Mark before) {
         DeferredDdl deferred = transaction.deferred();
         Catalog committed = statement.tip().catalog();
-        Catalog earlier = before.changes().applyTo(committed);
+        Catalog earlier = transaction.withChangesUpTo(before, committed);
         for (long id : deferred.locks().keySet()) {
             TableDef old = committed.table(id) == null ? null : earlier.table(id);
             TableDef own = statement.catalog().table(id);

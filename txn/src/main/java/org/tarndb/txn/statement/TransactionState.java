@@ -121,8 +121,7 @@ public final class TransactionState extends ActiveTransaction {
     private KeyMoves.@Nullable Reader snapshotMoves;
 
     // Created by the first DDL statement.
-    private @Nullable ChangedCatalog readCatalog;
-    private @Nullable ChangedCatalog tipCatalog;
+    private @Nullable CatalogCaches catalogs;
 
     private @Nullable TableDef rewrittenTable;
 
@@ -647,16 +646,15 @@ public final class TransactionState extends ActiveTransaction {
         if (changes.catalogChanges().isEmpty()) {
             return base;
         }
-        if (readCatalog == null) {
-            readCatalog = new ChangedCatalog();
-        }
+
         TableBases bases = bases();
         DatabaseVersion tip = context.pipeline.tip();
-        return readCatalog.readable(
-                version.catalog(),
-                base,
-                changes.catalogChanges(),
-                id -> bases.hasEntries(version, tip, id.tableId(), id.indexId()));
+        return orSandbox(catalogs().read)
+                .readable(
+                        version.catalog(),
+                        base,
+                        changes.catalogChanges(),
+                        id -> bases.hasEntries(version, tip, id.tableId(), id.indexId()));
     }
 
     /** Returns the tip's catalog with this transaction's changes. */
@@ -664,10 +662,27 @@ public final class TransactionState extends ActiveTransaction {
         if (changes.catalogChanges().isEmpty()) {
             return tip;
         }
-        if (tipCatalog == null) {
-            tipCatalog = new ChangedCatalog();
+
+        return orSandbox(catalogs().tip).of(tip, changes.catalogChanges());
+    }
+
+    /** Returns the tip's catalog with the changes up to a mark. */
+    public Catalog withChangesUpTo(Mark mark, Catalog tip) {
+        return catalogs().earlier.of(tip, mark.changes().catalogChanges());
+    }
+
+    private ChangedCatalog orSandbox(ChangedCatalog cache) {
+        return sandbox == null ? cache : catalogs().earlier;
+    }
+
+    /** @param earlier for sandboxes and marks, whose earlier changes would keep invalidating the other two */
+    private record CatalogCaches(ChangedCatalog read, ChangedCatalog tip, ChangedCatalog earlier) {}
+
+    private CatalogCaches catalogs() {
+        if (catalogs == null) {
+            catalogs = new CatalogCaches(new ChangedCatalog(), new ChangedCatalog(), new ChangedCatalog());
         }
-        return tipCatalog.of(tip, changes.catalogChanges());
+        return catalogs;
     }
 
     /** Replaces the changes. Throws OUT_OF_MEMORY, without any effect, if they exceed the memory limit. */

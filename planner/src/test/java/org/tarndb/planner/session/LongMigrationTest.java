@@ -1,0 +1,128 @@
+package org.tarndb.planner.session;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.sun.management.ThreadMXBean;
+import java.lang.management.ManagementFactory;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.tarndb.storage.env.SimulatedFileSystem;
+import org.tarndb.txn.DatabaseOptions;
+
+/** Tests of migrations with many small data statements, in which {@code $} stands for the statement's number. */
+class LongMigrationTest {
+    private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+    private static final String UPDATE = "UPDATE t SET x = n WHERE id = $";
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {UPDATE, "INSERT INTO t VALUES (-$, 0) ON CONFLICT DO NOTHING", "INSERT INTO child VALUES ($)"})
+    void workIsLinearUnderWriteLoad(String sql) {
+        long small = allocatedBy(sql, 100);
+        long large = allocatedBy(sql, 400);
+        assertTrue(large < 5 * small, () -> "the migration allocated " + large + " instead of " + small + " bytes");
+    }
+
+    /** Returns the bytes that a migration and its writer allocate. */
+    private static long allocatedBy(String sql, int count) {
+        try (Node node = begin(DatabaseOptions.defaults())) {
+            Client writer = new Client(node.engine);
+            return node.call(() -> {
+                long before = THREADS.getCurrentThreadAllocatedBytes();
+                for (int i = 1; i <= count; i++) {
+                    node.client.run(sql.replace("$", "" + i));
+                    writer.run("UPDATE t SET n = n + 1 WHERE id BETWEEN ? AND ?", 4 * i, 4 * i + 3);
+                }
+                node.client.run("COMMIT");
+                return THREADS.getCurrentThreadAllocatedBytes() - before;
+            });
+        }
+    }
+
+    /** The expected results are those of running the write first. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            DELETE FROM t WHERE id = 900      | INSERT INTO t VALUES (900, 5)             | 0           | [[5]]
+            UPDATE t SET n = 2 WHERE id = 900 | UPDATE t SET n = 10 / n WHERE id = 900    | 0           | [[5]]
+            INSERT INTO t VALUES (-1, 0)      | INSERT INTO child VALUES (-1)             | 0           | [[0]]
+            INSERT INTO t VALUES (-1, 7)      | UPDATE t SET n = n + 1 WHERE id = -1      | 0           | [[8]]
+            INSERT INTO t VALUES (-1, 7)      | INSERT INTO t VALUES (-1, 1)              | error 23505 | [[7]]
+            DELETE FROM t WHERE id = 900      | INSERT INTO child VALUES (900)            | error 23503 | [[0]]
+            """)
+    void laterStatementAccountsForWrite(String write, String sql, String commit, String sum) {
+        try (Node node = begin(DatabaseOptions.defaults())) {
+            repeat(node, UPDATE, 40);
+            assertEquals("1", write(node, write));
+            node.run(sql);
+            node.expect(commit, "COMMIT");
+            node.expect(sum, "SELECT sum(n) FROM t");
+        }
+    }
+
+    @Test
+    void stageReadsTableThatWasWrittenAfterLatestRound() {
+        try (Node node = begin(DatabaseOptions.defaults())) {
+            repeat(node, UPDATE, 40);
+            write(node, "INSERT INTO roles (id) VALUES (1), (2)");
+            node.run("DELETE FROM roles WHERE id = 1 RETURNING id");
+            node.expect("1", "UPDATE t SET n = roles.id FROM roles WHERE roles.id = t.id");
+            node.run("COMMIT");
+            node.expect("[[2]]", "SELECT sum(n) FROM t");
+        }
+    }
+
+    /** The sequence counts the rows that the large statement has computed. */
+    @Test
+    void largeStatementIsNotRepeatedForGeneratedValue() {
+        try (Node node = begin(DatabaseOptions.defaults())) {
+            repeat(node, UPDATE, 40);
+            node.run(
+                    "INSERT INTO roles (id) VALUES (1)",
+                    "UPDATE t SET n = nextval('runs'), x = (SELECT length(token::text) FROM roles WHERE id = 1)");
+            assertEquals("1", write(node, "INSERT INTO roles (id) VALUES (2)"));
+            node.run("COMMIT");
+            node.expect("[[2001]]", "SELECT nextval('runs')");
+        }
+    }
+
+    @Test
+    void tooManyStatementsCauseCutOver() {
+        try (Node node = begin(DatabaseOptions.defaults().withMemoryLimitBytes(8 << 20))) {
+            repeat(node, UPDATE, 100);
+            assertEquals("1", write(node, "UPDATE t SET n = 7 WHERE id = 1"));
+            repeat(node, UPDATE + " + 100", 100);
+            assertEquals("error 55P03", write(node, "UPDATE t SET n = 8 WHERE id = 1"));
+            node.run("COMMIT");
+            node.expect("[[200, 7]]", "SELECT count(x), sum(x) FROM t");
+        }
+    }
+
+    private static void repeat(Node node, String sql, int count) {
+        for (int i = 1; i <= count; i++) {
+            node.run(sql.replace("$", "" + i));
+        }
+    }
+
+    private static String write(Node node, String sql) {
+        Client writer = new Client(node.engine);
+        node.call(() -> writer.run("SET lock_timeout = 1"));
+        return node.call(() -> writer.outcome(sql));
+    }
+
+    private static Node begin(DatabaseOptions options) {
+        Node node = new Node(new SimulatedFileSystem(), options);
+        node.run(
+                "CREATE TABLE t (id int PRIMARY KEY, n int)",
+                "INSERT INTO t SELECT generate_series(1, 2000), 0",
+                "CREATE TABLE child (id int REFERENCES t)",
+                "CREATE TABLE roles (id int PRIMARY KEY, token uuid DEFAULT gen_random_uuid())",
+                "CREATE SEQUENCE runs",
+                "SET online_ddl = prefer",
+                "BEGIN",
+                "ALTER TABLE t ADD x int");
+        return node;
+    }
+}
