@@ -99,7 +99,14 @@ class BackfillTest {
     @MethodSource("sampleOfMigrations")
     void longMigrationsMatchBlockingForm(Migration migration) throws SQLException {
         List<String> lines = new ArrayList<>(migration.lines());
-        lines.addAll(1, List.of("-- before: CREATE TABLE padding (n int)", "DELETE FROM padding;".repeat(40)));
+        lines.addAll(
+                1,
+                List.of(
+                        "-- before: CREATE TABLE padding (n int)",
+                        "UPDATE padding SET n = random() WHERE n < 0;".repeat(40)));
+        smallTablesMatchBlockingForm(new Migration(lines));
+        // These rows exhaust the budget of the rounds between statements.
+        lines.add(1, "-- during: INSERT INTO padding SELECT generate_series(1, 200)");
         smallTablesMatchBlockingForm(new Migration(lines));
     }
 
@@ -263,6 +270,10 @@ class BackfillTest {
                 // Small writes hold their row locks until the first DDL.
                 if (i > 0 && !(rows == LARGE && i < 3 && migration.toString().startsWith("small writes"))) {
                     write(writer, reference, random, rows, blocks);
+                }
+                for (String statement : i == 2 ? migration.option("during") : List.<String>of()) {
+                    run(writer, statement);
+                    run(reference, statement);
                 }
                 error = tryRun(migrator, statements.get(i));
             }

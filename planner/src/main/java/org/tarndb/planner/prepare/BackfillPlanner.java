@@ -155,7 +155,21 @@ public final class BackfillPlanner {
                         assigns(ordinal) || (hasTrigger && !target.primaryKey().contains(ordinal)),
                 ordinal -> !isGenerated(ordinal),
                 plan.operation() != Operation.INSERT && sources.size() == 1 && isOneScan(plan.operators()),
+                !hasTrigger && isDeterministic(),
                 body);
+    }
+
+    private boolean isDeterministic() {
+        TableModify.OnConflict conflict = plan.onConflict();
+        return values.values().stream().noneMatch(Column::isVolatile)
+                && (plan.operation() != Operation.INSERT || target.hasPrimaryKey())
+                && (conflict == null || expressionsOf(conflict.action()).noneMatch(Exprs::isVolatile));
+    }
+
+    private static Stream<Expr> expressionsOf(TableModify.Action action) {
+        return Stream.concat(
+                        Stream.of(action.condition()), action.values().stream().map(ColumnValue::value))
+                .map(compiled -> compiled.source());
     }
 
     /** Accepts only operators that pass on all rows of a block before they read the next. */
@@ -235,10 +249,7 @@ public final class BackfillPlanner {
         TableModify.OnConflict conflict = plan.onConflict();
         if (conflict != null) {
             TableModify.Action update = conflict.action();
-            if (Stream.concat(
-                            Stream.of(update.condition()),
-                            update.values().stream().map(ColumnValue::value))
-                    .anyMatch(expr -> Exprs.contains(expr.source(), Subquery.class::isInstance))) {
+            if (expressionsOf(update).anyMatch(expr -> Exprs.contains(expr, Subquery.class::isInstance))) {
                 throw new BlockingRequiredException("Its ON CONFLICT clause has a subquery.");
             }
             if (update.values().stream()

@@ -19,10 +19,15 @@ class LongMigrationTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {UPDATE, "INSERT INTO t VALUES (-$, 0) ON CONFLICT DO NOTHING", "INSERT INTO child VALUES ($)"})
+            strings = {
+                UPDATE,
+                "INSERT INTO t VALUES (-$, 0) ON CONFLICT DO NOTHING",
+                "INSERT INTO child VALUES ($)",
+                "INSERT INTO t VALUES (-nextval('runs'), $)"
+            })
     void workIsLinearUnderWriteLoad(String sql) {
-        long small = allocatedBy(sql, 100);
-        long large = allocatedBy(sql, 400);
+        long small = allocatedBy(sql, 125);
+        long large = allocatedBy(sql, 500);
         assertTrue(large < 5 * small, () -> "the migration allocated " + large + " instead of " + small + " bytes");
     }
 
@@ -34,7 +39,7 @@ class LongMigrationTest {
                 long before = THREADS.getCurrentThreadAllocatedBytes();
                 for (int i = 1; i <= count; i++) {
                     node.client.run(sql.replace("$", "" + i));
-                    writer.run("UPDATE t SET n = n + 1 WHERE id BETWEEN ? AND ?", 4 * i, 4 * i + 3);
+                    writer.run("UPDATE t SET n = n + 1 WHERE id = ?", 4 * i);
                 }
                 node.client.run("COMMIT");
                 return THREADS.getCurrentThreadAllocatedBytes() - before;
@@ -51,10 +56,11 @@ class LongMigrationTest {
             INSERT INTO t VALUES (-1, 7)      | UPDATE t SET n = n + 1 WHERE id = -1      | 0           | [[8]]
             INSERT INTO t VALUES (-1, 7)      | INSERT INTO t VALUES (-1, 1)              | error 23505 | [[7]]
             DELETE FROM t WHERE id = 900      | INSERT INTO child VALUES (900)            | error 23503 | [[0]]
+            DELETE FROM t WHERE id = 1        | UPDATE t SET n = (SELECT id FROM t WHERE id < 3) WHERE id = 9 | 0 | [[2]]
             """)
     void laterStatementAccountsForWrite(String write, String sql, String commit, String sum) {
         try (Node node = begin(DatabaseOptions.defaults())) {
-            repeat(node, UPDATE, 40);
+            exhaustBudget(node);
             assertEquals("1", write(node, write));
             node.run(sql);
             node.expect(commit, "COMMIT");
@@ -65,7 +71,7 @@ class LongMigrationTest {
     @Test
     void stageReadsTableThatWasWrittenAfterLatestRound() {
         try (Node node = begin(DatabaseOptions.defaults())) {
-            repeat(node, UPDATE, 40);
+            exhaustBudget(node);
             write(node, "INSERT INTO roles (id) VALUES (1), (2)");
             node.run("DELETE FROM roles WHERE id = 1 RETURNING id");
             node.expect("1", "UPDATE t SET n = roles.id FROM roles WHERE roles.id = t.id");
@@ -98,6 +104,42 @@ class LongMigrationTest {
             node.run("COMMIT");
             node.expect("[[200, 7]]", "SELECT count(x), sum(x) FROM t");
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "UPDATE t SET n = nextval('runs') WHERE id = 100",
+                "INSERT INTO t SELECT -id, nextval('runs') FROM t WHERE id = 100",
+                "INSERT INTO t VALUES (-1, nextval('runs'))"
+            })
+    void unrelatedWriteKeepsGeneratedValues(String sql) {
+        try (Node node = begin(DatabaseOptions.defaults())) {
+            repeat(node, UPDATE, 40);
+            node.run(sql);
+            assertEquals("1", write(node, "DELETE FROM t WHERE id = 900"));
+            node.expect("[[1]]", "SELECT currval('runs')");
+            node.run("COMMIT");
+            node.expect("[[1]]", "SELECT sum(n) FROM t");
+        }
+    }
+
+    @Test
+    void statementSeesOccasionalWrite() {
+        try (Node node = begin(DatabaseOptions.defaults())) {
+            repeat(node, UPDATE, 200);
+            write(node, "INSERT INTO t VALUES (-1, 0)");
+            node.expect("1", "UPDATE t SET n = 1 WHERE id = -1");
+            write(node, "INSERT INTO t VALUES (-2, 0)");
+            node.expect("error 23505", "INSERT INTO t VALUES (-2, 0)");
+        }
+    }
+
+    /** Makes the following statements continue an earlier round. */
+    private static void exhaustBudget(Node node) {
+        repeat(node, "UPDATE t SET x = random() WHERE id = $", 40);
+        write(node, "UPDATE t SET n = 0 WHERE id < 500");
+        repeat(node, UPDATE, 1);
     }
 
     private static void repeat(Node node, String sql, int count) {

@@ -17,7 +17,6 @@ import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.ForeignKeyReference;
 import org.tarndb.storage.catalog.ReferentialAction;
-import org.tarndb.storage.catalog.RowConversion;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TriggerDef;
 import org.tarndb.storage.error.ErrorCode;
@@ -57,22 +56,26 @@ public final class Backfills {
     /** The number of stages up to which a round precedes every statement. */
     private static final int FEW_STAGES = 8;
 
+    /** The work of passing a round through a stage, expressed as a number of rows. */
+    private static final long STAGE_WORK = 8;
+
+    /** The work that each stage adds to the budget of the rounds between statements, which keeps their total linear. */
+    private static final long BUDGET_PER_STAGE = 32 * STAGE_WORK;
+
     /** The limit for the stages, each of which keeps its plan and may run again while writers wait. */
     private static final int MAX_STAGES = 5_000;
 
-    /** The share of the memory limit that each stage needs, which lowers that limit in a small heap. */
+    /** The share of the memory limit that each stage needs, so that a small heap allows fewer stages. */
     private static final long STAGE_BYTES = 64 << 10;
 
     /**
      * A round that some stages have completed.
      *
      * @param builtIndexes the transaction's index entries, which match the round's version
-     * @param isLarge whether the repairs have processed many rows
      */
-    private record Completed(
-            Round round, List<DeferredStage> stages, Map<Long, SortedStore> builtIndexes, boolean isLarge) {
+    private record Completed(Round round, List<DeferredStage> stages, Map<Long, SortedStore> builtIndexes) {
         Completed with(Round continued, List<DeferredStage> all) {
-            return new Completed(continued, all, builtIndexes, isLarge);
+            return new Completed(continued, all, builtIndexes);
         }
     }
 
@@ -90,6 +93,9 @@ public final class Backfills {
 
     /** Whether that round started before the running statement. */
     private boolean isContinued;
+
+    /** The work of all rounds so far, expressed as a number of rows. */
+    private long work;
 
     public Backfills(TransactionState transaction) {
         this.transaction = transaction;
@@ -151,10 +157,8 @@ public final class Backfills {
             }
         }
         latest = new Completed(
-                round,
-                transaction.deferred().stages(),
-                transaction.changes().builtIndexes(),
-                round.rows() > SMALL_ROUND_ROWS);
+                round, transaction.deferred().stages(), transaction.changes().builtIndexes());
+        work += STAGE_WORK * stages.size() + round.rows();
         return round;
     }
 
@@ -163,7 +167,7 @@ public final class Backfills {
      * not enforce, which the cut-over would otherwise check against the committed rows.
      */
     private void roundBefore(RunningStatement statement, Inputs inputs) {
-        if (latest != null && isTooExpensive(latest) && canContinue(latest, statement.tip())) {
+        if (latest != null && skipsRound(latest, statement.tip()) && canContinue(latest, statement.tip())) {
             latest = latest.with(new Round(statement, latest.round), latest.stages);
             isContinued = true;
             return;
@@ -184,11 +188,12 @@ public final class Backfills {
     }
 
     /**
-     * Returns whether the next round must wait for the cut-over, which can slow down writers. Each write passes through all
-     * stages, so each round would otherwise leave more changes to the next one than it has processed.
+     * Returns whether a round before a statement is unnecessary or exceeds the budget. Each write passes through all
+     * stages, so a round before every statement would fall further and further behind the writers.
      */
-    private boolean isTooExpensive(Completed last) {
-        return job == null && last.stages.size() > (last.isLarge ? FEW_STAGES : Round.MANY_STAGES);
+    private boolean skipsRound(Completed last, DatabaseVersion tip) {
+        int count = last.stages.size();
+        return job == null && count > FEW_STAGES && (last.round.version() == tip || work > BUDGET_PER_STAGE * count);
     }
 
     /** Returns whether the transaction's stages, definitions, index entries and rows all apply to a round's version. */
@@ -203,7 +208,7 @@ public final class Backfills {
                         .allMatch(id -> version.table(id) == tip.table(id));
     }
 
-    /** Runs a new stage in the latest round. A row that fails must be current, because a writer may have corrected it. */
+    /** Runs a new stage in the latest round. Reports an error only if the statement has read current rows. */
     private void add(Stage stage) {
         Completed last = Objects.requireNonNull(latest);
         Round round = last.round;
@@ -211,7 +216,10 @@ public final class Backfills {
         try {
             round.run(stage);
         } catch (TarnException e) {
-            if (!isContinued || !RowConversion.isRowError(e)) {
+            boolean mayDependOnRows = !e.code().sqlState().matches("(08|40|53|57|58|XX)...");
+            if (!isContinued
+                    || !mayDependOnRows
+                    || round.version() == round.statement().tip()) {
                 throw e;
             }
             round(round.statement(), true);
@@ -294,12 +302,13 @@ public final class Backfills {
                 job != null && data.isOneScan() ? new ResumableScan(job, transaction, inputs.table(target.id())) : null;
         DataStage stage = new DataStage(inputs, data, transaction.evaluator().captureSettings(), watchedIds, scan);
         add(stage);
-        stage.stabilizeInputs(transaction.deferred().stages());
+
         if (target.isPartitioned()) {
             PartitionStage.Routes routes = new PartitionStage.Routes(inputs.catalog(), levels.get(0), stage);
             leaves.forEach(leaf -> add(new PartitionStage(inputs, leaf, routes)));
         }
-        if (stage.writtenRows() == 0 && data.generatesValues()) {
+        if (stage.writtenRows() == 0
+                && !IntStream.range(0, target.columns().size()).allMatch(data.stable())) {
             transaction.migration().onStageMayUseAnySequence();
         }
         actions.forEach(key -> add(new ReferenceStage(inputs, key, stage, true)));
@@ -490,7 +499,7 @@ public final class Backfills {
         }
         if (!added.isEmpty() && !recorder.explains()) {
             roundBefore(statement, inputs);
-            added.forEach(stage -> add(stage));
+            added.forEach(this::add);
             hideOwnRows();
         }
     }
@@ -514,7 +523,7 @@ public final class Backfills {
             Round round = round(statement, false);
             boolean recomputes =
                     round.rows() > RECOMPUTED_ROWS && round.rows() > RECOMPUTED_ROWS_PER_CHANGE * round.changedRows();
-            if (rounds == 0) {
+            if (rounds == 0 || round.isLong()) { // A statement may have become too large to repeat.
                 stages().forEach(stage -> stage.prepareRepair(round));
             }
             sync(round);
@@ -584,6 +593,7 @@ public final class Backfills {
         }
         Round round = round(statement, false);
         List<StagedTable> synced = sync(round);
+        latest = null;
         transaction.migration().onStagesFinished(statement);
         return () -> synced.forEach(table -> table.adopt(round));
     }

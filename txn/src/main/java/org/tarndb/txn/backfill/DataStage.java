@@ -3,7 +3,6 @@ package org.tarndb.txn.backfill;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -31,7 +30,6 @@ import org.tarndb.txn.backfill.DataStatement.Source;
 import org.tarndb.txn.ddl.BlockingRequiredException;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.index.DuplicateKeys;
-import org.tarndb.txn.statement.DeferredStage;
 import org.tarndb.txn.statement.RowEvaluator;
 import org.tarndb.txn.view.WriteSet;
 
@@ -76,8 +74,8 @@ final class DataStage extends Stage {
     /** Whether the last complete run has read and written only a few rows. */
     private boolean isSmall;
 
-    /** Whether the statement generates values from which a large stage derives its rows. */
-    private boolean mustKeepValues;
+    /** Whether the result is a copy of the current input with a few rows changed, so that comparing the two is cheap. */
+    private boolean isNearInput;
 
     /**
      * @param watchedIds the tables whose foreign keys later stages enforce for this one
@@ -164,28 +162,14 @@ final class DataStage extends Stage {
     }
 
     /** Returns whether a round runs the whole statement, so that its work is independent of the number of changes. */
-    boolean isRepeatedIn(Round round) {
-        return isSmall && !mustKeepValues && round.isLong();
+    private boolean isRepeatedIn(Round round) {
+        boolean readsTables = !inserts || sources.size() > 1;
+        return isSmall && round.isLong() && statement.isDeterministic() && readsTables;
     }
 
-    /** Unless this stage is small, keeps the stages on which it depends from generating new values in each round. */
-    void stabilizeInputs(List<DeferredStage> earlier) {
-        Set<Long> readIds = new HashSet<>(isSmall ? List.of() : joinedTableIds());
-        for (int i = earlier.size() - 1; i >= 0 && !readIds.isEmpty(); i--) {
-            if (earlier.get(i) instanceof DataStage stage && readIds.contains(stage.target.id())) {
-                stage.mustKeepValues = stage.statement.generatesValues();
-                readIds.addAll(stage.joinedTableIds());
-            }
-        }
-    }
-
-    private List<Long> joinedTableIds() {
-        return sources.stream().skip(1).map(source -> source.table().id()).toList();
-    }
-
-    /** Returns whether a watched table is as the statement has left it, so that no later stage has written it. */
-    boolean leaves(long tableId, TableVersion data) {
-        return data == (tableId == target.id() ? result : inputOf(tableId));
+    /** Returns whether a later version of a watched table is cheap to compare with its {@linkplain #inputOf input}. */
+    boolean isNearInput(long tableId, TableVersion data) {
+        return data == inputOf(tableId) || (data == result && isNearInput);
     }
 
     /** Returns a watched table as it is before the statement. */
@@ -216,7 +200,8 @@ final class DataStage extends Stage {
             // Later scans need not read the old rows, which have all been replaced.
             fresh = fresh.withRows(changed.asLayer(changed.size()).apply(SortedStore.empty()));
         }
-        isSmall = firstRun == null && changed.size() <= FEW_ROWS && latest.scanned() == 0;
+        isSmall = firstRun == null && changed.size() <= FEW_ROWS && latest.excessReads() == 0;
+        isNearInput = isSmall && (result == null || isRepeatedIn(round));
         if (result == null) {
             result = fresh;
         } else {
@@ -250,7 +235,7 @@ final class DataStage extends Stage {
         return round.apply(target, previous, WriteSet.EMPTY.with(target.id(), rows.build()), false);
     }
 
-    /** Has the purpose of {@link #keepUnchanged}, but reads only the few rewritten rows. */
+    /** Returns the new result, with the previous stamps on the few rewritten rows whose values are unchanged. */
     private TableVersion keepStamps(Round round, TableVersion previous, TableVersion fresh, SortedStore rewritten) {
         StoreEditor kept = SortedStore.empty().edit();
         for (Cursor<byte[]> row = rewritten.cursor(KeyRange.all()); row.next(); ) {
@@ -278,7 +263,7 @@ final class DataStage extends Stage {
                 .transaction()
                 .runInSandbox(inputs.catalogChanges(), bases, target.id(), rowKeys, scan, () -> {
                     latest = statement.body().get();
-                    round.countRows(latest.scanned());
+                    round.countRows(latest.excessReads());
                 });
     }
 
@@ -453,6 +438,11 @@ final class DataStage extends Stage {
     }
 
     private void repair(Round round, Map<Long, TableVersion> current, SortedStore units) {
+        if (inserts && units.isEmpty() && round.isLong() && written(round).size() <= FEW_ROWS) {
+            reapply(round, data(current, sources.get(0)));
+            return;
+        }
+        isNearInput = false;
         Repair repair = new Repair(round, current);
         round.forEach(units, (unit, ignored) -> repair.undo(unit));
         if (inserts) {
@@ -469,6 +459,32 @@ final class DataStage extends Stage {
         repair.redo(batch);
         result = round.apply(target, repair.old, repair.rows.build());
         written = repair.unitRows.build();
+    }
+
+    /** Writes the few rows of an unaffected INSERT to a copy of its new target, however many rows of that have changed. */
+    private void reapply(Round round, TableVersion input) {
+        TableVersion old = Objects.requireNonNull(result);
+        SortedStore before = data(lastInputs, sources.get(0)).rows();
+        if (before == input.rows()) {
+            return;
+        }
+        StoreEditor rows = SortedStore.empty().edit();
+        for (Cursor<byte[]> entry = written(round).cursor(KeyRange.all()); entry.next(); ) {
+            byte[] key = rowKeyOf(entry.key());
+            if (before.get(key) == null && input.rows().get(key) != null) {
+                throw DuplicateKeys.primaryKeyViolation(target, key);
+            }
+            rows.put(
+                    key,
+                    Objects.requireNonNull(Round.attach(target, old, old.rows().get(key))));
+        }
+        result = round.apply(target, round.fork(target, input), rows.build());
+        isNearInput = true;
+    }
+
+    /** Returns the row key in an entry of {@link #written}. */
+    private static byte[] rowKeyOf(byte[] entry) {
+        return Arrays.copyOfRange(entry, Long.BYTES, entry.length);
     }
 
     /** The changes that bring the result up to date. */
@@ -506,7 +522,7 @@ final class DataStage extends Stage {
             List<byte[]> keys = new ArrayList<>();
             Cursor<byte[]> entry = oldUnitRows.cursor(KeyRange.prefix(LinkIndex.hash(unit)));
             while (keys.size() < limit && entry.next()) {
-                byte[] key = Arrays.copyOfRange(entry.key(), Long.BYTES, entry.key().length);
+                byte[] key = rowKeyOf(entry.key());
                 byte[] row = old.rows().get(key);
                 if (row != null && Arrays.equals(unit, unitOf(old, row))) {
                     keys.add(key);

@@ -3,7 +3,6 @@ package org.tarndb.txn.backfill;
 import java.util.List;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.TableDef;
 
@@ -21,6 +20,7 @@ import org.tarndb.storage.catalog.TableDef;
  * @param stable for INSERT, the ordinals of the columns whose values are not generated
  * @param isOneScan whether the statement reads only its target, in one scan that obeys a
  *     {@link org.tarndb.txn.statement.ScanGate}
+ * @param isDeterministic whether the same inputs always yield the same rows and row keys
  * @param body runs the statement in its transaction
  */
 public record DataStatement(
@@ -29,6 +29,7 @@ public record DataStatement(
         IntPredicate assigned,
         IntPredicate stable,
         boolean isOneScan,
+        boolean isDeterministic,
         Supplier<Counts> body) {
     /** The kind of statement. */
     public enum Kind {
@@ -38,7 +39,7 @@ public record DataStatement(
     }
 
     /** The numbers of rows that one run of the statement has affected, and has read beyond those of a small table. */
-    public record Counts(long affected, long scanned) {}
+    public record Counts(long affected, long excessReads) {}
 
     /** One side of an equality condition. */
     @FunctionalInterface
@@ -93,9 +94,5 @@ public record DataStatement(
 
     public TableDef target() {
         return sources.get(0).table();
-    }
-
-    boolean generatesValues() {
-        return !IntStream.range(0, target().columns().size()).allMatch(stable);
     }
 }

@@ -67,7 +67,6 @@ final class Inputs {
         for (IndexDef index : table.indexes()) {
             if (data.rows().isEmpty()) {
                 data = data.withIndex(IndexVersion.empty(index.id()));
-
             } else if (data.index(index.id()) == null) {
                 data = data.withIndex(IndexVersion.startBuild(index.id()));
             }

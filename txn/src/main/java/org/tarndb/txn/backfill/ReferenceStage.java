@@ -77,9 +77,9 @@ final class ReferenceStage extends Stage {
         round.statement().awaitForeignKeyIndexes();
         if (cause != null
                 && !performsAction
-                && cause.isRepeatedIn(round)
-                && cause.leaves(child.id(), children)
-                && cause.leaves(key.referencedTableId(), parents)) {
+                && round.isLong()
+                && cause.isNearInput(child.id(), children)
+                && cause.isNearInput(key.referencedTableId(), parents)) {
             // As in the first round, check the small effect of the cause instead of the changes since the last round.
             lastChildren = null;
             lastParents = null;

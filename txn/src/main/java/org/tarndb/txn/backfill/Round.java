@@ -52,7 +52,7 @@ final class Round {
         statement.transaction().advanceReadVersion(version);
     }
 
-    /** Continues a complete round for a later statement, at the same version. The earlier object must not be used again. */
+    /** Continues a complete round for a later statement. The earlier object must not be used again. */
     Round(RunningStatement statement, Round earlier) {
         this.pacer = earlier.pacer;
         this.statement = statement;

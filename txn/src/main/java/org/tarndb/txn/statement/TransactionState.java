@@ -420,7 +420,7 @@ public final class TransactionState extends ActiveTransaction {
         constraintModes = modes;
     }
 
-    /** Returns a view for DDL, which reads the stored rows and takes no locks. */
+    /** Returns a view for DDL, which takes no locks and supports only scans of the stored rows. */
     public VersionReadView viewOf(DatabaseVersion version) {
         return new VersionReadView(
                 version,
@@ -635,8 +635,8 @@ public final class TransactionState extends ActiveTransaction {
     }
 
     /**
-     * Returns the catalog of a version with this transaction's changes. An index that the transaction creates or rebuilds
-     * is marked as building unless it has the entries for the rows of that version.
+     * Returns the catalog of a version with this transaction's changes. An index that the transaction creates or
+     * rebuilds is marked as building unless it has the entries for the rows of that version.
      */
     public Catalog viewCatalog(DatabaseVersion version) {
         return viewCatalog(version, version.catalog());
