@@ -1,13 +1,14 @@
 package org.tarndb.planner.session;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tarndb.planner.session.MigrationWorkload.Attempt;
@@ -75,6 +76,9 @@ class DataMigrationCrashTest {
     private static final class Run {
         private final SimulatedFileSystem files = new SimulatedFileSystem();
         private final List<Attempt> acknowledged = new ArrayList<>();
+        /** The positions of the acknowledged commits that were already running when the previous one returned. */
+        private final List<Integer> overlapping = new ArrayList<>();
+
         private final List<Attempt> interrupted = new ArrayList<>();
         private final List<String> log = new ArrayList<>();
         private final DataMigrationWorkload workload;
@@ -133,9 +137,9 @@ class DataMigrationCrashTest {
             }
         }
 
-        /** A committer syncs its own record within its turn, so the acknowledgments are in commit order. */
         private void step(Program program, Client client) {
             Attempt attempt = program.next();
+            int earlier = acknowledged.size();
             program.step(sql -> {
                 String outcome = client.outcome(sql);
                 log.add(Thread.currentThread().getName() + ": " + sql + " -> " + outcome);
@@ -146,29 +150,52 @@ class DataMigrationCrashTest {
                 return outcome;
             });
             if (attempt.ended && attempt.failure.isEmpty()) {
+                if (acknowledged.size() > earlier) {
+                    overlapping.add(acknowledged.size());
+                }
                 acknowledged.add(attempt);
             }
         }
 
-        void verify() {
+        /** A commit releases its locks before its sync, so a transaction that has waited for it can return first. */
+        private Stream<List<Attempt>> commitOrders() {
+            return Stream.concat(Stream.of(acknowledged), overlapping.stream().map(position -> {
+                List<Attempt> swapped = new ArrayList<>(acknowledged);
+                Collections.swap(swapped, position - 1, position);
+                return swapped;
+            }));
+        }
+
+        /** Returns the contents that an order of the commits allows, or nothing if one of them fails in that order. */
+        private List<List<String>> replay(List<Attempt> order) {
             List<List<String>> expected = new ArrayList<>();
             try (InMemoryDatabase db = new InMemoryDatabase();
                     Client serial = db.connect()) {
                 workload.setup().forEach(serial::run);
-                for (Attempt commit : acknowledged) {
-                    replay(serial, commit);
+                for (Attempt commit : order) {
+                    if (!replay(serial, commit)) {
+                        return List.of();
+                    }
                     serial.run("COMMIT");
                 }
                 expected.add(workload.contents(serial::outcome));
                 for (Attempt commit : interrupted) {
-                    replay(serial, commit);
+                    if (!replay(serial, commit)) {
+                        return List.of();
+                    }
                     expected.add(workload.contents(serial::outcome));
                     serial.run("ROLLBACK");
                 }
             }
+            return expected;
+        }
+
+        void verify() {
             SequenceCrashTest.withDatabase(image, client -> {
                 List<String> recovered = workload.contents(client::outcome);
-                assertTrue(expected.contains(recovered), () -> this + "\n" + recovered + "\nis not in\n" + expected);
+                assertTrue(
+                        commitOrders().anyMatch(order -> replay(order).contains(recovered)),
+                        () -> this + "\n" + recovered + "\nis not in\n" + replay(acknowledged));
                 // A sequence that is behind would repeat a key, and a remaining job would reject the DDL.
                 client.run("INSERT INTO orders (id) SELECT -n FROM generate_series(1, 20) n");
                 for (String table : List.of("users", "orders", "notes", "drafts")) {
@@ -186,11 +213,10 @@ class DataMigrationCrashTest {
             });
         }
 
-        private void replay(Client serial, Attempt commit) {
+        private static boolean replay(Client serial, Attempt commit) {
             serial.run("BEGIN");
-            for (String sql : commit.statements) {
-                assertFalse(serial.outcome(sql).startsWith(Client.ERROR), () -> this + "\ncannot replay " + sql);
-            }
+            return commit.statements.stream()
+                    .noneMatch(sql -> serial.outcome(sql).startsWith(Client.ERROR));
         }
 
         @Override
