@@ -298,7 +298,7 @@ final class DataMigrationWorkload implements MigrationSchedule.Workload {
         if (backfills) {
             statements.add("DROP TABLE IF EXISTS missing"); // A small statement starts no migration.
             if (random.nextInt(3) == 0) { // Many stages change the way in which rounds run.
-                statements.add("DO 'BEGIN FOR i IN 1..33 LOOP DELETE FROM history WHERE version < 0; END LOOP; END'");
+                statements.add("DO 'BEGIN FOR i IN 1..9 LOOP DELETE FROM history WHERE version < 0; END LOOP; END'");
             }
         }
         repeat(4)

@@ -135,6 +135,22 @@ class LongMigrationTest {
         }
     }
 
+    /** All stages share the memtable of their table, and a checkpoint can dump it between any two rounds. */
+    @Test
+    void stagesShareMemtable() {
+        try (Node node = begin(DatabaseOptions.defaults().withMemoryLimitBytes(8 << 20))) {
+            for (int i = 0; i < 3; i++) {
+                assertEquals("0", write(node, "CHECKPOINT"));
+                assertEquals("2000", write(node, "UPDATE t SET n = n + 1"));
+                repeat(node, UPDATE + " + " + 40 * i, 40);
+            }
+            write(node, "CHECKPOINT");
+            assertEquals("1", write(node, "UPDATE t SET n = 4 WHERE id = 1"));
+            node.run("COMMIT");
+            node.expect("[[120, 361, 6001]]", "SELECT count(x), sum(x), sum(n) FROM t");
+        }
+    }
+
     /** Makes the following statements continue an earlier round. */
     private static void exhaustBudget(Node node) {
         repeat(node, "UPDATE t SET x = random() WHERE id = $", 40);

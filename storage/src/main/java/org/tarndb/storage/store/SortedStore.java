@@ -324,6 +324,14 @@ public final class SortedStore {
                         + own.memtable().tree().bytesNotIn(other.memtable().tree());
     }
 
+    /** Estimates the heap bytes of the memtable that this store does not share with another, such as its original. */
+    public long memtableBytesNotIn(SortedStore other) {
+        return representation
+                .memtable()
+                .tree()
+                .bytesNotIn(other.representation.memtable().tree());
+    }
+
     /** Replaces the representation with an equivalent one, and directs the other versions of this store to it. */
     void supersede(Representation current, Representation replacement) {
         current.stack().setSuccessor(current.memtable(), replacement);

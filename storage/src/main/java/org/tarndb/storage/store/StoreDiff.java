@@ -30,7 +30,8 @@ abstract class StoreDiff implements DiffCursor<byte[]> {
         }
         Representation from = older.precedes(newer) ? older.advanced(range) : older;
         Representation to = newer.precedes(older) ? newer.advanced(range) : newer;
-        return from.stack() == to.stack()
+        // A fork has its own stack, but initially the same layers.
+        return from.stack() == to.stack() || from.stack().layers() == to.stack().layers()
                 ? new OfMemtables(from, to, range, cancellationCheck)
                 : new OfLayers(from, to, range, cancellationCheck);
     }
@@ -61,7 +62,7 @@ abstract class StoreDiff implements DiffCursor<byte[]> {
         return after;
     }
 
-    /** Compares two memtables over the same stack. */
+    /** Compares two memtables over the same layers. */
     private static final class OfMemtables extends StoreDiff {
         private final Representation from;
         private final DiffCursor<byte[]> candidates;

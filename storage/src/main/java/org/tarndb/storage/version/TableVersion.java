@@ -149,10 +149,10 @@ public final class TableVersion {
 
     /** Estimates the heap size of the rows and entries that this version does not share with another, if any. */
     public long bytesNotIn(@Nullable TableVersion other) {
-        long bytes = rows.bytesNotIn(other == null ? SortedStore.empty() : other.rows);
+        long bytes = rows.memtableBytesNotIn(other == null ? SortedStore.empty() : other.rows);
         for (IndexVersion index : indexes) {
             IndexVersion shared = other == null ? null : other.index(index.indexId());
-            bytes += index.entries().bytesNotIn(shared == null ? SortedStore.empty() : shared.entries());
+            bytes += index.entries().memtableBytesNotIn(shared == null ? SortedStore.empty() : shared.entries());
         }
         return bytes;
     }

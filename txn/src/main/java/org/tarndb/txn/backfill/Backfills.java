@@ -256,7 +256,7 @@ public final class Backfills {
      */
     public long run(RunningStatement statement, DdlRecorder recorder, DataStatement data) {
         long maxStages = Math.min(MAX_STAGES, transaction.context().memory.limitBytes() / STAGE_BYTES);
-        if (job == null && transaction.deferred().stages().size() >= Math.max(Round.MANY_STAGES, maxStages)) {
+        if (job == null && transaction.deferred().stages().size() >= Math.max(4 * FEW_STAGES, maxStages)) {
             recorder.requireBlocking(
                     "The migration has too many data statements. Combine them, or split the migration.");
         }

@@ -151,7 +151,8 @@ final class DataStage extends Stage {
         }
         if (changed) {
             settings.run(round.statement().cancellation(), () -> {
-                SortedStore units = result == null || isRepeatedIn(round) ? null : affectedUnits(round, current);
+                SortedStore units =
+                        result == null || isRepeatedIn(round, current) ? null : affectedUnits(round, current);
                 if (units == null || !tryRepair(round, current, units)) {
                     runAll(round, current, null);
                 }
@@ -162,9 +163,20 @@ final class DataStage extends Stage {
     }
 
     /** Returns whether a round runs the whole statement, so that its work is independent of the number of changes. */
-    private boolean isRepeatedIn(Round round) {
+    private boolean isRepeatedIn(Round round, Map<Long, TableVersion> tables) {
         boolean readsTables = !inserts || sources.size() > 1;
-        return isSmall && round.isLong() && statement.isDeterministic() && readsTables;
+        return statement.isDeterministic() && readsTables && followsInput(round, tables);
+    }
+
+    /**
+     * Returns whether a round may derive the result from the new input, instead of the previous result. It is then
+     * neither forked nor spilled, so comparing two results is as cheap as comparing their inputs, even across a dump.
+     */
+    private boolean followsInput(Round round, Map<Long, TableVersion> tables) {
+        return isSmall
+                && round.isLong()
+                && (inserts || statement.isDeterministic())
+                && Round.hasIndexes(target, data(tables, sources.get(0)));
     }
 
     /** Returns whether a later version of a watched table is cheap to compare with its {@linkplain #inputOf input}. */
@@ -183,7 +195,8 @@ final class DataStage extends Stage {
 
     private void runAll(Round round, Map<Long, TableVersion> current, @Nullable ResumableScan scan) {
         Map<Long, TableVersion> tables = new HashMap<>(current);
-        TableVersion base = round.fork(target, data(current, sources.get(0)));
+        TableVersion input = data(current, sources.get(0));
+        TableVersion base = followsInput(round, current) ? Round.retain(target, input) : round.fork(target, input);
         tables.put(target.id(), base);
         SortedStore restored = scan == null ? SortedStore.empty() : scan.start(round);
         WriteSet rows = run(round, tables, restored, key -> true, scan);
@@ -192,7 +205,10 @@ final class DataStage extends Stage {
         if (scan != null) {
             scan.end(changed);
         }
-        TableVersion fresh = round.apply(target, base, rows, true);
+        isSmall = firstRun == null && changed.size() <= FEW_ROWS && latest.excessReads() == 0;
+        boolean follows = followsInput(round, current);
+        TableVersion fresh =
+                follows ? round.applyOnHeap(target, base, rows, true) : round.apply(target, base, rows, true);
         if (statement.kind() == Kind.UPDATE
                 && changed.hasRuns()
                 && changed.size() == base.rows().size()
@@ -200,15 +216,14 @@ final class DataStage extends Stage {
             // Later scans need not read the old rows, which have all been replaced.
             fresh = fresh.withRows(changed.asLayer(changed.size()).apply(SortedStore.empty()));
         }
-        isSmall = firstRun == null && changed.size() <= FEW_ROWS && latest.excessReads() == 0;
-        isNearInput = isSmall && (result == null || isRepeatedIn(round));
+
+        isNearInput = follows || (isSmall && result == null);
         if (result == null) {
             result = fresh;
         } else {
-            result = isRepeatedIn(round)
-                    ? keepStamps(round, result, fresh, changed)
-                    : keepUnchanged(round, result, fresh, changed);
+            result = follows ? keepStamps(round, result, fresh, changed) : keepUnchanged(round, result, fresh, changed);
         }
+
         insertedRows = inserts ? changed : SortedStore.empty();
         written = null;
         count = restored.size() + latest.affected();
@@ -244,7 +259,7 @@ final class DataStage extends Stage {
                 kept.put(row.key(), Objects.requireNonNull(Round.attach(target, previous, old)));
             }
         }
-        return round.apply(target, fresh, WriteSet.EMPTY.with(target.id(), kept.build()), false);
+        return round.applyOnHeap(target, fresh, WriteSet.EMPTY.with(target.id(), kept.build()), false);
     }
 
     /** Runs the statement on private tables, and returns its changes together with the restored ones. */
@@ -284,7 +299,7 @@ final class DataStage extends Stage {
 
     @Override
     void prepareRepair(Round round) {
-        if (isRepeatedIn(round)) {
+        if (isRepeatedIn(round, lastInputs)) {
             return;
         }
         settings.run(round.statement().cancellation(), () -> {
@@ -438,7 +453,10 @@ final class DataStage extends Stage {
     }
 
     private void repair(Round round, Map<Long, TableVersion> current, SortedStore units) {
-        if (inserts && units.isEmpty() && round.isLong() && written(round).size() <= FEW_ROWS) {
+        if (inserts
+                && units.isEmpty()
+                && followsInput(round, current)
+                && written(round).size() <= FEW_ROWS) {
             reapply(round, data(current, sources.get(0)));
             return;
         }
@@ -478,7 +496,8 @@ final class DataStage extends Stage {
                     key,
                     Objects.requireNonNull(Round.attach(target, old, old.rows().get(key))));
         }
-        result = round.apply(target, round.fork(target, input), rows.build());
+        result = round.applyOnHeap(
+                target, Round.retain(target, input), WriteSet.EMPTY.with(target.id(), rows.build()), true);
         isNearInput = true;
     }
 

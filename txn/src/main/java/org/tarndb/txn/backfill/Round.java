@@ -29,7 +29,7 @@ final class Round {
     static final int ROWS_PER_CHECK = 256;
 
     /** The number of stages above which passing every change through each stage is too slow. */
-    static final int MANY_STAGES = 32;
+    private static final int MANY_STAGES = 3;
 
     private final RunningStatement statement;
     private final Runnable pacer;
@@ -47,7 +47,7 @@ final class Round {
         this.statement = statement;
         this.version = statement.tip();
         this.results = new HashMap<>();
-        this.isLong = statement.transaction().deferred().stages().size() > MANY_STAGES;
+        this.isLong = hasManyStages(statement);
         statement.awaitConfirmed(version);
         statement.transaction().advanceReadVersion(version);
     }
@@ -58,7 +58,11 @@ final class Round {
         this.statement = statement;
         this.version = earlier.version;
         this.results = earlier.results;
-        this.isLong = earlier.isLong;
+        this.isLong = hasManyStages(statement);
+    }
+
+    private static boolean hasManyStages(RunningStatement statement) {
+        return statement.transaction().deferred().stages().size() > MANY_STAGES;
     }
 
     RunningStatement statement() {
@@ -69,7 +73,7 @@ final class Round {
         return version;
     }
 
-    /** Returns whether the round started with more than {@link #MANY_STAGES}. */
+    /** Returns whether the migration had more than {@link #MANY_STAGES} when this object was created. */
     boolean isLong() {
         return isLong;
     }
@@ -159,8 +163,7 @@ final class Round {
      * @throws TarnException UNIQUE_VIOLATION, or the error of an index expression
      */
     TableVersion fork(TableDef table, TableVersion data) {
-        TableVersion copy = data.retainIndexes(table).fork();
-        copy = copy.withLargeValues(copy.largeValues().retainColumns(table));
+        TableVersion copy = retain(table, data).fork();
         for (IndexEntries index : table.entries()) {
             IndexVersion built = copy.index(index.index().id());
             if (built == null || !built.isComplete()) {
@@ -168,6 +171,18 @@ final class Round {
             }
         }
         return copy;
+    }
+
+    /** Returns a table without the indexes and large values that a definition lacks. */
+    static TableVersion retain(TableDef table, TableVersion data) {
+        return data.retainIndexes(table).withLargeValues(data.largeValues().retainColumns(table));
+    }
+
+    /** Returns whether {@link #fork} would have no index to build. */
+    static boolean hasIndexes(TableDef table, TableVersion data) {
+        return table.indexes().stream()
+                .map(index -> data.index(index.id()))
+                .allMatch(built -> built != null && built.isComplete());
     }
 
     private IndexVersion build(IndexEntries index, TableVersion data) {
@@ -193,8 +208,7 @@ final class Round {
     }
 
     TableVersion apply(TableDef table, TableVersion data, WriteSet changes, boolean checksUniqueness) {
-        TableVersion after =
-                ChangeApplier.applyRows(table, data, changes, checksUniqueness, sorts(), this::throwIfCancelled);
+        TableVersion after = applyOnHeap(table, data, changes, checksUniqueness);
         if (after != data) {
             spill(sorts().stores().space(table), after.rows(), data.rows());
             for (IndexEntries index : table.entries()) {
@@ -212,6 +226,11 @@ final class Round {
             }
         }
         return after;
+    }
+
+    /** Applies a few changes without a spill, which would also write the memtable that the table shares with others. */
+    TableVersion applyOnHeap(TableDef table, TableVersion data, WriteSet changes, boolean checksUniqueness) {
+        return ChangeApplier.applyRows(table, data, changes, checksUniqueness, sorts(), this::throwIfCancelled);
     }
 
     private void spill(StoreSpace space, SortedStore store, SortedStore earlier) {
