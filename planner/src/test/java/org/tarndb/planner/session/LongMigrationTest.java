@@ -29,6 +29,22 @@ class LongMigrationTest {
         long small = allocatedBy(sql, 125);
         long large = allocatedBy(sql, 500);
         assertTrue(large < 5 * small, () -> "the migration allocated " + large + " instead of " + small + " bytes");
+
+        long few = allocatedByCommit(sql, 1);
+        long many = allocatedByCommit(sql, 1000);
+        assertTrue(many < 2 * few, () -> "the commit allocated " + many + " instead of " + few + " bytes");
+    }
+
+    private static long allocatedByCommit(String sql, int writtenRows) {
+        try (Node node = begin(DatabaseOptions.defaults())) {
+            repeat(node, sql, 200);
+            write(node, "UPDATE t SET n = 1 WHERE id > 2000 - " + writtenRows);
+            return node.call(() -> {
+                long before = THREADS.getCurrentThreadAllocatedBytes();
+                node.client.run("COMMIT");
+                return THREADS.getCurrentThreadAllocatedBytes() - before;
+            });
+        }
     }
 
     /** Returns the bytes that a migration and its writer allocate. */
@@ -73,7 +89,7 @@ class LongMigrationTest {
         try (Node node = begin(DatabaseOptions.defaults())) {
             exhaustBudget(node);
             write(node, "INSERT INTO roles (id) VALUES (1), (2)");
-            node.run("DELETE FROM roles WHERE id = 1 RETURNING id");
+            node.run("LOCK TABLE roles", "DELETE FROM roles WHERE id = 1");
             node.expect("1", "UPDATE t SET n = roles.id FROM roles WHERE roles.id = t.id");
             node.run("COMMIT");
             node.expect("[[2]]", "SELECT sum(n) FROM t");

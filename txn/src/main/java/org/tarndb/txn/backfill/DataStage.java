@@ -74,7 +74,7 @@ final class DataStage extends Stage {
     /** Whether the last complete run has read and written only a few rows. */
     private boolean isSmall;
 
-    /** Whether the result is a copy of the current input with a few rows changed, so that comparing the two is cheap. */
+    /** Whether the result is the current input with a few rows changed, so that comparing the two is cheap. */
     private boolean isNearInput;
 
     /**
@@ -479,7 +479,7 @@ final class DataStage extends Stage {
         written = repair.unitRows.build();
     }
 
-    /** Writes the few rows of an unaffected INSERT to a copy of its new target, however many rows of that have changed. */
+    /** Writes the few rows of an unaffected INSERT to its new target, without reading the changes to that table. */
     private void reapply(Round round, TableVersion input) {
         TableVersion old = Objects.requireNonNull(result);
         SortedStore before = data(lastInputs, sources.get(0)).rows();
