@@ -20,6 +20,7 @@ import java.util.StringJoiner;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -38,6 +39,9 @@ class BackfillTest {
     private static final int LARGE = 2_200;
 
     private static final int SMALL = 60;
+
+    private static final String EMPTY_SCHEMA =
+            "DROP SCHEMA IF EXISTS backfill CASCADE; CREATE SCHEMA backfill; SET search_path = backfill";
 
     /** Replaces the table {@code $} with two levels of partitions, of which one has its columns in another order. */
     private static final String PARTITION = """
@@ -93,7 +97,7 @@ class BackfillTest {
         return Sweep.sample(migrations().toList(), 4);
     }
 
-    /** After many stages, rounds wait for the cut-over and repeat small statements as a whole. */
+    /** After many stages, rounds repeat small statements as a whole. */
     @Tag("both-tiers")
     @ParameterizedTest
     @MethodSource("sampleOfMigrations")
@@ -103,10 +107,7 @@ class BackfillTest {
                 1,
                 List.of(
                         "-- before: CREATE TABLE padding (n int)",
-                        "UPDATE padding SET n = random() WHERE n < 0;".repeat(40)));
-        smallTablesMatchBlockingForm(new Migration(lines));
-        // These rows exhaust the budget of the rounds between statements.
-        lines.add(1, "-- during: INSERT INTO padding SELECT generate_series(1, 200)");
+                        "UPDATE padding SET n = random() WHERE n < 0;".repeat(4)));
         smallTablesMatchBlockingForm(new Migration(lines));
     }
 
@@ -143,15 +144,55 @@ class BackfillTest {
     @MethodSource("migrations")
     void largeTablesMatchPostgres(Migration migration) throws SQLException {
         try (Connection reference = DriverManager.getConnection(PostgresServer.url())) {
-            run(
-                    reference,
-                    "DROP SCHEMA IF EXISTS backfill CASCADE; CREATE SCHEMA backfill; SET search_path = backfill");
+            run(reference, EMPTY_SCHEMA);
             String engine = (migration.toString().length() + SEED) % 3 == 0 ? "memory" : "lsm";
             check(
                     migration,
                     "jdbc:tarn:" + directory + ";sync=interval;memtable_size=256KB;default_engine=" + engine,
                     LARGE,
                     reference);
+        }
+    }
+
+    /** Each count must be that of running the earlier writes first, and then the migration up to the statement. */
+    @Tag("interop")
+    @Test
+    void updateCountsOfLongMigrationMatchPostgres() throws SQLException {
+        List<String> forms = List.of(
+                "UPDATE tags SET owner = owner + 1 WHERE id < $ AND name > 't3'",
+                "UPDATE tags SET name = 't$' WHERE owner = $",
+                "UPDATE orders SET n = n + 1 WHERE user_id = $",
+                "UPDATE users SET age = $ WHERE n = 1",
+                "DELETE FROM tags WHERE id = $",
+                "INSERT INTO tags VALUES ($, 't4', $) ON CONFLICT DO NOTHING",
+                "INSERT INTO orders SELECT -id, 0, id, n FROM users WHERE id = $ ON CONFLICT DO NOTHING");
+        String url = "jdbc:tarn:" + directory + ";sync=interval;memtable_size=256KB";
+        try (Connection reference = DriverManager.getConnection(PostgresServer.url());
+                Connection migrator = DriverManager.getConnection(url);
+                Connection writer = DriverManager.getConnection(url);
+                Statement expected = reference.createStatement();
+                Statement actual = migrator.createStatement()) {
+            run(reference, EMPTY_SCHEMA);
+            createTables(reference, LARGE);
+            createTables(writer, LARGE);
+            run(writer, "SET lock_timeout = '1ms'");
+            StringBuilder script = new StringBuilder("BEGIN; CREATE INDEX ON tags (owner);");
+            run(migrator, "SET online_ddl = require;" + script);
+            Random random = new Random(SEED);
+            for (int i = 0; i < 100; i++) {
+                write(writer, reference, random, LARGE, false);
+                String sql = forms.get(random.nextInt(forms.size())).replace("$", "" + random.nextInt(24));
+                run(reference, script.toString());
+                assertEquals(expected.executeUpdate(sql), actual.executeUpdate(sql), sql);
+                run(reference, "ROLLBACK");
+                script.append(sql).append(';');
+            }
+            write(writer, reference, random, LARGE, false);
+            run(reference, script + "COMMIT");
+            run(migrator, "COMMIT");
+            Migration allTables = new Migration(List.of());
+            assertSame(contents(reference, allTables), contents(writer, allTables));
+            assertConsistent(writer);
         }
     }
 

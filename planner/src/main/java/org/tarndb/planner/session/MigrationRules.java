@@ -11,7 +11,6 @@ import org.tarndb.parser.ast.statement.Checkpoint;
 import org.tarndb.parser.ast.statement.Explain;
 import org.tarndb.parser.ast.statement.PublishTables;
 import org.tarndb.parser.ast.statement.Statement;
-import org.tarndb.planner.command.ddl.DdlCommand;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.Project;
 import org.tarndb.planner.exec.scan.AsOf;
@@ -21,6 +20,7 @@ import org.tarndb.planner.prepare.PlannedStatement;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.txn.Transaction;
+import org.tarndb.txn.ddl.BlockingRequiredException;
 import org.tarndb.txn.schema.OnlineDdl;
 import org.tarndb.txn.statement.MigrationGuard;
 
@@ -63,7 +63,8 @@ final class MigrationRules {
                 || statement instanceof Checkpoint
                 || (statement instanceof Analyze analyze && analyze.vacuum())
                 || statement instanceof PublishTables) {
-            throw DdlCommand.wouldBlock("It processes whole tables after a schema change in the same transaction.");
+            throw BlockingRequiredException.wouldBlock(
+                    "It processes whole tables after a schema change in the same transaction.");
         }
     }
 
@@ -90,7 +91,7 @@ final class MigrationRules {
         Transaction transaction = session.current();
         TableDef scanned = required ? findBlockedScan(planned) : null;
         if (scanned != null) {
-            throw DdlCommand.wouldBlock(
+            throw BlockingRequiredException.wouldBlock(
                     "It scans " + scanned.describe() + " after a schema change in the same transaction.");
         }
         session.openDefinitions(planned, false, cancellation);
@@ -130,7 +131,8 @@ final class MigrationRules {
     /** Throws if a writer waits for a table that the migration has read, while a job runs. */
     void requireNoWaitingWriter(Transaction transaction) {
         if (required && transaction.migration().delaysWriters()) {
-            throw DdlCommand.wouldBlock("A writer is waiting for a table or sequence that the transaction has read.");
+            throw BlockingRequiredException.wouldBlock(
+                    "A writer is waiting for a table or sequence that the transaction has read.");
         }
     }
 
@@ -170,7 +172,7 @@ final class MigrationRules {
             return rows;
         }
         if (blocksWriters()) {
-            throw DdlCommand.wouldBlock(
+            throw BlockingRequiredException.wouldBlock(
                     "The transaction " + verb + " more than " + MAX_ROWS + " rows after a schema change.");
         }
         return 0;

@@ -111,7 +111,7 @@ final class SessionBackfills {
             if (isRequired() && transaction.isMigration()) {
                 if (transaction.migrationRules().findBlockedScan(prepared.planned()) != null
                         || isLarge(prepared.planned())) {
-                    throw DdlCommand.wouldBlock(e.reason());
+                    throw BlockingRequiredException.wouldBlock(e.reason());
                 }
             } else if (isRequired() && isRepeatable()) {
                 executor.openTables(prepared, context);
@@ -129,7 +129,7 @@ final class SessionBackfills {
     /** Rejects a large statement outside a migration, unless it only inserts and so locks no existing row. */
     private static void requireInsert(DefaultPreparedSql prepared, String reason) {
         if (!(prepared.parsed().statement() instanceof Insert)) {
-            throw DdlCommand.wouldBlock(reason);
+            throw BlockingRequiredException.wouldBlock(reason);
         }
     }
 
@@ -280,7 +280,7 @@ final class SessionBackfills {
             return result;
         } catch (BlockingRequiredException e) {
             if (isRequired() && isLarge(prepared.planned())) {
-                throw DdlCommand.wouldBlock(e.reason());
+                throw BlockingRequiredException.wouldBlock(e.reason());
             }
             return null;
         } finally {

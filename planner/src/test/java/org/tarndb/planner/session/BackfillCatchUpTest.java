@@ -1,6 +1,7 @@
 package org.tarndb.planner.session;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.concurrent.TimeUnit;
@@ -62,6 +63,36 @@ class BackfillCatchUpTest {
         assertTrue(longestWait < 100, "a write waited for " + longestWait + " ticks");
         assertEquals("[[true]]", writer.run("SELECT count(*) <= 30 FROM t WHERE copy IS DISTINCT FROM n"));
         assertEquals("3000", writer.run("UPDATE t SET n = 0"), "the delay has ended");
+    }
+
+    /** Without the delay, each round would process the whole table again, and take 300 ticks. */
+    @Test
+    void slowsWriterOnlyDuringRoundsBetweenStatements() {
+        createTable();
+        migration.run("SET online_ddl = require");
+        migration.run("BEGIN");
+        ticksUnderLoad(SLOW_UPDATE);
+        int ticks = 0;
+        for (int i = 0; i < 8; i++) {
+            ticks += ticksUnderLoad("UPDATE t SET copy = n WHERE id = " + i);
+        }
+        assertTrue(ticks < 4 * 300, "the statements took " + ticks + " ticks");
+        migration.run("ROLLBACK");
+    }
+
+    /** Runs a statement of the migration beside the writer, and checks that no delay outlasts it. */
+    private int ticksUnderLoad(String sql) {
+        Call<String> statement = migration.start(sql);
+        Call<String> write = startWrite(0);
+        int ticks = 0;
+        for (; !statement.isDone(); ticks++) {
+            tick();
+            write = write.isDone() ? startWrite(ticks * 30 % 3000) : write;
+        }
+        assertFalse(statement.result().startsWith("error"));
+        assertEquals("30", write.result());
+        assertEquals("30", startWrite(0).result());
+        return ticks;
     }
 
     /** The function finds its row only in a repair, which must have the restrictions of the statement. */

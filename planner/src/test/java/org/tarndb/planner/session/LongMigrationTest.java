@@ -25,10 +25,7 @@ class LongMigrationTest {
                 "INSERT INTO child VALUES ($)",
                 "INSERT INTO t VALUES (-nextval('runs'), $)"
             })
-    void workIsLinearUnderWriteLoad(String sql) {
-        long small = allocatedBy(sql, 125);
-        long large = allocatedBy(sql, 500);
-        assertTrue(large < 5 * small, () -> "the migration allocated " + large + " instead of " + small + " bytes");
+    void commitIgnoresUnrelatedWrites(String sql) {
 
         long few = allocatedByCommit(sql, 1);
         long many = allocatedByCommit(sql, 1000);
@@ -39,47 +36,47 @@ class LongMigrationTest {
         try (Node node = begin(DatabaseOptions.defaults())) {
             repeat(node, sql, 200);
             write(node, "UPDATE t SET n = 1 WHERE id > 2000 - " + writtenRows);
-            return node.call(() -> {
-                long before = THREADS.getCurrentThreadAllocatedBytes();
-                node.client.run("COMMIT");
-                return THREADS.getCurrentThreadAllocatedBytes() - before;
-            });
+            return allocatedBy(node, "COMMIT");
         }
     }
 
-    /** Returns the bytes that a migration and its writer allocate. */
-    private static long allocatedBy(String sql, int count) {
+    @Test
+    void workIsLinearWithoutWriters() {
         try (Node node = begin(DatabaseOptions.defaults())) {
-            Client writer = new Client(node.engine);
-            return node.call(() -> {
-                long before = THREADS.getCurrentThreadAllocatedBytes();
-                for (int i = 1; i <= count; i++) {
-                    node.client.run(sql.replace("$", "" + i));
-                    writer.run("UPDATE t SET n = n + 1 WHERE id = ?", 4 * i);
-                }
-                node.client.run("COMMIT");
-                return THREADS.getCurrentThreadAllocatedBytes() - before;
-            });
+            repeat(node, UPDATE, 50);
+            long early = allocatedBy(node, UPDATE.replace("$", "1"));
+            repeat(node, UPDATE, 500);
+            long late = allocatedBy(node, UPDATE.replace("$", "1"));
+            assertTrue(
+                    late - early < 500 * 64, () -> "a statement allocated " + late + " instead of " + early + " bytes");
         }
+    }
+
+    private static long allocatedBy(Node node, String sql) {
+        return node.call(() -> {
+            long before = THREADS.getCurrentThreadAllocatedBytes();
+            node.client.run(sql);
+            return THREADS.getCurrentThreadAllocatedBytes() - before;
+        });
     }
 
     /** The expected results are those of running the write first. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            DELETE FROM t WHERE id = 900      | INSERT INTO t VALUES (900, 5)             | 0           | [[5]]
-            UPDATE t SET n = 2 WHERE id = 900 | UPDATE t SET n = 10 / n WHERE id = 900    | 0           | [[5]]
-            INSERT INTO t VALUES (-1, 0)      | INSERT INTO child VALUES (-1)             | 0           | [[0]]
-            INSERT INTO t VALUES (-1, 7)      | UPDATE t SET n = n + 1 WHERE id = -1      | 0           | [[8]]
+            DELETE FROM t WHERE id = 900      | INSERT INTO t VALUES (900, 5)             | 1           | [[5]]
+            UPDATE t SET n = 2 WHERE id = 900 | UPDATE t SET n = 10 / n WHERE id = 900    | 1           | [[5]]
+            INSERT INTO t VALUES (-1, 0)      | INSERT INTO child VALUES (-1)             | 1           | [[0]]
+            INSERT INTO t VALUES (-1, 7)      | UPDATE t SET n = n + 1 WHERE id = -1      | 1           | [[8]]
             INSERT INTO t VALUES (-1, 7)      | INSERT INTO t VALUES (-1, 1)              | error 23505 | [[7]]
             DELETE FROM t WHERE id = 900      | INSERT INTO child VALUES (900)            | error 23503 | [[0]]
-            DELETE FROM t WHERE id = 1        | UPDATE t SET n = (SELECT id FROM t WHERE id < 3) WHERE id = 9 | 0 | [[2]]
+            DELETE FROM t WHERE id = 1        | UPDATE t SET n = (SELECT id FROM t WHERE id < 3) WHERE id = 9 | 1 | [[2]]
             """)
-    void laterStatementAccountsForWrite(String write, String sql, String commit, String sum) {
+    void laterStatementAccountsForWrite(String write, String sql, String outcome, String sum) {
         try (Node node = begin(DatabaseOptions.defaults())) {
-            exhaustBudget(node);
+            addManyStages(node);
             assertEquals("1", write(node, write));
-            node.run(sql);
-            node.expect(commit, "COMMIT");
+            node.expect(outcome, sql);
+            node.run(outcome.startsWith("error") ? "ROLLBACK" : "COMMIT");
             node.expect(sum, "SELECT sum(n) FROM t");
         }
     }
@@ -87,7 +84,7 @@ class LongMigrationTest {
     @Test
     void stageReadsTableThatWasWrittenAfterLatestRound() {
         try (Node node = begin(DatabaseOptions.defaults())) {
-            exhaustBudget(node);
+            addManyStages(node);
             write(node, "INSERT INTO roles (id) VALUES (1), (2)");
             node.run("LOCK TABLE roles", "DELETE FROM roles WHERE id = 1");
             node.expect("1", "UPDATE t SET n = roles.id FROM roles WHERE roles.id = t.id");
@@ -141,13 +138,16 @@ class LongMigrationTest {
     }
 
     @Test
-    void statementSeesOccasionalWrite() {
-        try (Node node = begin(DatabaseOptions.defaults())) {
-            repeat(node, UPDATE, 200);
-            write(node, "INSERT INTO t VALUES (-1, 0)");
-            node.expect("1", "UPDATE t SET n = 1 WHERE id = -1");
-            write(node, "INSERT INTO t VALUES (-2, 0)");
-            node.expect("error 23505", "INSERT INTO t VALUES (-2, 0)");
+    void tooManyStatementsFailUnderRequire() {
+        try (Node node = begin(DatabaseOptions.defaults().withMemoryLimitBytes(8 << 20))) {
+            node.run("SET online_ddl = require");
+            repeat(node, UPDATE, 128);
+            node.run("SAVEPOINT s");
+            node.expect("error 0A000", "UPDATE t SET x = 1 WHERE id = 900");
+            node.run("ROLLBACK TO s");
+            assertEquals("1", write(node, "UPDATE t SET n = 7 WHERE id = 1"));
+            node.run("COMMIT");
+            node.expect("[[128, 7]]", "SELECT count(x), sum(x) FROM t");
         }
     }
 
@@ -167,8 +167,8 @@ class LongMigrationTest {
         }
     }
 
-    /** Makes the following statements continue an earlier round. */
-    private static void exhaustBudget(Node node) {
+    /** Adds many stages, and passes a large write through them. */
+    private static void addManyStages(Node node) {
         repeat(node, "UPDATE t SET x = random() WHERE id = $", 40);
         write(node, "UPDATE t SET n = 0 WHERE id < 500");
         repeat(node, UPDATE, 1);

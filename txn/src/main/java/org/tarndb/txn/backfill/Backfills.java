@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -21,8 +22,6 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TriggerDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
-import org.tarndb.storage.store.SortedStore;
-import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.backfill.DataStatement.Kind;
 import org.tarndb.txn.commit.WriteDelayControl;
@@ -42,25 +41,9 @@ import org.tarndb.txn.view.WriteSet;
  * docs/internals/backfills.md. Not thread-safe.
  */
 public final class Backfills {
-    /** The size of a round that is small enough to be repeated while writers wait. */
-    private static final long SMALL_ROUND_ROWS = 2_000;
 
     /** The number of rounds that may fail to shrink before the migration takes its locks anyway. */
     private static final int MAX_STALLED_ROUNDS = 5;
-
-    /** A round counts as recomputing a table if it exceeds both of these limits. */
-    private static final long RECOMPUTED_ROWS = 100_000;
-
-    private static final long RECOMPUTED_ROWS_PER_CHANGE = 200;
-
-    /** The number of stages up to which a round precedes every statement. */
-    private static final int FEW_STAGES = 8;
-
-    /** The work of passing a round through a stage, expressed as a number of rows. */
-    private static final long STAGE_WORK = 8;
-
-    /** The work that each stage adds to the budget of the rounds between statements, which keeps their total linear. */
-    private static final long BUDGET_PER_STAGE = 32 * STAGE_WORK;
 
     /** The limit for the stages, each of which keeps its plan and may run again while writers wait. */
     private static final int MAX_STAGES = 5_000;
@@ -68,16 +51,11 @@ public final class Backfills {
     /** The share of the memory limit that each stage needs, so that a small heap allows fewer stages. */
     private static final long STAGE_BYTES = 64 << 10;
 
-    /**
-     * A round that some stages have completed.
-     *
-     * @param builtIndexes the transaction's index entries, which match the round's version
-     */
-    private record Completed(Round round, List<DeferredStage> stages, Map<Long, SortedStore> builtIndexes) {
-        Completed with(Round continued, List<DeferredStage> all) {
-            return new Completed(continued, all, builtIndexes);
-        }
-    }
+    /** The number of stages that any memory limit allows. */
+    private static final int MIN_STAGE_LIMIT = 32;
+
+    /** A round that some stages have completed. */
+    private record Completed(Round round, List<DeferredStage> stages) {}
 
     private final TransactionState transaction;
     private final Map<Long, StagedTable> tables = new HashMap<>();
@@ -87,15 +65,8 @@ public final class Backfills {
     private @Nullable StatementJob job;
     /** When the latest round started. */
     private long roundStartNanos;
-
-    /** The latest round, or null if it has failed. */
+    /** The round that has run the newest stage, or null once another has started. */
     private @Nullable Completed latest;
-
-    /** Whether that round started before the running statement. */
-    private boolean isContinued;
-
-    /** The work of all rounds so far, expressed as a number of rows. */
-    private long work;
 
     public Backfills(TransactionState transaction) {
         this.transaction = transaction;
@@ -132,9 +103,15 @@ public final class Backfills {
      */
     private Round round(RunningStatement statement, boolean mayGrow) {
         roundStartNanos = nanoTime();
-        latest = null;
-        isContinued = false;
         Round round = new Round(statement, job == null ? () -> {} : job::poll);
+        Completed last = latest;
+        latest = null;
+        if (last != null
+                && last.round.version() == round.version()
+                && last.stages == transaction.deferred().stages()) {
+            round.reuse(last.round);
+            return round;
+        }
         List<Stage> stages = stages();
         for (int i = 0; i < stages.size(); i++) {
             try {
@@ -156,9 +133,22 @@ public final class Backfills {
                 throw e;
             }
         }
-        latest = new Completed(
-                round, transaction.deferred().stages(), transaction.changes().builtIndexes());
-        work += STAGE_WORK * stages.size() + round.rows();
+        return round;
+    }
+
+    /**
+     * Runs a round and an action on its results. Slows down the writers if both take nearly as long as the writers needed
+     * for their changes, because each round would otherwise leave more changes to the next.
+     */
+    private Round pacedRound(RunningStatement statement, boolean mayGrow, Consumer<Round> action) {
+        long writerNanos = nanoTime() - roundStartNanos;
+        long idleBefore = idleNanos();
+        Round round = round(statement, mayGrow);
+        action.accept(round);
+        long workNanos = nanoTime() - roundStartNanos - (idleNanos() - idleBefore);
+        if (!round.isSmall() && !round.recomputes() && workNanos > writerNanos - writerNanos / 4) {
+            delay.increase(transaction.deferred().locks().keySet(), workNanos, round.concurrentChanges());
+        }
         return round;
     }
 
@@ -166,81 +156,48 @@ public final class Backfills {
      * Runs the round to which a statement adds its stages. The first also takes over the foreign keys that the jobs do
      * not enforce, which the cut-over would otherwise check against the committed rows.
      */
-    private void roundBefore(RunningStatement statement, Inputs inputs) {
-        if (latest != null && skipsRound(latest, statement.tip()) && canContinue(latest, statement.tip())) {
-            latest = latest.with(new Round(statement, latest.round), latest.stages);
-            isContinued = true;
-            return;
+    private Round roundBefore(RunningStatement statement, Inputs inputs) {
+        Round round;
+        delay.resume(transaction.deferred().locks().keySet());
+        try {
+            round = pacedRound(statement, true, completed -> {});
+        } finally {
+            delay.suspend(); // The statement may run for a long time, and the client may then be idle.
         }
-        Round round = round(statement, true);
-        for (TableDef committed :
-                stages().isEmpty() ? round.version().catalog().tablesWithJobs() : List.<TableDef>of()) {
+        for (TableDef committed : transaction.deferred().stages().isEmpty()
+                ? round.version().catalog().tablesWithJobs()
+                : List.<TableDef>of()) {
             TableDef table = inputs.catalog().table(committed.id());
             if (table != null && transaction.deferred().covers(table.id())) {
                 for (ForeignKeyDef key : table.foreignKeys()) {
                     if (key.isValidated() && committed.foreignKey(key.id()) == null) {
                         requireUnpartitioned(statement, Objects.requireNonNull(statement.recorder()), key);
-                        add(new ReferenceStage(inputs, new ForeignKeyReference(table, key), null, false));
+                        add(round, new ReferenceStage(inputs, new ForeignKeyReference(table, key), null, false));
                     }
                 }
             }
         }
+        return round;
     }
 
-    /**
-     * Returns whether a round before a statement is unnecessary or exceeds the budget. Each write passes through all
-     * stages, so a round before every statement would fall further and further behind the writers.
-     */
-    private boolean skipsRound(Completed last, DatabaseVersion tip) {
-        int count = last.stages.size();
-        return job == null && count > FEW_STAGES && (last.round.version() == tip || work > BUDGET_PER_STAGE * count);
-    }
-
-    /** Returns whether the transaction's stages, definitions, index entries and rows all apply to a round's version. */
-    private boolean canContinue(Completed last, DatabaseVersion tip) {
-        DatabaseVersion version = last.round.version();
-        WriteSet rows = transaction.changes().writeSet();
-        return last.stages == transaction.deferred().stages()
-                && version.catalog() == tip.catalog()
-                && last.builtIndexes == transaction.changes().builtIndexes()
-                && IntStream.range(0, rows.tableCount())
-                        .mapToLong(rows::tableId)
-                        .allMatch(id -> version.table(id) == tip.table(id));
-    }
-
-    /** Runs a new stage in the latest round. Reports an error only if the statement has read current rows. */
-    private void add(Stage stage) {
-        Completed last = Objects.requireNonNull(latest);
-        Round round = last.round;
+    /** Runs a new stage at the end of a round. */
+    private void add(Round round, Stage stage) {
         TableVersion input = stage.tableId() == CatalogChange.NO_TABLE ? null : round.result(stage.tableId());
-        try {
-            round.run(stage);
-        } catch (TarnException e) {
-            boolean mayDependOnRows = !e.code().sqlState().matches("(08|40|53|57|58|XX)...");
-            if (!isContinued
-                    || !mayDependOnRows
-                    || round.version() == round.statement().tip()) {
-                throw e;
-            }
-            round(round.statement(), true);
-            add(stage);
-            return;
-        }
+        round.run(stage);
         TableVersion result = stage.result();
         long bytes = result == null
                 ? 0
                 : result.bytesNotIn(input != null ? input : round.version().table(stage.tableId()));
         transaction.setDeferred(transaction.deferred().withStage(stage, bytes));
-        latest = last.with(round, transaction.deferred().stages());
+        latest = new Completed(round, transaction.deferred().stages());
         transaction.reserveMemory(0);
     }
 
     /** Hides the rows that the transaction has written to a table of its own, which are now part of a stage. */
-    private void hideOwnRows() {
+    private void hideOwnRows(Round round) {
         WriteSet rows = transaction.changes().writeSet();
         for (int i = 0; i < rows.tableCount(); i++) {
-            if (!rows.writes(i).isEmpty()
-                    && Objects.requireNonNull(latest).round.result(rows.tableId(i)) != null) {
+            if (!rows.writes(i).isEmpty() && round.result(rows.tableId(i)) != null) {
                 transaction.setChanges(transaction
                         .changes()
                         .withWriteSet(transaction.changes().writeSet().truncate(rows.tableId(i))));
@@ -255,11 +212,7 @@ public final class Backfills {
      * @throws BlockingRequiredException if the statement needs its locks at once
      */
     public long run(RunningStatement statement, DdlRecorder recorder, DataStatement data) {
-        long maxStages = Math.min(MAX_STAGES, transaction.context().memory.limitBytes() / STAGE_BYTES);
-        if (job == null && transaction.deferred().stages().size() >= Math.max(4 * FEW_STAGES, maxStages)) {
-            recorder.requireBlocking(
-                    "The migration has too many data statements. Combine them, or split the migration.");
-        }
+        requireRoomForStage(recorder);
         TableDef target = data.target();
         lockTarget(statement, recorder, target);
         List<TableDef> levels = statement.catalog().withPartitions(statement.currentTable(target));
@@ -297,25 +250,25 @@ public final class Backfills {
         Set<Long> watchedIds = Stream.concat(actions.stream(), checks.stream())
                 .flatMap(key -> Stream.of(key.table().id(), key.key().referencedTableId()))
                 .collect(Collectors.toSet());
-        roundBefore(statement, inputs);
+        Round round = roundBefore(statement, inputs);
         ResumableScan scan =
                 job != null && data.isOneScan() ? new ResumableScan(job, transaction, inputs.table(target.id())) : null;
         DataStage stage = new DataStage(inputs, data, transaction.evaluator().captureSettings(), watchedIds, scan);
-        add(stage);
+        add(round, stage);
 
         if (target.isPartitioned()) {
             PartitionStage.Routes routes = new PartitionStage.Routes(inputs.catalog(), levels.get(0), stage);
-            leaves.forEach(leaf -> add(new PartitionStage(inputs, leaf, routes)));
+            leaves.forEach(leaf -> add(round, new PartitionStage(inputs, leaf, routes)));
         }
         if (stage.writtenRows() == 0
                 && !IntStream.range(0, target.columns().size()).allMatch(data.stable())) {
             transaction.migration().onStageMayUseAnySequence();
         }
-        actions.forEach(key -> add(new ReferenceStage(inputs, key, stage, true)));
+        actions.forEach(key -> add(round, new ReferenceStage(inputs, key, stage, true)));
         for (ForeignKeyReference key : checks) {
             ReferenceStage check = new ReferenceStage(inputs, key, stage, false);
             try {
-                add(check);
+                add(round, check);
             } catch (TarnException e) {
                 if (check.isDeferredViolation(e, transaction.constraintModes())) {
                     recorder.requireBlocking("The statement violates the deferred foreign key \""
@@ -324,8 +277,21 @@ public final class Backfills {
                 throw e;
             }
         }
-        hideOwnRows();
+        hideOwnRows(round);
         return stage.writtenRows();
+    }
+
+    private void requireRoomForStage(DdlRecorder recorder) {
+        long fitting = transaction.context().memory.limitBytes() / STAGE_BYTES;
+        long limit = Math.max(MIN_STAGE_LIMIT, Math.min(MAX_STAGES, fitting));
+        if (job == null && transaction.deferred().stages().size() >= limit) {
+            String reason = "The migration has reached its limit of " + limit + " stages.";
+            // A caller may accept other reasons for a small statement, but this one applies to all that follow.
+            if (mustNotBlock && !recorder.explains()) {
+                throw BlockingRequiredException.wouldBlock(reason);
+            }
+            recorder.requireBlocking(reason);
+        }
     }
 
     private void lockTarget(RunningStatement statement, DdlRecorder recorder, TableDef planned) {
@@ -498,9 +464,9 @@ public final class Backfills {
             added.add(new ReferenceStage(altered, key, null, false));
         }
         if (!added.isEmpty() && !recorder.explains()) {
-            roundBefore(statement, inputs);
-            added.forEach(this::add);
-            hideOwnRows();
+            Round round = roundBefore(statement, inputs);
+            added.forEach(stage -> add(round, stage));
+            hideOwnRows(round);
         }
     }
 
@@ -508,6 +474,7 @@ public final class Backfills {
     public void catchUp(RunningStatement statement) {
         try {
             if (!stages().isEmpty()) {
+                delay.resume(transaction.deferred().locks().keySet());
                 repeatRounds(statement);
             }
         } finally {
@@ -516,34 +483,24 @@ public final class Backfills {
     }
 
     private void repeatRounds(RunningStatement statement) {
-        long previousRows = Long.MAX_VALUE;
-        for (int stalled = 0, rounds = 0; stalled < MAX_STALLED_ROUNDS; rounds++) {
-            long writerNanos = nanoTime() - roundStartNanos;
-            long idleBefore = idleNanos();
-            Round round = round(statement, false);
-            boolean recomputes =
-                    round.rows() > RECOMPUTED_ROWS && round.rows() > RECOMPUTED_ROWS_PER_CHANGE * round.changedRows();
-            if (rounds == 0 || round.isLong()) { // A statement may have become too large to repeat.
-                stages().forEach(stage -> stage.prepareRepair(round));
-            }
-            sync(round);
-            if (round.rows() <= SMALL_ROUND_ROWS) {
-                return;
-            }
-            // The first round also stores the whole result, which slower writers would not shorten.
-            long workNanos = nanoTime() - roundStartNanos - (idleNanos() - idleBefore);
-            if (rounds > 0 && !recomputes && workNanos > writerNanos - writerNanos / 4) {
-                delay.increase(transaction.deferred().locks().keySet(), workNanos, round.changedRows());
-            }
+        // The first round also stores the whole result, which slower writers would not shorten.
+        Round round = pacedRound(statement, false, first -> {});
+        prepareCutOver(round);
+        for (int stalled = 0; stalled < MAX_STALLED_ROUNDS && !round.isSmall(); ) {
+            long previousRows = round.rows();
+            // In a long migration, a statement may have become too large to repeat.
+            round = pacedRound(statement, false, round.isLong() ? this::prepareCutOver : this::sync);
             stalled += round.rows() < previousRows - previousRows / 4 ? 0 : 1;
-            previousRows = round.rows();
-            if (stalled == MAX_STALLED_ROUNDS && recomputes && mustNotBlock) {
-                throw new TarnException(
-                                ErrorCode.FEATURE_NOT_SUPPORTED, "statement would block writers while it reads rows")
-                        .withDetail("Writers keep changing rows on which much of a backfill depends.")
-                        .withHint("Change or split the migration, or accept the wait with online_ddl = prefer.");
-            }
         }
+        if (round.recomputes() && mustNotBlock) {
+            throw BlockingRequiredException.wouldBlock(
+                    "Writers keep changing rows on which much of a backfill depends.");
+        }
+    }
+
+    private void prepareCutOver(Round round) {
+        stages().forEach(stage -> stage.prepareRepair(round));
+        sync(round);
     }
 
     private List<StagedTable> sync(Round round) {
@@ -593,7 +550,6 @@ public final class Backfills {
         }
         Round round = round(statement, false);
         List<StagedTable> synced = sync(round);
-        latest = null;
         transaction.migration().onStagesFinished(statement);
         return () -> synced.forEach(table -> table.adopt(round));
     }

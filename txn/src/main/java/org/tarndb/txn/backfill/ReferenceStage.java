@@ -84,7 +84,13 @@ final class ReferenceStage extends Stage {
             lastChildren = null;
             lastParents = null;
             lastOriginal = null;
+            round.runUncounted(() -> enforceChanges(round, children, parents));
+        } else {
+            enforceChanges(round, children, parents);
         }
+    }
+
+    private void enforceChanges(Round round, TableVersion children, TableVersion parents) {
         boolean isFirst = lastChildren == null;
         TableVersion oldChildren = lastChildren != null ? lastChildren : before(child.id(), children);
         TableVersion oldParents = lastParents != null ? lastParents : before(key.referencedTableId(), parents);

@@ -29,16 +29,30 @@ final class Round {
     static final int ROWS_PER_CHECK = 256;
 
     /** The number of stages above which passing every change through each stage is too slow. */
-    private static final int MANY_STAGES = 3;
+    private static final int SHORT_MIGRATION_STAGES = 3;
+
+    /** The size of a round that is small enough to be repeated while writers wait. */
+    private static final long SMALL_ROWS = 2_000;
+
+    /** A round counts as recomputing a table if it exceeds both of these limits. */
+    private static final long RECOMPUTED_ROWS = 100_000;
+
+    private static final long RECOMPUTED_ROWS_PER_CHANGE = 200;
 
     private final RunningStatement statement;
     private final Runnable pacer;
     private final DatabaseVersion version;
     /** The results of the stages so far, by table ID. */
-    private final Map<Long, TableVersion> results;
+    private final Map<Long, TableVersion> results = new HashMap<>();
+
+    /** The most changes that one stage has found in its inputs, by the ID of the table that it writes. */
+    private final Map<Long, Long> changesByTarget = new HashMap<>();
 
     private final boolean isLong;
     private long rows;
+    /** The rows that the stages have processed, without those for storing their results. */
+    private long stageRows;
+
     private long changedRows;
 
     /** Waits until the tip is confirmed, because an error must not depend on a commit that may roll back. */
@@ -46,23 +60,10 @@ final class Round {
         this.pacer = pacer;
         this.statement = statement;
         this.version = statement.tip();
-        this.results = new HashMap<>();
-        this.isLong = hasManyStages(statement);
+
+        this.isLong = statement.transaction().deferred().stages().size() > SHORT_MIGRATION_STAGES;
         statement.awaitConfirmed(version);
         statement.transaction().advanceReadVersion(version);
-    }
-
-    /** Continues a complete round for a later statement. The earlier object must not be used again. */
-    Round(RunningStatement statement, Round earlier) {
-        this.pacer = earlier.pacer;
-        this.statement = statement;
-        this.version = earlier.version;
-        this.results = earlier.results;
-        this.isLong = hasManyStages(statement);
-    }
-
-    private static boolean hasManyStages(RunningStatement statement) {
-        return statement.transaction().deferred().stages().size() > MANY_STAGES;
     }
 
     RunningStatement statement() {
@@ -73,7 +74,7 @@ final class Round {
         return version;
     }
 
-    /** Returns whether the migration had more than {@link #MANY_STAGES} when this object was created. */
+    /** Returns whether the migration had more than {@link #SHORT_MIGRATION_STAGES} when the round started. */
     boolean isLong() {
         return isLong;
     }
@@ -88,8 +89,16 @@ final class Round {
         return results.get(tableId);
     }
 
+    /** Takes over the results of a round that has run the same stages at the same version. */
+    void reuse(Round earlier) {
+        results.putAll(earlier.results);
+    }
+
     void run(Stage stage) {
+        long before = changedRows;
         stage.advance(this);
+        stageRows = rows;
+        changesByTarget.merge(stage.tableId(), changedRows - before, Math::max);
         if (stage.result() != null) {
             results.put(stage.tableId(), stage.result());
         }
@@ -100,9 +109,28 @@ final class Round {
         return rows;
     }
 
-    /** Returns the number of changed rows that the stages have found in their inputs. */
-    long changedRows() {
-        return changedRows;
+    boolean isSmall() {
+        return rows <= SMALL_ROWS;
+    }
+
+    /** Returns whether a few changes have affected much of a table, so that slower writers would not help. */
+    boolean recomputes() {
+        return stageRows > RECOMPUTED_ROWS && stageRows > RECOMPUTED_ROWS_PER_CHANGE * changedRows;
+    }
+
+    /** Estimates the number of rows that writers have changed, each of which passes through all stages of its table. */
+    long concurrentChanges() {
+        return changesByTarget.values().stream().mapToLong(Long::longValue).sum();
+    }
+
+    /** Runs a small step whose rows do not count, because their number is independent of the writers. */
+    void runUncounted(Runnable step) {
+        long rowsBefore = rows;
+        long changedBefore = changedRows;
+        throwIfCancelled();
+        step.run();
+        rows = rowsBefore;
+        changedRows = changedBefore;
     }
 
     void countRow() {

@@ -162,17 +162,10 @@ public abstract class DdlCommand implements CommandPlan {
             return false;
         }
         if (required) {
-            throw wouldBlock(reason);
+            throw BlockingRequiredException.wouldBlock(reason);
         }
         session.services().notice("this statement blocks writers while it reads rows");
         return false;
-    }
-
-    /** Creates the error for a statement that {@code online_ddl = require} rejects. */
-    public static TarnException wouldBlock(String reason) {
-        return new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "statement would block writers while it reads rows")
-                .withDetail(reason)
-                .withHint("Change or split the migration, or accept the wait with SET LOCAL online_ddl = prefer.");
     }
 
     /** Returns false if the statement concerns a temporary object. Throws the errors that need no rows. */
