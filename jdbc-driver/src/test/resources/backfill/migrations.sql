@@ -84,6 +84,25 @@ CREATE UNIQUE INDEX ON tags (owner)
 DELETE FROM users a WHERE EXISTS (SELECT FROM users b WHERE lower(b.email) = lower(a.email) AND b.id < a.id)
 CREATE UNIQUE INDEX ON users (lower(email))
 
+-- set references in partitions to null
+-- before: ALTER TABLE orders RENAME TO old; CREATE TABLE orders (LIKE old, PRIMARY KEY (id)) PARTITION BY RANGE (id)
+-- before: CREATE TABLE low PARTITION OF orders FOR VALUES FROM (0) TO (20) PARTITION BY HASH (id)
+-- before: CREATE TABLE leaf (user_id int, total int, n int, id int NOT NULL); ALTER TABLE low ATTACH PARTITION leaf FOR VALUES WITH (MODULUS 1, REMAINDER 0)
+-- before: CREATE TABLE rest PARTITION OF orders DEFAULT; INSERT INTO orders TABLE old; DROP TABLE old
+-- before: ALTER TABLE orders ADD FOREIGN KEY (user_id) REFERENCES users ON DELETE SET NULL
+ALTER TABLE users ADD extra int
+DELETE FROM users WHERE age < 30
+
+-- set a partition key to null
+-- blocks: the rows move to another partition
+-- before: ALTER TABLE orders RENAME TO old; CREATE TABLE orders (LIKE old) PARTITION BY RANGE (user_id)
+-- before: CREATE TABLE low PARTITION OF orders FOR VALUES FROM (0) TO (20) PARTITION BY HASH (id)
+-- before: CREATE TABLE leaf (user_id int, total int, n int, id int NOT NULL); ALTER TABLE low ATTACH PARTITION leaf FOR VALUES WITH (MODULUS 1, REMAINDER 0)
+-- before: CREATE TABLE rest PARTITION OF orders DEFAULT; INSERT INTO orders TABLE old; DROP TABLE old
+-- before: ALTER TABLE orders ADD FOREIGN KEY (user_id) REFERENCES users ON DELETE SET NULL
+ALTER TABLE users ADD extra int
+DELETE FROM users WHERE age < 30
+
 -- delete with a cascade
 -- before: ALTER TABLE orders DROP CONSTRAINT orders_user_id_fkey, ADD FOREIGN KEY (user_id) REFERENCES users ON DELETE CASCADE
 DELETE FROM users WHERE age IS NULL OR n % 3 = 0

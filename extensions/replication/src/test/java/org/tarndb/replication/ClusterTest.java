@@ -553,29 +553,29 @@ class ClusterTest {
     }
 
     /** The updates find their rows through the new index, and a writer changes each row afterwards. */
-@Test
-@Tag("slow")
-void longMigrationWithOwnIndexReachesFollowers() throws Exception {
-String leader = cluster.startAll("abc", PATIENT);
-cluster.run(leader, """
+    @Test
+    @Tag("slow")
+    void longMigrationWithOwnIndexReachesFollowers() throws Exception {
+        String leader = cluster.startAll("abc", PATIENT);
+        cluster.run(leader, """
                 CREATE TABLE t (id int PRIMARY KEY, k int, n int);
                 INSERT INTO t SELECT i, i, 0 FROM generate_series(1, 3000) i""");
-try (Connection migrator = DriverManager.getConnection(cluster.url(leader))) {
-TestCluster.run(migrator, "SET online_ddl = require; BEGIN; CREATE INDEX ON t (k)");
-for (int i = 1; i <= 20; i++) {
-TestCluster.run(migrator, "UPDATE t SET k = -n WHERE k = " + i);
-cluster.run(leader, "UPDATE t SET n = id WHERE id = " + i);
-}
-TestCluster.run(migrator, "COMMIT");
-}
-for (String node : List.of("a", "b", "c")) {
-cluster.assertReads("-210", node, "SELECT sum(k) FROM t WHERE k <= 20");
-cluster.awaitIndexes(node);
-cluster.assertReads("OK,OK", node, "CHECK TABLE t");
-}
-}
+        try (Connection migrator = DriverManager.getConnection(cluster.url(leader))) {
+            TestCluster.run(migrator, "SET online_ddl = require; BEGIN; CREATE INDEX ON t (k)");
+            for (int i = 1; i <= 20; i++) {
+                TestCluster.run(migrator, "UPDATE t SET k = -n WHERE k = " + i);
+                cluster.run(leader, "UPDATE t SET n = id WHERE id = " + i);
+            }
+            TestCluster.run(migrator, "COMMIT");
+        }
+        for (String node : List.of("a", "b", "c")) {
+            cluster.assertReads("-210", node, "SELECT sum(k) FROM t WHERE k <= 20");
+            cluster.awaitIndexes(node);
+            cluster.assertReads("OK,OK", node, "CHECK TABLE t");
+        }
+    }
 
-/** Of each pair of results, one goes through the write set and one through a shadow table. */
+    /** Of each pair of results, one goes through the write set and one through a shadow table. */
     @Test
     @Tag("slow")
     void stagedTruncateAndMaterializedViewsReachFollowers() throws Exception {

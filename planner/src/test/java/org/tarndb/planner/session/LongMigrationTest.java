@@ -26,7 +26,6 @@ class LongMigrationTest {
                 "INSERT INTO t VALUES (-nextval('runs'), $)"
             })
     void commitIgnoresUnrelatedWrites(String sql) {
-
         long few = allocatedByCommit(sql, 1);
         long many = allocatedByCommit(sql, 1000);
         assertTrue(many < 2 * few, () -> "the commit allocated " + many + " instead of " + few + " bytes");

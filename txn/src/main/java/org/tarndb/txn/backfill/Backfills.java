@@ -7,8 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.IntPredicate;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -66,7 +67,7 @@ public final class Backfills {
     /** When the latest round started. */
     private long roundStartNanos;
     /** The round that has run the newest stage, or null once another has started. */
-    private @Nullable Completed latest;
+    private @Nullable Completed reusable;
 
     public Backfills(TransactionState transaction) {
         this.transaction = transaction;
@@ -104,8 +105,8 @@ public final class Backfills {
     private Round round(RunningStatement statement, boolean mayGrow) {
         roundStartNanos = nanoTime();
         Round round = new Round(statement, job == null ? () -> {} : job::poll);
-        Completed last = latest;
-        latest = null;
+        Completed last = reusable;
+        reusable = null;
         if (last != null
                 && last.round.version() == round.version()
                 && last.stages == transaction.deferred().stages()) {
@@ -137,19 +138,30 @@ public final class Backfills {
     }
 
     /**
-     * Runs a round and an action on its results. Slows down the writers if both take nearly as long as the writers needed
-     * for their changes, because each round would otherwise leave more changes to the next.
+     * Runs a round. Slows down the writers if it takes nearly as long as they needed for their changes, because each
+     * round would otherwise leave more changes to the next.
+     *
+     * @param isLarge tests whether the round justifies a delay
      */
-    private Round pacedRound(RunningStatement statement, boolean mayGrow, Consumer<Round> action) {
+    private Round paced(Supplier<Round> work, Predicate<Round> isLarge) {
         long writerNanos = nanoTime() - roundStartNanos;
         long idleBefore = idleNanos();
-        Round round = round(statement, mayGrow);
-        action.accept(round);
+        Round round = work.get();
         long workNanos = nanoTime() - roundStartNanos - (idleNanos() - idleBefore);
-        if (!round.isSmall() && !round.recomputes() && workNanos > writerNanos - writerNanos / 4) {
+        if (isLarge.test(round) && !round.recomputes() && workNanos > writerNanos - writerNanos / 4) {
             delay.increase(transaction.deferred().locks().keySet(), workNanos, round.concurrentChanges());
         }
         return round;
+    }
+
+    /** Runs a round whose delay ends with it, because slower writers would not shorten the work that follows. */
+    private Round singleRound(RunningStatement statement, boolean mayGrow) {
+        delay.resume(transaction.deferred().locks().keySet());
+        try {
+            return paced(() -> round(statement, mayGrow), Round::hasManyChanges);
+        } finally {
+            delay.suspend();
+        }
     }
 
     /**
@@ -157,13 +169,7 @@ public final class Backfills {
      * not enforce, which the cut-over would otherwise check against the committed rows.
      */
     private Round roundBefore(RunningStatement statement, Inputs inputs) {
-        Round round;
-        delay.resume(transaction.deferred().locks().keySet());
-        try {
-            round = pacedRound(statement, true, completed -> {});
-        } finally {
-            delay.suspend(); // The statement may run for a long time, and the client may then be idle.
-        }
+        Round round = singleRound(statement, true);
         for (TableDef committed : transaction.deferred().stages().isEmpty()
                 ? round.version().catalog().tablesWithJobs()
                 : List.<TableDef>of()) {
@@ -189,7 +195,7 @@ public final class Backfills {
                 ? 0
                 : result.bytesNotIn(input != null ? input : round.version().table(stage.tableId()));
         transaction.setDeferred(transaction.deferred().withStage(stage, bytes));
-        latest = new Completed(round, transaction.deferred().stages());
+        reusable = new Completed(round, transaction.deferred().stages());
         transaction.reserveMemory(0);
     }
 
@@ -285,8 +291,9 @@ public final class Backfills {
         long fitting = transaction.context().memory.limitBytes() / STAGE_BYTES;
         long limit = Math.max(MIN_STAGE_LIMIT, Math.min(MAX_STAGES, fitting));
         if (job == null && transaction.deferred().stages().size() >= limit) {
-            String reason = "The migration has reached its limit of " + limit + " stages.";
-            // A caller may accept other reasons for a small statement, but this one applies to all that follow.
+            String reason = "The migration has reached its limit of " + limit + " stages"
+                    + (limit < MAX_STAGES ? ", which depends on memory_limit." : ".");
+            // Throw here, because the caller would let a small statement block.
             if (mustNotBlock && !recorder.explains()) {
                 throw BlockingRequiredException.wouldBlock(reason);
             }
@@ -372,7 +379,7 @@ public final class Backfills {
             if (action == ReferentialAction.NO_ACTION || action == ReferentialAction.RESTRICT) {
                 lockSource(statement, recorder, child);
                 checks.add(reference);
-            } else if (!canAct(reference, kind) || actions.contains(reference)) {
+            } else if (!canAct(statement.catalog(), reference, kind) || actions.contains(reference)) {
                 recorder.requireBlocking("A backfill cannot perform the action of foreign key \"" + key.name() + "\".");
             } else {
                 lockTarget(statement, recorder, child);
@@ -398,7 +405,7 @@ public final class Backfills {
     }
 
     /** Returns whether an action only deletes rows or stores nulls, and evaluates no expression. */
-    private static boolean canAct(ForeignKeyReference reference, Kind kind) {
+    private static boolean canAct(Catalog catalog, ForeignKeyReference reference, Kind kind) {
         TableDef child = reference.table();
         ReferentialAction action = reference.key().onDelete();
         TriggerDef.Event event =
@@ -408,10 +415,22 @@ public final class Backfills {
                         .noneMatch(trigger -> trigger.events().contains(event))
                 && (action == ReferentialAction.CASCADE
                         || (action == ReferentialAction.SET_NULL
-                                && child.partitionBound() == null
+                                && !assignsPartitionKey(
+                                        catalog, child, reference.key().assignedOnDelete())
                                 && child.rowChecks().isEmpty()
                                 && child.filledIndexes().isEmpty()
                                 && child.columns().stream().noneMatch(ColumnDef::isGenerated)));
+    }
+
+    private static boolean assignsPartitionKey(Catalog catalog, TableDef table, List<Integer> assigned) {
+        for (TableDef above = table; (above = catalog.parentOf(above)) != null; ) {
+            for (int ordinal : Objects.requireNonNull(above.partitionKey()).inputs(above)) {
+                if (assigned.contains(table.ordinalOf(above, ordinal))) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     /**
@@ -474,7 +493,6 @@ public final class Backfills {
     public void catchUp(RunningStatement statement) {
         try {
             if (!stages().isEmpty()) {
-                delay.resume(transaction.deferred().locks().keySet());
                 repeatRounds(statement);
             }
         } finally {
@@ -483,13 +501,11 @@ public final class Backfills {
     }
 
     private void repeatRounds(RunningStatement statement) {
-        // The first round also stores the whole result, which slower writers would not shorten.
-        Round round = pacedRound(statement, false, first -> {});
-        prepareCutOver(round);
+        Round round = store(singleRound(statement, false), true);
+        delay.resume(transaction.deferred().locks().keySet());
         for (int stalled = 0; stalled < MAX_STALLED_ROUNDS && !round.isSmall(); ) {
             long previousRows = round.rows();
-            // In a long migration, a statement may have become too large to repeat.
-            round = pacedRound(statement, false, round.isLong() ? this::prepareCutOver : this::sync);
+            round = paced(() -> store(round(statement, false), false), next -> !next.isSmall());
             stalled += round.rows() < previousRows - previousRows / 4 ? 0 : 1;
         }
         if (round.recomputes() && mustNotBlock) {
@@ -498,9 +514,13 @@ public final class Backfills {
         }
     }
 
-    private void prepareCutOver(Round round) {
-        stages().forEach(stage -> stage.prepareRepair(round));
+    /** Stores the results of a round, and builds the structures for the next. Returns the round. */
+    private Round store(Round round, boolean isFirst) {
+        if (isFirst || round.isLong()) { // A statement may have become too large to repeat.
+            stages().forEach(stage -> stage.prepareRepair(round));
+        }
         sync(round);
+        return round;
     }
 
     private List<StagedTable> sync(Round round) {
@@ -558,7 +578,7 @@ public final class Backfills {
     public void close() {
         Stream.concat(obsolete.stream(), tables.values().stream()).forEach(StagedTable::close);
         obsolete.clear();
-        latest = null;
+        reusable = null;
         tables.clear();
     }
 }

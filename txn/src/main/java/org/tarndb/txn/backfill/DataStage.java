@@ -43,7 +43,7 @@ final class DataStage extends Stage {
     private static final byte[] EMPTY = {};
 
     /** The number of written rows up to which a complete run costs no more than a typical repair. */
-    private static final int FEW_ROWS = 100;
+    private static final int FEW_ROWS = 10;
 
     private final DataStatement statement;
     private final List<Source> sources;
@@ -69,7 +69,7 @@ final class DataStage extends Stage {
 
     private long count;
     /** The counts of the latest run of the plan. */
-    private DataStatement.Counts latest = new DataStatement.Counts(0, 0);
+    private DataStatement.Counts lastCounts = new DataStatement.Counts(0, 0);
 
     /** Whether the last complete run has read and written only a few rows. */
     private boolean isSmall;
@@ -205,7 +205,7 @@ final class DataStage extends Stage {
         if (scan != null) {
             scan.end(changed);
         }
-        isSmall = firstRun == null && changed.size() <= FEW_ROWS && latest.excessReads() == 0;
+        isSmall = firstRun == null && changed.size() <= FEW_ROWS && lastCounts.excessReads() == 0;
         boolean follows = followsInput(round, current);
         TableVersion fresh =
                 follows ? round.applyOnHeap(target, base, rows, true) : round.apply(target, base, rows, true);
@@ -226,7 +226,7 @@ final class DataStage extends Stage {
 
         insertedRows = inserts ? changed : SortedStore.empty();
         written = null;
-        count = restored.size() + latest.affected();
+        count = restored.size() + lastCounts.affected();
     }
 
     /**
@@ -277,8 +277,8 @@ final class DataStage extends Stage {
         return round.statement()
                 .transaction()
                 .runInSandbox(inputs.catalogChanges(), bases, target.id(), rowKeys, scan, () -> {
-                    latest = statement.body().get();
-                    round.countRows(latest.excessReads());
+                    lastCounts = statement.body().get();
+                    round.countRows(lastCounts.excessReads());
                 });
     }
 
@@ -484,7 +484,7 @@ final class DataStage extends Stage {
         TableVersion old = Objects.requireNonNull(result);
         SortedStore before = data(lastInputs, sources.get(0)).rows();
         if (before == input.rows()) {
-            return;
+            return; // Later stages then find the same input too.
         }
         StoreEditor rows = SortedStore.empty().edit();
         for (Cursor<byte[]> entry = written(round).cursor(KeyRange.all()); entry.next(); ) {

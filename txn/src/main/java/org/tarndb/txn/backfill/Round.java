@@ -113,6 +113,11 @@ final class Round {
         return rows <= SMALL_ROWS;
     }
 
+    /** Returns whether the round is large because of the number of changes, and not because of their effects. */
+    boolean hasManyChanges() {
+        return changedRows > SMALL_ROWS;
+    }
+
     /** Returns whether a few changes have affected much of a table, so that slower writers would not help. */
     boolean recomputes() {
         return stageRows > RECOMPUTED_ROWS && stageRows > RECOMPUTED_ROWS_PER_CHANGE * changedRows;

@@ -273,7 +273,7 @@ public final class MigrationGuard implements VersionReadView.Guard {
             if (scan.change == null && isShared(scan.table, statement.tip())) {
                 lock(statement, scan.table);
                 if (statement.tip().rowsCsn(id) > scan.csn) {
-                    throw staleError(scan.table, "in a schema change that was undone")
+                    throw staleError(scan.table, "in a statement that was undone")
                             .withHint("Retry the transaction, and start it with LOCK TABLE.");
                 }
                 addRead(id, statement.tip());
