@@ -81,6 +81,16 @@ class LongMigrationTest {
     }
 
     @Test
+    void resultOfUndoneStatementIsNotReused() {
+        try (Node node = begin(DatabaseOptions.defaults())) {
+            node.run("UPDATE t SET x = 1 WHERE id = 1", "SAVEPOINT s", "DELETE FROM t", "ROLLBACK TO s");
+            node.expect("1", "UPDATE t SET x = x + 1 WHERE id = 1");
+            node.run("COMMIT");
+            node.expect("[[2000, 2]]", "SELECT count(*), sum(x) FROM t");
+        }
+    }
+
+    @Test
     void stageReadsTableThatWasWrittenAfterLatestRound() {
         try (Node node = begin(DatabaseOptions.defaults())) {
             addManyStages(node);
