@@ -42,7 +42,6 @@ import org.tarndb.txn.view.WriteSet;
  * docs/internals/backfills.md. Not thread-safe.
  */
 public final class Backfills {
-
     /** The number of rounds that may fail to shrink before the migration takes its locks anyway. */
     private static final int MAX_STALLED_ROUNDS = 5;
 
