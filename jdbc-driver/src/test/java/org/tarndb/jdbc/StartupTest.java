@@ -68,6 +68,9 @@ class StartupTest {
                         SELECT * FROM a LEFT JOIN b ON lower(name) = code AND n > 0;
                         SELECT * FROM a JOIN b ON b.a = a.id WHERE (n = 1 AND code = 'x') OR name = 'y';
                         SELECT * FROM a WHERE n = 1 AND EXISTS (SELECT FROM b WHERE b.a = a.id) ORDER BY name;
+                        SELECT * FROM (SELECT id FROM a UNION ALL SELECT id FROM b) x WHERE id = 1;
+                        SELECT * FROM a, generate_series(1, n) i WHERE id = 1 AND i > 1;
+                        SELECT * FROM a JOIN b ON n = b.a OR (n IS NULL AND b.a IS NULL);
                         DELETE FROM a WHERE id IN (SELECT a FROM b WHERE code = 'x')
                         """);
             }

@@ -22,7 +22,6 @@ import org.apache.calcite.rel.type.StructKind;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.type.SqlTypeFactoryImpl;
-import org.apache.calcite.sql.type.SqlTypeMappingRule;
 import org.apache.calcite.sql.type.SqlTypeName;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.expr.ColumnRef;
@@ -32,13 +31,13 @@ import org.tarndb.storage.type.TypeKind;
 
 /**
  * Conversion between Tarn's SQL types and Calcite's types. The binder has made all type decisions, so every type except
- * BOOLEAN is opaque to Calcite. All types are nullable, which spares Calcite's rules from casts around outer joins.
+ * BOOLEAN is opaque to Calcite. All types are nullable, which avoids casts around outer joins.
  */
 public final class TypeMapping {
     /** The type factory for all statements. Thread-safe. */
     public static final RelDataTypeFactory FACTORY = new SqlTypeFactoryImpl(RelDataTypeSystem.DEFAULT) {
         @Override
-        public RelDataType leastRestrictive(List<RelDataType> types, SqlTypeMappingRule rule) {
+        public RelDataType leastRestrictive(List<RelDataType> types) {
             return types.get(0); // The inputs of a set operation already have the same types.
         }
 

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.algebra.TypeMapping;
 
 /**
- * A factory for Calcite clusters without a metadata provider, and without an expression factory until a rule needs one.
+ * A factory for Calcite clusters without a metadata provider or an expression factory.
  *
  * <p>The constructor of {@link RelOptCluster} cannot be overridden, and installs the default provider. That loads about
  * 700 classes, including Calcite's whole runtime library and a signed jar, none of which Tarn uses. This class instead
@@ -29,7 +29,7 @@ import org.tarndb.planner.algebra.TypeMapping;
  */
 final class Clusters {
     private static final List<String> FIELDS =
-            List.of("rexBuilder", "planner", "typeFactory", "emptyTraitSet", "nextCorrel", "mapCorrelToRel");
+            List.of("planner", "typeFactory", "emptyTraitSet", "nextCorrel", "mapCorrelToRel");
     /** The number of instance fields in the tested version of Calcite. The others may be null. */
     private static final int FIELD_COUNT = 12;
     /** Later versions print a warning when reflection sets a final field (JEP 500). */
@@ -74,18 +74,6 @@ final class Clusters {
         return cluster;
     }
 
-    /** Returns the expression factory, and gives it to a cluster. Must precede any Calcite code that creates expressions. */
-    static RexBuilder builder(RelOptCluster cluster) {
-        try {
-            if (ALLOCATOR != null) {
-                SETTERS[0].set(cluster, BuilderHolder.BUILDER);
-            }
-            return BuilderHolder.BUILDER;
-        } catch (IllegalAccessException e) {
-            throw new LinkageError("could not complete a cluster", e);
-        }
-    }
-
     /** Calcite's table of operators initializes in cycles, so only the lock of this class may start that. */
     private static final class BuilderHolder {
         static final RexBuilder BUILDER = new RexBuilder(TypeMapping.FACTORY) {
@@ -103,13 +91,10 @@ final class Clusters {
         if (ALLOCATOR == null) {
             return RelOptCluster.create(PLANNER, BuilderHolder.BUILDER);
         }
-        @Nullable
-        Object[] values = {
-            null, PLANNER, TypeMapping.FACTORY, PLANNER.emptyTraitSet(), new AtomicInteger(), new HashMap<>()
-        };
+        Object[] values = {PLANNER, TypeMapping.FACTORY, PLANNER.emptyTraitSet(), new AtomicInteger(), new HashMap<>()};
         try {
             RelOptCluster cluster = (RelOptCluster) ALLOCATOR.newInstance();
-            for (int i = 1; i < SETTERS.length; i++) {
+            for (int i = 0; i < SETTERS.length; i++) {
                 SETTERS[i].set(cluster, values[i]);
             }
             return cluster;

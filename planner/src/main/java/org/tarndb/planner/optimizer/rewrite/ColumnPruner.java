@@ -93,7 +93,7 @@ public final class ColumnPruner {
 
     private RelNode exactly(RelNode rel, ImmutableBitSet used) {
         Pruned pruned = prune(rel, used);
-        return Rels.select(pruned.rel, Lists.map(used.toList(), pruned.kept::indexOf));
+        return Rels.select(pruned.rel, Lists.map(used.toList(), Rels.positionsIn(pruned.kept)::applyAsInt));
     }
 
     /** Returns whether a join only adds unused columns to each left row. */
@@ -189,7 +189,8 @@ public final class ColumnPruner {
                     || call.function() == AggregateFunction.MAX;
         }
         Pruned input = (distinct ? DISTINCT_ROWS : ALL_ROWS).prune(aggregate.getInput(), needed.build());
-        UnaryOperator<List<Integer>> remap = fields -> Lists.map(fields, input.kept::indexOf);
+        IntUnaryOperator positions = Rels.positionsIn(input.kept);
+        UnaryOperator<List<Integer>> remap = fields -> Lists.map(fields, positions::applyAsInt);
         ImmutableBitSet keys =
                 ImmutableBitSet.of(remap.apply(aggregate.getGroupSet().toList()));
         if (calls.isEmpty() && groups > 0 && ColumnFacts.isUnique(input.rel, keys) && Rels.isRepeatable(input.rel)) {

@@ -7,6 +7,7 @@ import java.util.function.IntUnaryOperator;
 import java.util.function.UnaryOperator;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.Correlate;
 import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rex.RexCall;
@@ -16,8 +17,11 @@ import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.algebra.Rexes;
+import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Lists;
+import org.tarndb.planner.function.Intrinsic;
+import org.tarndb.storage.type.SqlType;
 
 /**
  * The rules that move conditions and join keys to the inputs of a join. Calcite's FilterJoinRule copies the row types
@@ -41,11 +45,11 @@ final class JoinFilters {
         JoinRelType type = inputs.reduce(join, above);
         List<RexNode> written = Rexes.conjuncts(join.getCondition());
         boolean onlyKeys = LogicalRules.onlyEquatesInputs(join);
-        List<RexNode> within = onlyKeys ? written : Lists.map(written, conjunct -> collapse(conjunct, join));
+        List<RexNode> within = onlyKeys ? written : Lists.map(written, JoinFilters::collapse);
         boolean collapsed = !within.equals(written);
         List<RexNode> remaining = new ArrayList<>();
         for (int i = 0; i < above.size(); i++) {
-            RexNode conjunct = collapse(above.get(i), join);
+            RexNode conjunct = collapse(above.get(i));
             if (!inputs.take(conjunct, type.canPushLeftFromAbove(), type.canPushRightFromAbove())) {
                 remaining.add(conjunct);
             }
@@ -72,17 +76,42 @@ final class JoinFilters {
         return filter(join.copy(join.getTraitSet(), Rexes.and(within), left, right, type, false), remaining);
     }
 
+    /** Moves conjuncts that are not volatile below a correlated join. Returns null if none moves. */
+    static @Nullable RelNode push(List<RexNode> above, Correlate join) {
+        JoinFilters inputs = new JoinFilters(Rels.width(join.getLeft()));
+        boolean isInner = join.getJoinType() == JoinRelType.INNER;
+        List<RexNode> remaining = Lists.filter(above, conjunct -> !inputs.take(conjunct, true, isInner));
+        if (remaining.size() == above.size()) {
+            return null;
+        }
+        List<RelNode> filtered = List.of(filter(join.getLeft(), inputs.left), filter(join.getRight(), inputs.right));
+        return filter(join.copy(join.getTraitSet(), filtered), remaining);
+    }
+
     /** Turns {@code a = b OR (a IS NULL AND b IS NULL)} into a comparison that can be a join key. */
-    private static RexNode collapse(RexNode conjunct, Join join) {
-        return conjunct.isA(SqlKind.OR) && Lists.anyMatch(((RexCall) conjunct).operands, JoinFilters::testsNulls)
-                ? RelOptUtil.collapseExpandedIsNotDistinctFromExpr(
-                        (RexCall) conjunct, Clusters.builder(join.getCluster()))
+    private static RexNode collapse(RexNode conjunct) {
+        if (!conjunct.isA(SqlKind.OR) || operands(conjunct).size() != 2) {
+            return conjunct;
+        }
+        int first = operands(conjunct).get(0).isA(SqlKind.EQUALS) ? 0 : 1;
+        RexNode equality = operands(conjunct).get(first);
+        RexNode nulls = operands(conjunct).get(1 - first);
+        if (!equality.isA(SqlKind.EQUALS) || !testsNulls(nulls)) {
+            return conjunct;
+        }
+        List<RexNode> compared = operands(equality);
+        List<RexNode> tested = Lists.map(operands(nulls), test -> operands(test).get(0));
+        return tested.containsAll(compared) && compared.containsAll(tested)
+                ? Rexes.toRex(Call.of(Intrinsic.IS_NOT_DISTINCT_FROM, SqlType.BOOLEAN, Rexes.toExpr(compared)))
                 : conjunct;
     }
 
+    private static List<RexNode> operands(RexNode call) {
+        return ((RexCall) call).operands;
+    }
+
     private static boolean testsNulls(RexNode node) {
-        return node.isA(SqlKind.AND)
-                && Lists.allMatch(((RexCall) node).operands, operand -> operand.isA(SqlKind.IS_NULL));
+        return node.isA(SqlKind.AND) && Lists.allMatch(operands(node), operand -> operand.isA(SqlKind.IS_NULL));
     }
 
     /**
@@ -101,8 +130,7 @@ final class JoinFilters {
                 && take(whole, true, true);
         List<RexNode> conjuncts = Rexes.conjuncts(whole);
         for (RexNode key : Lists.filter(conjuncts, this::equatesInputs)) {
-            Lists.filter(((RexCall) key).operands, RexCall.class::isInstance)
-                    .forEach(operand -> take(operand, true, true));
+            Lists.filter(operands(key), RexCall.class::isInstance).forEach(operand -> take(operand, true, true));
         }
         if (left.isEmpty() && right.isEmpty()) {
             return null;
@@ -134,7 +162,7 @@ final class JoinFilters {
         return (conjunct.isA(SqlKind.EQUALS) || conjunct.isA(SqlKind.IS_NOT_DISTINCT_FROM))
                 && usesLeft(conjunct)
                 && usesRight(conjunct)
-                && Lists.allMatch(((RexCall) conjunct).operands, operand -> usesLeft(operand) != usesRight(operand));
+                && Lists.allMatch(operands(conjunct), operand -> usesLeft(operand) != usesRight(operand));
     }
 
     private static RelNode append(RelNode input, List<RexNode> columns) {

@@ -5,8 +5,10 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.Correlate;
 import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.Project;
+import org.apache.calcite.rel.core.SetOp;
 import org.apache.calcite.rel.core.Sort;
 import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rel.logical.LogicalAggregate;
@@ -151,9 +153,10 @@ public final class LogicalRules {
             return sort.offset != null || sort.fetch != null
                     ? null
                     : Rels.mapInputs(sort, rows -> Rels.filter(rows, conjuncts));
+        } else if (input instanceof SetOp) {
+            return Rels.mapInputs(input, rows -> Rels.filter(rows, conjuncts));
         }
-        Clusters.builder(filter.getCluster());
-        return CalciteRules.applyFirst(filter);
+        return input instanceof Correlate correlate ? JoinFilters.push(conjuncts, correlate) : null;
     }
 
     /** Moves the conditions on the grouping columns below an aggregation. */

@@ -564,7 +564,7 @@ public final class Rels {
 
     /**
      * A sort that creates Calcite's form of its order only on demand, because Calcite interns each one. It is the only
-     * kind of sort in a tree, so {@link CalciteRules} must include no rule that creates a sort.
+     * kind of sort in a tree.
      */
     static final class SortRel extends Sort {
         /** Calcite's constructor rejects an empty order. */
