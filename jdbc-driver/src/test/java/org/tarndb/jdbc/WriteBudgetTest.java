@@ -107,6 +107,17 @@ class WriteBudgetTest {
     }
 
     @Test
+    void updateThatKeepsKeyIgnoresNumberOfReferences() throws SQLException {
+        run("CREATE TABLE parent (id int PRIMARY KEY, n int); INSERT INTO parent VALUES (1, 0)");
+        for (int i = 0; i < 100; i++) {
+            run("CREATE TABLE child" + i + " (id int REFERENCES parent)");
+        }
+        try (PreparedStatement update = connection.prepareStatement("UPDATE parent SET n = n + 1 WHERE id = 1")) {
+            assertBelowTarget(6_000, WARM_UP, update::executeUpdate);
+        }
+    }
+
+    @Test
     void updateOfAllRowsStaysWithinBudget() throws SQLException {
         loadAccounts();
         try (PreparedStatement update = connection.prepareStatement("UPDATE account SET balance = balance + 1")) {

@@ -218,7 +218,11 @@ public final class ForeignKeyEnforcer {
                 target.triggers(true);
             }
         }
+        ForeignKeyDef kept = null;
         for (ForeignKeyReference reference : references) {
+            if (kept != null && comparesSameKey(kept, reference.key())) {
+                continue;
+            }
             ForeignKeyMapping mapping = mapping(reference);
             byte[] oldRow = asReferenced(mapping, table, removed);
             byte[] newRow = added == null
@@ -230,9 +234,11 @@ public final class ForeignKeyEnforcer {
                     ? null
                     : asReferenced(mapping, into, added);
             byte[] key = mapping.keyOf(oldRow);
-            if (key == null
-                    || isDisabled(table, reference.key())
-                    || (newRow != null && keepsKey(mapping, key, oldRow, newRow))) {
+            if (key == null || isDisabled(table, reference.key())) {
+                continue;
+            }
+            if (newRow != null && keepsKey(mapping, key, oldRow, newRow)) {
+                kept = reference.key();
                 continue;
             }
             ReferentialAction action = newRow == null
@@ -291,6 +297,13 @@ public final class ForeignKeyEnforcer {
         return Arrays.equals(key, mapping.keyOf(newRow))
                 && (mapping.key().onUpdate() == ReferentialAction.NO_ACTION
                         || mapping.haveIdenticalKeys(oldRow, newRow));
+    }
+
+    /** Returns whether {@link #keepsKey} has the same result for two foreign keys. Hundreds can reference one key. */
+    private static boolean comparesSameKey(ForeignKeyDef first, ForeignKeyDef second) {
+        return first.referencedTableId() == second.referencedTableId()
+                && first.referencedIndexId() == second.referencedIndexId()
+                && first.onUpdate() == second.onUpdate();
     }
 
     private ForeignKeyMapping mapping(ForeignKeyReference reference) {
