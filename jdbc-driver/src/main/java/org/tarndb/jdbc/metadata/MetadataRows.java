@@ -579,7 +579,7 @@ public final class MetadataRows {
         TableInfo.Filter filter = new TableInfo.Filter(
                 exactMatch(tablePattern), (schema, name) -> names.test(name) && schemas.test(schema));
         List<TableInfo> tables = new ArrayList<>(source.apply(filter));
-        if (includeViews) {
+        if (includeViews && schemas.test(TableInfo.SYSTEM_SCHEMA)) {
             tables.addAll(session.systemViews(filter));
         }
         tables.sort(BY_NAME);

@@ -1,8 +1,11 @@
 package org.tarndb.storage.codec;
 
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -108,7 +111,9 @@ public final class RowSchemas {
     private RowLayout createLayout() {
         List<SqlType> types = new ArrayList<>(columns.size());
         @Nullable Object[] missingValues = new @Nullable Object[columns.size()];
+        Map<Integer, Integer> ordinals = new HashMap<>();
         for (Column column : columns) {
+            ordinals.put(column.id(), types.size());
             missingValues[types.size()] = column.missingValue();
             types.add(column.type());
         }
@@ -119,31 +124,24 @@ public final class RowSchemas {
         @Nullable OldSchemaReader[] readers = new @Nullable OldSchemaReader[ids];
 
         for (OldSchema schema : oldSchemas) {
-            readers[schema.schemaId()] = reader(schema, missingValues);
+            readers[schema.schemaId()] = reader(schema, ordinals, missingValues);
         }
         return new RowLayout(new RowFormat(types), schemaId, readers);
     }
 
-    private OldSchemaReader reader(OldSchema from, @Nullable Object[] missingValues) {
-        List<StoredColumn> stored = from.columns();
+    private OldSchemaReader reader(
+            OldSchema from, Map<Integer, Integer> ordinalsById, @Nullable Object[] missingValues) {
         int[] sources = new int[columns.size()];
-        for (int i = 0; i < sources.length; i++) {
-            sources[i] = indexOf(stored, columns.get(i).id());
-        }
-        List<SqlType> types = new ArrayList<>();
-        for (StoredColumn column : stored) {
+        Arrays.fill(sources, -1);
+        List<SqlType> types = new ArrayList<>(from.columns().size());
+        for (StoredColumn column : from.columns()) {
+            Integer ordinal = ordinalsById.get(column.id());
+            if (ordinal != null) {
+                sources[ordinal] = types.size();
+            }
             types.add(column.type());
         }
         return new OldSchemaReader(new RowFormat(types), sources, missingValues);
-    }
-
-    private static int indexOf(List<StoredColumn> columns, int id) {
-        for (int i = 0; i < columns.size(); i++) {
-            if (columns.get(i).id() == id) {
-                return i;
-            }
-        }
-        return -1;
     }
 
     /** Returns the schema ID of new rows. */
