@@ -247,3 +247,30 @@ SELECT id * 2, length('12') FROM t WHERE id = '1.5' ORDER BY 1;
 
 SELECT id * 2, length('12') FROM t WHERE id = '3000000000' ORDER BY 1;
 --> ERROR 22003
+
+-- An inserted literal is converted as if it were planned, and a bad one consumes no sequence value.
+CREATE TABLE inserted (id serial, i smallint, n numeric(4, 1), s varchar(3), d date, a int[]);
+INSERT INTO inserted (i, n, s, d, a) VALUES (1, 1.25, 's1', '2020-01-01', ARRAY[1, 2]) RETURNING *, 9;
+--> 1|1|1.3|s1|2020-01-01|{1,2}|9
+INSERT INTO inserted (i, n, s, d, a) VALUES (2, 2.25, 's2', '2020-01-02', ARRAY[1, 2]) RETURNING *, 9;
+--> 2|2|2.3|s2|2020-01-02|{1,2}|9
+INSERT INTO inserted (i, n, s, d, a) VALUES (3, 3.25, 's3', '2020-01-03', ARRAY[1, 2]) RETURNING *, 9;
+--> 3|3|3.3|s3|2020-01-03|{1,2}|9
+INSERT INTO inserted (i, n, s, d, a) VALUES (4, 4.25, 's4', '2020-01-04', ARRAY[1, 2]) RETURNING *, 9;
+--> 4|4|4.3|s4|2020-01-04|{1,2}|9
+INSERT INTO inserted (i, n, s, d, a) VALUES (5, 5.25, 's5', '2020-01-05', ARRAY[1, 2]) RETURNING *, 9;
+--> 5|5|5.3|s5|2020-01-05|{1,2}|9
+INSERT INTO inserted (i, n, s, d, a) VALUES (40000, 1.5, 'a', '2020-01-01', ARRAY[1, 2]) RETURNING *, 9;
+--> ERROR 22003
+INSERT INTO inserted (i, n, s, d, a) VALUES (1, 1000.5, 'a', '2020-01-01', ARRAY[1, 2]) RETURNING *, 9;
+--> ERROR 22003
+INSERT INTO inserted (i, n, s, d, a) VALUES (1, 1.5, 'long', '2020-01-01', ARRAY[1, 2]) RETURNING *, 9;
+--> ERROR 22001
+INSERT INTO inserted (i, n, s, d, a) VALUES (1, 1.5, 'a', '2020-02-30', ARRAY[1, 2]) RETURNING *, 9;
+--> ERROR 22008
+INSERT INTO inserted (i, n, s, d, a) VALUES (2.5, 1, 12, 'epoch', ARRAY[1, 2]) RETURNING *, 9;
+--> 6|3|1.0|12|1970-01-01|{1,2}|9
+INSERT INTO inserted (i, n, s, d, a) VALUES ('7', '0.05', 'ab   ', 'Jan 8 1999', ARRAY[1, 2]) RETURNING *, 9;
+--> 7|7|0.1|'ab '|1999-01-08|{1,2}|9
+INSERT INTO inserted (i, n, s, d, a) VALUES (8, 0.04, 'abc  ', '1999-01-08 23:59', ARRAY[1, 2]) RETURNING *, 9;
+--> 8|8|0.0|abc|1999-01-08|{1,2}|9

@@ -10,8 +10,9 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.grammar.TarnLexer;
 
 /**
- * A statement in which parameters replace the literal operands of comparisons and arithmetic. Finding it needs only the
- * lexer. Literals that may have a syntactic meaning, such as column positions and type modifiers, stay in the text.
+ * A statement in which parameters replace the literal operands of comparisons and arithmetic, and the literals that
+ * it inserts. Finding it needs only the lexer. Literals that may have a syntactic meaning, such as column positions and
+ * type modifiers, stay in the text.
  *
  * @param text the statement with {@code $1}, {@code $2} and so on, which is not necessarily valid
  * @param values the value of each parameter: an Integer, a Long, a BigDecimal or a String
@@ -24,9 +25,9 @@ public record StatementShape(String text, List<Object> values) {
     private static final Pattern QUOTED_ID = Pattern.compile("'\\d+'");
 
     private static final Set<Integer> STATEMENTS =
-            Set.of(TarnLexer.SELECT, TarnLexer.WITH, TarnLexer.UPDATE, TarnLexer.DELETE);
+            Set.of(TarnLexer.SELECT, TarnLexer.WITH, TarnLexer.INSERT, TarnLexer.UPDATE, TarnLexer.DELETE);
 
-    /** Returns the shape of a query, UPDATE or DELETE, or null if it has parameters or no replaceable literal. */
+    /** Returns the shape of a query or a data change, or null if it has parameters or no replaceable literal. */
     public static @Nullable StatementShape of(SqlTokens sql) {
         return sql.text().length() > MAX_LENGTH || sql.hasParameters || !sql.hasLiterals || !sql.isValid()
                 ? null
@@ -42,6 +43,10 @@ public record StatementShape(String text, List<Object> values) {
         private int byDepth = -1;
 
         private boolean inList;
+        private boolean isInsert;
+
+        /** Whether the token belongs to the VALUES list of an INSERT. */
+        private boolean inValues;
 
         @Nullable
         StatementShape scan(SqlTokens tokens) {
@@ -83,6 +88,7 @@ public record StatementShape(String text, List<Object> values) {
             return switch (type) {
                 case TarnLexer.ROLLUP, TarnLexer.CUBE, TarnLexer.GROUPING, TarnLexer.CONFLICT -> true;
                 case TarnLexer.ON -> previous == TarnLexer.DISTINCT;
+                case TarnLexer.COMMA -> inValues && depth == 0; // Lists of several rows rarely repeat their shape.
                 case TarnLexer.STRING, TarnLexer.DOLLAR_STRING, TarnLexer.NATIONAL_STRING -> byDepth >= 0;
                 case TarnLexer.EXACT_NUMBER -> byDepth >= 0 && !isColumnPosition();
                 default -> false;
@@ -97,9 +103,11 @@ public record StatementShape(String text, List<Object> values) {
             if (token.getType() != TarnLexer.STRING && token.getType() != TarnLexer.EXACT_NUMBER) {
                 return;
             }
-            boolean isQuotedId = previous == TarnLexer.LPAREN
-                    && QUOTED_ID.matcher(token.getText()).matches();
-            Object value = isOperand() || isQuotedId ? valueOf(token) : null;
+            Object value = isOperand()
+                            || (previous == TarnLexer.LPAREN
+                                    && QUOTED_ID.matcher(token.getText()).matches())
+                    ? valueOf(token)
+                    : null;
             if (value != null) {
                 values.add(value);
                 literals.add(token);
@@ -119,12 +127,17 @@ public record StatementShape(String text, List<Object> values) {
                         TarnLexer.PLUS,
                         TarnLexer.MINUS,
                         TarnLexer.STAR -> true;
+                case TarnLexer.LPAREN, TarnLexer.COMMA -> inList || (inValues && depth == 1);
                 default -> inList;
             };
         }
 
         private void track(int type) {
-            depth += type == TarnLexer.LPAREN ? 1 : type == TarnLexer.RPAREN ? -1 : 0;
+            depth += switch (type) {
+                case TarnLexer.LPAREN, TarnLexer.LBRACKET -> 1;
+                case TarnLexer.RPAREN, TarnLexer.RBRACKET -> -1;
+                default -> 0;
+            };
             boolean nextClause = type == TarnLexer.HAVING
                     || type == TarnLexer.LIMIT
                     || type == TarnLexer.OFFSET
@@ -139,7 +152,21 @@ public record StatementShape(String text, List<Object> values) {
                 case TarnLexer.COMMA, TarnLexer.EXACT_NUMBER, TarnLexer.STRING -> inList;
                 default -> false;
             };
+            isInsert |= type == TarnLexer.INSERT;
+            if (depth == 0 && type != TarnLexer.RPAREN && type != TarnLexer.COMMA) {
+                inValues = isInsert && type == TarnLexer.VALUES;
+            }
             previous = type;
+        }
+
+        private static boolean isValidText(String text) {
+            for (int i = 0, c; i < text.length(); i += Character.charCount(c)) {
+                c = text.codePointAt(i);
+                if (c == 0 || (c >= Character.MIN_SURROGATE && c <= Character.MAX_SURROGATE)) {
+                    return false;
+                }
+            }
+            return true;
         }
 
         /** Returns the value of a literal in plain notation, or null. */
@@ -148,9 +175,7 @@ public record StatementShape(String text, List<Object> values) {
             if (token.getType() == TarnLexer.STRING
                     && text.startsWith("'")
                     && text.indexOf('\'', 1) == text.length() - 1) {
-                return text.codePoints().allMatch(c -> c != 0 && Character.getType(c) != Character.SURROGATE)
-                        ? text.substring(1, text.length() - 1)
-                        : null;
+                return isValidText(text) ? text.substring(1, text.length() - 1) : null;
             }
             if (token.getType() != TarnLexer.EXACT_NUMBER
                     || !NUMBER.matcher(text).matches()) {

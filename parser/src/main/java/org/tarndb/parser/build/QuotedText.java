@@ -26,7 +26,10 @@ final class QuotedText {
 
     /** Returns the contents of a string or quoted identifier token, with its escapes replaced. */
     static String decode(Token token) {
-        return new QuotedText(token).decode();
+        String text = token.getText();
+        char quote = text.charAt(0);
+        boolean isPlain = (quote == '\'' || quote == '"') && text.indexOf(quote, 1) == text.length() - 1;
+        return isPlain ? text.substring(1, text.length() - 1) : new QuotedText(token).decode();
     }
 
     private String decode() {

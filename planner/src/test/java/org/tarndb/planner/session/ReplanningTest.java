@@ -66,6 +66,22 @@ class ReplanningTest {
     }
 
     @Test
+    void sharesPlanBetweenInsertsOfOneRow() {
+        try (InMemoryDatabase memory = new InMemoryDatabase();
+                Client client = memory.connect()) {
+            client.execute("CREATE TABLE t (id int PRIMARY KEY, name text, n numeric)");
+            String sql = "INSERT INTO t VALUES (%d, 'name %<d', 1.25::numeric(3, 1))";
+            for (int id = 1; id < 4; id++) {
+                client.execute(sql.formatted(id));
+            }
+            DefaultPreparedSql shared = (DefaultPreparedSql) client.session().prepare(sql.formatted(4));
+            assertEquals(3, shared.planned().plan().parameterTypes().size(), "should use the generic plan");
+            assertEquals("1", client.outcome(sql.formatted(4)));
+            assertEquals("[[4, name 4, 1.3]]", client.text("SELECT * FROM t WHERE id > 3"));
+        }
+    }
+
+    @Test
     void sharesPlanBetweenQuotedOids() {
         try (InMemoryDatabase memory = new InMemoryDatabase();
                 Client client = memory.connect()) {

@@ -30,7 +30,7 @@ public record TextStyle(
             ALL_CHANGED.withBytea(ByteaOutput.HEX).withExtraFloatDigits(1).withQuotesAll(false);
 
     /** The most common input, which need not be parsed in every style. */
-    private static final Pattern UNAMBIGUOUS = Pattern.compile("\\d{4}-.*|\\d+ (day|hour|minute|second)s?");
+    private static final Pattern UNAMBIGUOUS = Pattern.compile("\\d{4}-|\\d+ (day|hour|minute|second)s?\\z");
 
     /** One style for each way to read input. */
     private static final List<TextStyle> INPUT_STYLES = List.of(
@@ -114,7 +114,7 @@ public record TextStyle(
 
     /** Returns whether the value or the validity of text depends on the style, as for the date {@code 01/02/03}. */
     public static boolean isAmbiguous(String text, SqlType type) {
-        if (!appliesToInput(type) || UNAMBIGUOUS.matcher(text).matches()) {
+        if (!appliesToInput(type) || UNAMBIGUOUS.matcher(text).lookingAt()) {
             return false;
         }
         Set<Optional<Object>> values = new HashSet<>();

@@ -213,26 +213,31 @@ public final class DmlPlanner {
             return insertQuery(node, Select.of(first, List.of(), null, node.position()), scope);
         }
         actions = new ArrayList<>();
-        List<Integer> listed = rows.size() == 1 || node.columns().isEmpty()
-                ? List.of()
-                : Lists.map(target.ordinalsOf(node.columns()), relation::tableOrdinal);
+        Comparator<ColumnValue> order = rows.size() == 1 || node.columns().isEmpty() ? null : listOrder(node);
         for (RowConstructor row : rows) {
             if (row.values().size() != first.size()) {
                 throw errorAt(row, ErrorCode.SYNTAX_ERROR, "VALUES lists must all be the same length");
             }
             Action action = insertAction(
                     node, first.size(), TargetTable.valuesOf(row.values(), binder, UnaryOperator.identity()), row);
-            actions.add(listed.isEmpty() ? action : inListOrder(action, listed));
+            if (order != null) {
+                List<ColumnValue> values = new ArrayList<>(action.values());
+                values.sort(order);
+                action = new Action(action.kind(), action.condition(), List.copyOf(values));
+            }
+            actions.add(action);
         }
         return null;
     }
 
-    /** Reorders a row of a multi-row VALUES list, which PostgreSQL evaluates as written and before other defaults. */
-    private static Action inListOrder(Action action, List<Integer> listed) {
-        List<ColumnValue> values = new ArrayList<>(action.values());
-        values.sort(Comparator.comparingInt(
-                value -> listed.contains(value.ordinal()) ? listed.indexOf(value.ordinal()) : listed.size()));
-        return new Action(action.kind(), action.condition(), List.copyOf(values));
+    /** Orders a row of a multi-row VALUES list, which PostgreSQL evaluates as written and before other defaults. */
+    private Comparator<ColumnValue> listOrder(Insert node) {
+        List<Integer> listed = Lists.map(target.ordinalsOf(node.columns()), relation::tableOrdinal);
+        int[] ranks = new int[table.columns().size()];
+        for (int i = listed.size() - 1; i >= 0; i--) {
+            ranks[listed.get(i)] = i - listed.size();
+        }
+        return (a, b) -> Integer.compare(ranks[a.ordinal()], ranks[b.ordinal()]);
     }
 
     private Plan insertQuery(Insert node, Query query, ModifyScope scope) {
@@ -448,7 +453,8 @@ public final class DmlPlanner {
     }
 
     private TableModify finish(Operation operation, @Nullable Plan source) {
-        for (Action action : actions) {
+        // The rows of a VALUES list all need the same privilege.
+        for (Action action : operation == Operation.INSERT ? actions.subList(0, 1) : actions) {
             requirePrivilege(action);
         }
         if (selects()) {

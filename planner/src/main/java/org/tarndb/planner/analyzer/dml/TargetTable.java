@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -68,7 +67,7 @@ public final class TargetTable {
     private final TableDef table;
     private final BindContext context;
     private final Map<Integer, ColumnValue> defaults = new HashMap<>();
-    private final Map<Integer, DomainConversion> conversions = new HashMap<>();
+    private final @Nullable DomainConversion[] conversions;
     /** The ordinals of the columns that the statement inserts and updates in the relation that it names. */
     private final BitSet inserted = new BitSet();
 
@@ -87,6 +86,7 @@ public final class TargetTable {
         this.target = target;
         this.table = target.table();
         this.context = context;
+        this.conversions = new DomainConversion[table.columns().size()];
     }
 
     /** Binds the generated columns and returns the table's row assembler. */
@@ -132,10 +132,12 @@ public final class TargetTable {
     }
 
     private DomainConversion conversionTo(int ordinal) {
-        if (!conversions.containsKey(ordinal)) {
-            conversions.put(ordinal, new DomainConversion(column(ordinal)));
+        DomainConversion conversion = conversions[ordinal];
+        if (conversion == null) {
+            conversion = new DomainConversion(column(ordinal));
+            conversions[ordinal] = conversion;
         }
-        return conversions.get(ordinal);
+        return conversion;
     }
 
     private ColumnDef column(int ordinal) {
@@ -283,12 +285,11 @@ public final class TargetTable {
                             ? "INSERT has more target columns than expressions"
                             : "INSERT has more expressions than target columns");
         }
-        for (int i = 0; i < width; i++) {
-            inserted.set(ordinals.get(i));
-        }
-        Map<Integer, @Nullable OutputColumn> assigned = new LinkedHashMap<>();
+
+        Map<Integer, @Nullable OutputColumn> assigned = new HashMap<>();
         for (int i = 0; i < width; i++) {
             int ordinal = ordinals.get(i);
+            inserted.set(ordinal);
             ColumnDef column = target.relation().columns().get(ordinal);
             if (stepsOf(names, i).isEmpty()) {
                 assigned.put(ordinal, values.bind(i, column));
@@ -303,11 +304,19 @@ public final class TargetTable {
         for (WriteTarget level = target; level.base() != null; level = level.base()) {
             assigned = inBase(level, assigned, node);
         }
-        SortedMap<Integer, ColumnValue> row = new TreeMap<>();
-        for (int ordinal : assigned.keySet()) {
+        return withDefaults(assigned, overriding, node);
+    }
+
+    private List<ColumnValue> withDefaults(
+            Map<Integer, @Nullable OutputColumn> assigned, Overriding overriding, Node node) {
+        List<ColumnValue> row = new ArrayList<>(table.columns().size());
+        for (int ordinal = 0; ordinal < table.columns().size(); ordinal++) {
             ColumnDef column = column(ordinal);
             OutputColumn value = assigned.get(ordinal);
             if (value == null || (column.isIdentity() && overriding == Overriding.USER)) {
+                if (column.expression() != null || column.domain() != null) {
+                    row.add(defaultOf(ordinal));
+                }
                 continue;
             }
             if (column.isGenerated() || (isAlwaysGenerated(column) && overriding != Overriding.SYSTEM)) {
@@ -317,21 +326,16 @@ public final class TargetTable {
                                 "cannot insert a non-DEFAULT value into column \"" + column.name() + "\"")
                         .withHint(column.isIdentity() ? "Use OVERRIDING SYSTEM VALUE to override." : null);
             }
-            row.put(ordinal, valueOf(ordinal, value));
+            row.add(valueOf(ordinal, value));
         }
-        for (int i = 0; i < table.columns().size(); i++) {
-            if (column(i).defaultSql() != null || (column(i).domain() != null)) {
-                row.computeIfAbsent(i, this::defaultOf);
-            }
-        }
-        return List.copyOf(row.values());
+        return List.copyOf(row);
     }
 
     /** Adds the defaults of a view to the values of an inserted row, and returns them by the ordinals of its base. */
     private Map<Integer, @Nullable OutputColumn> inBase(
             WriteTarget view, Map<Integer, @Nullable OutputColumn> values, Node node) {
         requireUpdatable(view, node);
-        Map<Integer, @Nullable OutputColumn> result = new LinkedHashMap<>();
+        Map<Integer, @Nullable OutputColumn> result = new HashMap<>();
         for (int i = 0; i < view.columns().size(); i++) {
             ColumnDef column = view.relation().columns().get(i);
             OutputColumn value = values.get(i) == null && column.effectiveDefault() != null
