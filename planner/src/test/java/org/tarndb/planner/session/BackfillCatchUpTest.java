@@ -8,6 +8,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.planner.session.ScheduledDatabase.Connection;
 import org.tarndb.storage.error.ErrorCode;
@@ -95,6 +96,69 @@ class BackfillCatchUpTest {
         return ticks;
     }
 
+    /** The first round of the commit causes a delay. Storing its result then evaluates the link for every row. */
+    @Test
+    void doesNotSlowWriterWhileResultIsFirstStored() {
+        beginWithSlowFunction();
+        runBesideUndelayedWriter("UPDATE t SET copy = t.n + u.n FROM u WHERE u.id = slow_zero(t.id)");
+        writer.run("UPDATE t SET n = n + 1");
+        runBesideUndelayedWriter("COMMIT");
+        assertEquals("[[3000]]", writer.run("SELECT count(*) FROM t WHERE copy = n"));
+    }
+
+    @Test
+    void doesNotSlowWriterForFewChangesThatAffectManyRows() {
+        beginWithSlowFunction();
+        runBesideUndelayedWriter("UPDATE t SET copy = u.n + slow_zero(t.id) FROM u WHERE u.id = t.id / 3000");
+        for (int i = 0; i < 2; i++) {
+            writer.run("UPDATE u SET n = n + 1");
+            assertTrue(runBesideUndelayedWriter("DELETE FROM t WHERE id = -1") > 0, "the round repairs the rows");
+        }
+        migration.run("ROLLBACK");
+    }
+
+    /** The commit takes time only if it evaluates row 500 again, which no writer has changed. */
+    @ParameterizedTest
+    @CsvSource({"10, true", "11, false"})
+    void longMigrationRepeatsOnlyStatementsOfFewRows(int rows, boolean isRepeated) {
+        beginWithSlowFunction();
+        for (int i = 0; i < 4; i++) {
+            migration.run("DELETE FROM t WHERE id = -1");
+        }
+        runBesideUndelayedWriter("UPDATE t SET copy = slow_zero(id) WHERE id >= 500 AND id < " + (500 + rows));
+        Call<String> commit = migration.start("COMMIT");
+        assertEquals(isRepeated, !commit.isDone());
+        while (!commit.isDone()) {
+            tick();
+        }
+        assertEquals("[[" + rows + "]]", writer.run("SELECT count(copy) FROM t"));
+    }
+
+    /** Starts a migration. The function needs 10 ticks for every 500th row. */
+    private void beginWithSlowFunction() {
+        createTable();
+        writer.run("CREATE TABLE u (id int PRIMARY KEY, n int)");
+        writer.run("INSERT INTO u VALUES (0, 0)");
+        writer.run("""
+                CREATE FUNCTION slow_zero(id int) RETURNS int IMMUTABLE LANGUAGE plpgsql
+                AS $$BEGIN IF id % 500 = 0 THEN PERFORM pg_sleep(0.1); END IF; RETURN 0; END$$""");
+        migration.run("SET online_ddl = require");
+        migration.run("BEGIN");
+        migration.run("DROP TABLE IF EXISTS missing");
+    }
+
+    /** Runs a statement of the migration, and in each tick a write that must not wait. Returns the number of ticks. */
+    private int runBesideUndelayedWriter(String sql) {
+        Call<String> statement = migration.start(sql);
+        int ticks = 0;
+        for (; !statement.isDone(); ticks++) {
+            assertTrue(startWrite(1).isDone(), "the writer waits");
+            tick();
+        }
+        assertFalse(statement.result().startsWith("error"));
+        return ticks;
+    }
+
     /** The function finds its row only in a repair, which must have the restrictions of the statement. */
     @ParameterizedTest
     @ValueSource(strings = {"CREATE MATERIALIZED VIEW v AS SELECT id, escalate(id) FROM t", "CALL fill()"})
@@ -121,9 +185,10 @@ class BackfillCatchUpTest {
         createTable();
         migration.run(SLOW_UPDATE + " ONLINE NOWAIT");
         Call<String> write = startWrite(0);
-        for (int first = 30; write.isDone(); first = (first + 30) % 3000) {
+        for (int ticks = 1; write.isDone(); ticks++) {
+            assertTrue(ticks < 3000, () -> "no delay: " + migration.run("TABLE information_schema.tarn_jobs"));
             tick();
-            write = startWrite(first);
+            write = startWrite(ticks * 30 % 3000);
         }
         migration.run("ALTER JOB t PAUSE");
         for (int i = 0; i < 300; i++) {
