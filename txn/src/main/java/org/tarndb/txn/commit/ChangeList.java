@@ -34,7 +34,10 @@ public final class ChangeList extends AbstractList<CatalogChange> implements Ran
     /** Returns whether a list begins with another, in constant time if they share an array. */
     public static boolean startsWith(List<CatalogChange> changes, List<CatalogChange> prefix) {
         return changes.size() >= prefix.size()
-                && ((changes instanceof ChangeList a && prefix instanceof ChangeList b && a.elements == b.elements)
+                && (changes == prefix
+                        || (changes instanceof ChangeList a
+                                && prefix instanceof ChangeList b
+                                && a.elements == b.elements)
                         || Arrays.equals(changes.subList(0, prefix.size()).toArray(), prefix.toArray()));
     }
 

@@ -654,7 +654,12 @@ public sealed interface CatalogChange extends Catalog.Change {
         }
 
         public boolean hasJobsIn(@Nullable TableDef table) {
-            return table != null && jobIds.stream().allMatch(id -> table.job(id) != null);
+            for (long id : jobIds) {
+                if (table == null || table.job(id) == null) {
+                    return false;
+                }
+            }
+            return true;
         }
 
         /** Returns the last job. Throws SCHEMA_CHANGED if the table has lost one of the jobs. */

@@ -251,9 +251,12 @@ public final class OnlineChanges {
             return; // Stages check these keys.
         }
         for (TableDef committed : tip.catalog().tablesWithJobs()) {
-            CatalogChange.CutOver cutOver = changes.cutOverOf(committed.id());
             TableDef target = statement.catalog().table(committed.id());
-            if (cutOver != null && target != null && transaction.deferred().covers(committed.id())) {
+            if (target == null || committed.foreignKeys().containsAll(target.foreignKeys())) {
+                continue;
+            }
+            CatalogChange.CutOver cutOver = changes.cutOverOf(committed.id());
+            if (cutOver != null && transaction.deferred().covers(committed.id())) {
                 ReferenceScan.checkConstantKeys(
                         committed,
                         target,

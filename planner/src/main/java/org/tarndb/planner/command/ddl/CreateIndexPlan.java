@@ -114,11 +114,11 @@ public final class CreateIndexPlan extends DdlCommand {
      * specified.
      */
     private boolean skipIfExists(SessionControl session) {
-        ObjectName name = indexName(
-                DdlContext.names(session).requireStored(node.table()),
-                session.view().catalog());
-        IndexDef index = session.view().catalog().index(name);
-        if (!node.ifNotExists() || !session.view().catalog().isNameInUse(name)) {
+        TableDef table = DdlContext.names(session).requireStored(node.table());
+        Catalog catalog = session.view().catalog();
+        ObjectName name = indexName(table, catalog);
+        IndexDef index = catalog.index(name);
+        if (!node.ifNotExists() || !catalog.isNameInUse(name)) {
             return false;
         }
         Job build = index == null || index.isActive()
