@@ -18,6 +18,7 @@ public final class CatalogLocks {
     private static final long CONSTRAINTS = 5;
     private static final long DEFINITIONS = 6;
     private static final long PUBLICATIONS = 7;
+    private static final long DEPENDENTS = 8;
 
     private CatalogLocks() {}
 
@@ -68,7 +69,7 @@ public final class CatalogLocks {
      * on the object holds this key instead, which excludes such DDL but no writer.
      */
     public static LockKey ofDependents(long objectId) {
-        return LockKey.name(DEFINITIONS, "dependents of object " + objectId);
+        return LockKey.name(DEPENDENTS, Long.toString(objectId));
     }
 
     public static LockKey ofPublication(String publication) {
@@ -99,11 +100,17 @@ public final class CatalogLocks {
                         : "row " + table.describeKey(key.key()) + " of table \"" + table.name() + "\"";
             case ADVISORY -> key.toString();
             case UNIQUE_KEY -> describeUniqueKey(catalog, key);
-            case NAME ->
-                key.objectId() == DEFINITIONS
-                        ? new String(key.key(), StandardCharsets.UTF_8)
-                        : "name \"" + new String(key.key(), StandardCharsets.UTF_8) + "\"";
+            case NAME -> describeName(catalog, key);
         };
+    }
+
+    private static String describeName(Catalog catalog, LockKey key) {
+        String name = new String(key.key(), StandardCharsets.UTF_8);
+        if (key.objectId() == DEPENDENTS) {
+            SchemaObject object = catalog.object(Long.parseLong(name));
+            return "dependents of " + (object == null ? "object " + name : object.describe());
+        }
+        return key.objectId() == DEFINITIONS ? name : "name \"" + name + "\"";
     }
 
     private static String describeUniqueKey(Catalog catalog, LockKey key) {

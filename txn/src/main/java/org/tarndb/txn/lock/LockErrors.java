@@ -1,6 +1,8 @@
 package org.tarndb.txn.lock;
 
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -69,13 +71,13 @@ final class LockErrors {
                 .withHint("Clear the thread's interrupt status and retry the statement.");
     }
 
+    /** Names each group once, by the member with the most detailed description. */
     private static String describe(List<LockOwner> blockers) {
-        String named = blockers.stream()
-                .distinct()
-                .limit(MAX_LISTED_BLOCKERS)
-                .map(LockOwner::describe)
-                .collect(Collectors.joining(", "));
-        long unnamed = blockers.stream().distinct().count() - MAX_LISTED_BLOCKERS;
+        Map<LockOwner, String> groups = new LinkedHashMap<>();
+        blockers.forEach(
+                owner -> groups.merge(owner.group(), owner.describe(), (a, b) -> a.length() < b.length() ? b : a));
+        String named = groups.values().stream().limit(MAX_LISTED_BLOCKERS).collect(Collectors.joining(", "));
+        int unnamed = groups.size() - MAX_LISTED_BLOCKERS;
         return unnamed > 0 ? named + " and " + unnamed + " more" : named;
     }
 }
