@@ -127,7 +127,7 @@ public final class BackfillPlanner {
      *
      * @throws BlockingRequiredException if a change to one row can affect an unknown part of the result
      */
-    public DataStatement plan(Supplier<DataStatement.Counts> body) {
+    public DataStatement plan(Supplier<DataStatement.Counts> body, boolean isPruned) {
         if (plan.operation() == Operation.MERGE) {
             throw new BlockingRequiredException("MERGE does not run online. Use UPDATE, DELETE and INSERT instead.");
         }
@@ -156,6 +156,7 @@ public final class BackfillPlanner {
                 ordinal -> !isGenerated(ordinal),
                 plan.operation() != Operation.INSERT && sources.size() == 1 && isOneScan(plan.operators()),
                 !hasTrigger && isDeterministic(),
+                isPruned,
                 body);
     }
 

@@ -31,7 +31,9 @@ import org.tarndb.planner.analyzer.query.TableLinks;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.exec.modify.TableModify;
 import org.tarndb.planner.exec.statement.StatementContext;
+import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Lists;
+import org.tarndb.planner.optimizer.statistics.PartitionPruning;
 import org.tarndb.planner.optimizer.statistics.PlanGuards;
 import org.tarndb.planner.prepare.BackfillPlanner;
 import org.tarndb.planner.prepare.PlanVariants;
@@ -67,6 +69,14 @@ final class StagePlanner {
         TableModify plan(QueryPlanner planner);
     }
 
+    /** The part of an UPDATE or DELETE of {@code root} that changes one leaf. */
+    private record InPartition(Statement statement, TableDef root, long leafId) implements Analysis {
+        @Override
+        public TableModify plan(QueryPlanner planner) {
+            return DmlPlanner.planInPartition(statement, leafId, planner);
+        }
+    }
+
     private final DefaultSession session;
     private final SessionTransaction transaction;
     private final StatementExecutor executor;
@@ -94,7 +104,7 @@ final class StagePlanner {
     }
 
     /**
-     * Returns the stages of a statement. An UPDATE or DELETE of a partitioned table has one for each partition.
+     * Returns the parts of a statement. An UPDATE or DELETE of a partitioned table has one for each partition.
      *
      * @throws BlockingRequiredException if these would not have the effect of the statement
      */
@@ -132,8 +142,7 @@ final class StagePlanner {
                     !session.identity().authorizer().owns(ObjectAddress.of(level)),
                     "The user does not own all partitions.");
         }
-        return Lists.map(
-                catalog.leavesOf(table), leaf -> planner -> DmlPlanner.planInPartition(statement, leaf.id(), planner));
+        return Lists.map(catalog.leavesOf(table), leaf -> new InPartition(statement, table, leaf.id()));
     }
 
     private static void blockIf(boolean condition, String reason) {
@@ -202,9 +211,18 @@ final class StagePlanner {
             }
             Body body = new Body(plan, prepared.sql(), parameters);
             TableLinks links = compilation.links();
+            // The conditions may contain inlined routines, so pruning must use the plan whose definitions are locked.
+            boolean isPruned = statement instanceof InPartition part
+                    && PartitionPruning.excludes(
+                            view.catalog(),
+                            part.root,
+                            plan.table(),
+                            Lists.map(
+                                    links.references().get(0).filters, filter -> Exprs.bindParameters(filter, context)),
+                            compilation.newStatistics());
             DataStatement data = new BackfillPlanner(
                             plan, view.catalog(), links, this::sharedRows, context, executor::currentContext)
-                    .plan(body);
+                    .plan(body, isPruned);
             boolean inserts = data.kind() == DataStatement.Kind.INSERT;
             body.hasUnits = !inserts || data.sources().get(0).own() != null;
             body.mustNotDraw = inserts && body.hasUnits && links.isOrdered();

@@ -160,6 +160,26 @@ class LongMigrationTest {
         }
     }
 
+    /** The limit is 128 stages, and each statement would need 8 without pruning. */
+    @Test
+    void prunedPartitionsNeedNoStages() {
+        try (Node node = begin(DatabaseOptions.defaults().withMemoryLimitBytes(8 << 20))) {
+            node.run("COMMIT", "CREATE TABLE p (id int, n int) PARTITION BY HASH (id)");
+            for (int i = 0; i < 8; i++) {
+                node.run("CREATE TABLE p" + i + " PARTITION OF p FOR VALUES WITH (MODULUS 8, REMAINDER " + i + ")");
+            }
+            node.run("SET online_ddl = require", "BEGIN", "ALTER TABLE t DROP x");
+            repeat(node, "UPDATE p SET n = 1 WHERE id = $", 20);
+            for (int i = 1; i <= 20; i++) {
+                int id = 20 + i;
+                node.call(() -> node.client.execute("DELETE FROM p WHERE id = ?", id));
+            }
+            assertEquals("50", write(node, "INSERT INTO p SELECT generate_series(1, 50)"));
+            node.run("COMMIT");
+            node.expect("[[30, 20]]", "SELECT count(*), sum(n) FROM p");
+        }
+    }
+
     /** All stages share the memtable of their table, and a checkpoint can dump it between any two rounds. */
     @Test
     void stagesShareMemtable() {

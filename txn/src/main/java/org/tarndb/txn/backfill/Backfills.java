@@ -217,6 +217,9 @@ public final class Backfills {
      * @throws BlockingRequiredException if the statement needs its locks at once
      */
     public long run(RunningStatement statement, DdlRecorder recorder, DataStatement data) {
+        if (data.isPruned()) {
+            return 0;
+        }
         requireRoomForStage(recorder);
         TableDef target = data.target();
         lockTarget(statement, recorder, target);

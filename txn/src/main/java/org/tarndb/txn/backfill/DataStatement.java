@@ -21,6 +21,7 @@ import org.tarndb.storage.catalog.TableDef;
  * @param isOneScan whether the statement reads only its target, in one scan that obeys a
  *     {@link org.tarndb.txn.statement.ScanGate}
  * @param isDeterministic whether the same inputs always yield the same rows and row keys
+ * @param isPruned whether the target is a partition whose reserved bounds exclude every row that could match
  * @param body runs the statement in its transaction
  */
 public record DataStatement(
@@ -30,6 +31,7 @@ public record DataStatement(
         IntPredicate stable,
         boolean isOneScan,
         boolean isDeterministic,
+        boolean isPruned,
         Supplier<Counts> body) {
     /** The kind of statement. */
     public enum Kind {

@@ -277,7 +277,7 @@ public final class QueryCompilation implements QueryPlanner {
         return subPlan;
     }
 
-    TableStatistics newStatistics() {
+    public TableStatistics newStatistics() {
         // The plan of a partitioned table retains the function, which must therefore not refer to this object.
         Map<TableDef, TableTerms> known = terms;
         NameResolver names = context.names();

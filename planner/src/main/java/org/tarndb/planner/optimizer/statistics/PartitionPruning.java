@@ -32,9 +32,8 @@ public record PartitionPruning(
             Catalog catalog, TableDef table, List<Expr> conjuncts, TableStatistics statistics) {
         Partitions partitions = catalog.partitions(table);
         IndexEntries key = partitions.key();
-        KeyAccess access =
-                ScanConditions.of(conjuncts, statistics.terms(key.table())).access(key.table(), key.index());
-        List<Long> constant = access.isBounded() ? selectByConstants(partitions, access) : partitions.ids();
+        KeyAccess access = access(key, conjuncts, statistics);
+        List<Long> constant = selectByConstants(partitions, access);
         List<Long> ids = constant == null ? partitions.ids() : constant;
         double count = ids.size();
         if (constant == null) {
@@ -56,7 +55,30 @@ public record PartitionPruning(
                 sample == null ? 0 : Math.max(1, rows * count / ids.size() / Math.max(1, statistics.rows(sample))));
     }
 
+    /** Returns whether the bounds below {@code root} keep all rows of a leaf from satisfying conjuncts on that leaf. */
+    public static boolean excludes(
+            Catalog catalog, TableDef root, TableDef leaf, List<Expr> conjuncts, TableStatistics statistics) {
+        for (TableDef level = leaf, parent;
+                level.id() != root.id() && (parent = catalog.parentOf(level)) != null;
+                level = parent) {
+            Partitions partitions = catalog.partitions(parent);
+            List<Long> ids = selectByConstants(
+                    partitions, access(partitions.key(), translate(conjuncts, leaf, parent), statistics));
+            if (ids != null && !ids.contains(level.id())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static KeyAccess access(IndexEntries key, List<Expr> conjuncts, TableStatistics statistics) {
+        return ScanConditions.of(conjuncts, statistics.terms(key.table())).access(key.table(), key.index());
+    }
+
     private static @Nullable List<Long> selectByConstants(Partitions partitions, KeyAccess access) {
+        if (!access.isBounded()) {
+            return partitions.ids();
+        }
         try {
             return access.anyValue(value -> !PlanGuards.isObservable(value) || PlanGuards.usesParameters(value))
                     ? null
