@@ -56,3 +56,21 @@ SELECT a.id, b.id FROM a JOIN b ON a.k < b.k OR (a.k IS NULL AND b.k IS NULL);
 --> 2|2
 --> 3|3
 --> 4|2
+
+-- A condition can distinguish values that EXCEPT treats as equal.
+CREATE TABLE pairs (c char(2), d char(4), n numeric, m numeric, i interval, j interval, f float8, g float8);
+INSERT INTO pairs VALUES ('A', 'A', 1.0, 1.00, '1 day', '24 hours', '-0', 0);
+--> COUNT 1
+SELECT * FROM (SELECT c FROM pairs EXCEPT SELECT d FROM pairs) u WHERE c LIKE 'A_';
+SELECT * FROM (SELECT n FROM pairs EXCEPT ALL SELECT m FROM pairs) u WHERE n::text = '1.0' AND n > 0;
+SELECT * FROM (SELECT i FROM pairs EXCEPT SELECT j FROM pairs) u WHERE extract(day FROM i) = 1;
+SELECT * FROM (SELECT f FROM pairs EXCEPT SELECT g FROM pairs) u WHERE f::text = '-0';
+SELECT * FROM (SELECT ARRAY[n] FROM pairs EXCEPT SELECT ARRAY[m] FROM pairs) u (x) WHERE x::text = '{1.0}';
+SELECT * FROM (SELECT to_jsonb(n) FROM pairs EXCEPT SELECT to_jsonb(m) FROM pairs) u (x) WHERE x::text = '1.0';
+SELECT * FROM (SELECT numrange(n, 2) FROM pairs EXCEPT SELECT numrange(m, 2) FROM pairs) u (x) WHERE scale(lower(x)) = 1;
+SELECT * FROM (SELECT n FROM pairs EXCEPT SELECT m FROM pairs) u WHERE (SELECT scale(n)) = 1;
+
+-- Each step of a chain has its own types.
+SELECT 9007199254740993 INTERSECT SELECT 9007199254740992 INTERSECT SELECT 9007199254740992::float8;
+SELECT count(*) FROM (SELECT 9007199254740993 EXCEPT SELECT 9007199254740992 EXCEPT SELECT 1::float8) u;
+--> 1

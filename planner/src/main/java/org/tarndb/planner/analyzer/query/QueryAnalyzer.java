@@ -238,7 +238,18 @@ final class QueryAnalyzer implements QueryVisitor<AnalyzedQuery> {
                                             node.operator().name()))
                     .analyze(operand));
         }
-        return combine(node, inputs);
+        // A later operand must not change the types in which the earlier ones are compared.
+        boolean isOneStep = node.operator() == SetOperation.Operator.UNION
+                || Lists.allMatch(inputs, input -> typesOf(input).equals(typesOf(inputs.get(0))));
+        return isOneStep
+                ? combine(node, inputs)
+                : inputs.stream()
+                        .reduce((left, right) -> combine(node, List.of(left, right)))
+                        .orElseThrow();
+    }
+
+    private static List<SqlType> typesOf(AnalyzedQuery query) {
+        return Lists.map(query.columns(), column -> column.expr().type());
     }
 
     /** Rejects a locking clause on an operand of a set operation. */

@@ -7,6 +7,7 @@ import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Correlate;
 import org.apache.calcite.rel.core.Join;
+import org.apache.calcite.rel.core.Minus;
 import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.core.SetOp;
 import org.apache.calcite.rel.core.Sort;
@@ -153,10 +154,29 @@ public final class LogicalRules {
             return sort.offset != null || sort.fetch != null
                     ? null
                     : Rels.mapInputs(sort, rows -> Rels.filter(rows, conjuncts));
+        } else if (input instanceof Minus) {
+            // A row that a condition rejects must still remove the equal rows that it accepts, as with 1.0 and 1.00.
+            List<RexNode> shared = Lists.filter(conjuncts, conjunct -> respectsEquality(Rexes.toExpr(conjunct)));
+            return input.copy(
+                    input.getTraitSet(),
+                    Lists.map(
+                            Lists.range(input.getInputs().size()),
+                            i -> Rels.filter(input.getInput(i), i == 0 ? conjuncts : shared)));
         } else if (input instanceof SetOp) {
             return Rels.mapInputs(input, rows -> Rels.filter(rows, conjuncts));
         }
         return input instanceof Correlate correlate ? JoinFilters.push(conjuncts, correlate) : null;
+    }
+
+    /** Returns true if an expression certainly has the same value for rows that compare equal. */
+    private static boolean respectsEquality(Expr expr) {
+        if (expr instanceof ColumnRef) {
+            return expr.type().hasLosslessKey();
+        }
+        boolean compares = expr instanceof InSet
+                || (expr instanceof Call call && call.function() instanceof Intrinsic operator && operator.isTest());
+        return Lists.allMatch(
+                Exprs.children(expr), child -> (compares && child instanceof ColumnRef) || respectsEquality(child));
     }
 
     /** Moves the conditions on the grouping columns below an aggregation. */
