@@ -57,4 +57,13 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+  <profiles>
+    <profile>
+      <id>extended</id>
+      <properties>
+        <!-- The long tests spend their time in a few numeric loops. -->
+        <test.jit.level>4</test.jit.level>
+      </properties>
+    </profile>
+  </profiles>
 </project>
