@@ -274,3 +274,30 @@ INSERT INTO inserted (i, n, s, d, a) VALUES ('7', '0.05', 'ab   ', 'Jan 8 1999',
 --> 7|7|0.1|'ab '|1999-01-08|{1,2}|9
 INSERT INTO inserted (i, n, s, d, a) VALUES (8, 0.04, 'abc  ', '1999-01-08 23:59', ARRAY[1, 2]) RETURNING *, 9;
 --> 8|8|0.0|abc|1999-01-08|{1,2}|9
+
+-- A cast treats a string literal differently from a parameter.
+CREATE DOMAIN short AS varchar(3);
+INSERT INTO inserted (s) VALUES ('a'::short) RETURNING s;
+--> a
+INSERT INTO inserted (s) VALUES ('b'::short) RETURNING s;
+--> b
+INSERT INTO inserted (s) VALUES ('c'::short) RETURNING s;
+--> c
+INSERT INTO inserted (s) VALUES ('abcd'::short) RETURNING s;
+--> abc
+SELECT count(*) FROM inserted WHERE s = 'a'::short;
+--> 1
+SELECT count(*) FROM inserted WHERE s = 'b'::short;
+--> 1
+SELECT count(*) FROM inserted WHERE s = 'c'::short;
+--> 1
+SELECT count(*) FROM inserted WHERE s = 'abcd'::short;
+--> 2
+INSERT INTO inserted (d) VALUES ('2020-01-01'::text::date);
+--> COUNT 1
+INSERT INTO inserted (d) VALUES ('2020-01-02'::text::date);
+--> COUNT 1
+INSERT INTO inserted (d) VALUES ('2020-01-03'::text::date);
+--> COUNT 1
+INSERT INTO inserted (d) VALUES ('today'::text::date);
+--> COUNT 1

@@ -16,10 +16,11 @@ import org.tarndb.parser.grammar.TarnLexer;
  *
  * @param text the statement with {@code $1}, {@code $2} and so on, which is not necessarily valid
  * @param values the value of each parameter: an Integer, a Long, a BigDecimal or a String
+ * @param casts the indexes of the values that are operands of {@code ::}
  */
-public record StatementShape(String text, List<Object> values) {
+public record StatementShape(String text, List<Object> values, List<Integer> casts) {
     private static final int MAX_LENGTH = 4096;
-    private static final Pattern NUMBER = Pattern.compile("\\d{1,18}(\\.\\d{1,18})?");
+    private static final int MAX_DIGITS = 18;
 
     /** The form in which clients pass an OID to a function. */
     private static final Pattern QUOTED_ID = Pattern.compile("'\\d+'");
@@ -27,7 +28,7 @@ public record StatementShape(String text, List<Object> values) {
     private static final Set<Integer> STATEMENTS =
             Set.of(TarnLexer.SELECT, TarnLexer.WITH, TarnLexer.INSERT, TarnLexer.UPDATE, TarnLexer.DELETE);
 
-    /** Returns the shape of a query or a data change, or null if it has parameters or no replaceable literal. */
+    /** Returns the shape of a query, INSERT, UPDATE or DELETE, or null if it has parameters or nothing to replace. */
     public static @Nullable StatementShape of(SqlTokens sql) {
         return sql.text().length() > MAX_LENGTH || sql.hasParameters || !sql.hasLiterals || !sql.isValid()
                 ? null
@@ -37,6 +38,8 @@ public record StatementShape(String text, List<Object> values) {
     private static final class Scanner {
         private final List<Token> literals = new ArrayList<>();
         private final List<Object> values = new ArrayList<>();
+        private final List<Integer> casts = new ArrayList<>(0);
+        private boolean followsValue;
         private int previous = Token.INVALID_TYPE;
         private int depth;
         /** The parenthesis depth of the outermost open GROUP BY, ORDER BY or PARTITION BY, or -1. */
@@ -58,7 +61,7 @@ public record StatementShape(String text, List<Object> values) {
                 collect(token);
                 track(token.getType());
             }
-            return values.isEmpty() ? null : new StatementShape(withParameters(tokens), values);
+            return values.isEmpty() ? null : new StatementShape(withParameters(tokens), values, casts);
         }
 
         private String withParameters(SqlTokens tokens) {
@@ -100,6 +103,10 @@ public record StatementShape(String text, List<Object> values) {
         }
 
         private void collect(Token token) {
+            if (followsValue && token.getType() == TarnLexer.DOUBLE_COLON) {
+                casts.add(values.size() - 1);
+            }
+            followsValue = false;
             if (token.getType() != TarnLexer.STRING && token.getType() != TarnLexer.EXACT_NUMBER) {
                 return;
             }
@@ -111,6 +118,7 @@ public record StatementShape(String text, List<Object> values) {
             if (value != null) {
                 values.add(value);
                 literals.add(token);
+                followsValue = true;
             }
         }
 
@@ -159,6 +167,20 @@ public record StatementShape(String text, List<Object> values) {
             previous = type;
         }
 
+        /** Returns whether a numeric token consists of a few digits, optionally followed by a point and a few more. */
+        private static boolean isPlainNumber(String text) {
+            int digits = 0;
+            for (int i = 0; i < text.length(); i++) {
+                char c = text.charAt(i);
+                if (c == '.' && digits > 0) {
+                    digits = 0;
+                } else if (c < '0' || c > '9' || ++digits > MAX_DIGITS) {
+                    return false;
+                }
+            }
+            return digits > 0;
+        }
+
         private static boolean isValidText(String text) {
             for (int i = 0, c; i < text.length(); i += Character.charCount(c)) {
                 c = text.codePointAt(i);
@@ -177,8 +199,7 @@ public record StatementShape(String text, List<Object> values) {
                     && text.indexOf('\'', 1) == text.length() - 1) {
                 return isValidText(text) ? text.substring(1, text.length() - 1) : null;
             }
-            if (token.getType() != TarnLexer.EXACT_NUMBER
-                    || !NUMBER.matcher(text).matches()) {
+            if (token.getType() != TarnLexer.EXACT_NUMBER || !isPlainNumber(text)) {
                 return null;
             }
             if (text.contains(".")) {

@@ -1,5 +1,6 @@
 package org.tarndb.planner.session;
 
+import java.lang.ref.WeakReference;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +16,7 @@ import org.tarndb.planner.exec.scan.InvertedScan;
 import org.tarndb.planner.exec.scan.TableScan;
 import org.tarndb.planner.exec.scan.VirtualScan;
 import org.tarndb.planner.exec.statement.StatementPlan;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.expr.LruCache;
 import org.tarndb.planner.prepare.ParsedStatement;
 import org.tarndb.planner.prepare.PlanCache;
@@ -42,9 +44,17 @@ final class GenericPlans {
 
     private record Key(SearchPath path, String text, List<@Nullable SqlType> types) {}
 
-    /** @param matches the number of custom plans that matched, or the negated number of statements to skip */
+    /**
+     * The state of a shape. The references are weak, so that only the {@link PlanCache} retains plans.
+     *
+     * @param matches the number of custom plans that matched, or the negated number of statements to skip
+     */
     private record Candidate(
-            @Nullable ParsedStatement parsed, @Nullable PlannedStatement planned, int matches) {}
+            WeakReference<ParsedStatement> parsed, WeakReference<PlannedStatement> planned, int matches) {
+        Candidate(@Nullable ParsedStatement parsed, @Nullable PlannedStatement planned, int matches) {
+            this(new WeakReference<>(parsed), new WeakReference<>(planned), matches);
+        }
+    }
 
     private final LruCache<Key, Candidate> candidates =
             new LruCache<>(CAPACITY, key -> PlanCache.slots(key.path, key.text, key.types.size()));
@@ -68,13 +78,12 @@ final class GenericPlans {
             return instance;
         }
         DefaultPreparedSql custom = session.preparer().prepareCustom(tokens, cancellation);
-        candidates.put(
-                key, candidate == null ? skipping(0) : evaluate(candidate, key, custom, shape.values(), cancellation));
+        candidates.put(key, candidate == null ? skipping(0) : evaluate(candidate, key, custom, shape, cancellation));
         return custom;
     }
 
     private static Candidate skipping(int statements) {
-        return new Candidate(null, null, -statements);
+        return new Candidate((ParsedStatement) null, null, -statements);
     }
 
     /** Returns the type of a number, or null for a string, whose type depends on its context. */
@@ -87,8 +96,8 @@ final class GenericPlans {
 
     private static @Nullable DefaultPreparedSql instantiate(
             Candidate candidate, DefaultSession session, String sql, List<Object> values) {
-        ParsedStatement parsed = candidate.parsed();
-        PlannedStatement planned = candidate.planned();
+        ParsedStatement parsed = candidate.parsed().get();
+        PlannedStatement planned = candidate.planned().get();
         if (parsed == null
                 || planned == null
                 || candidate.matches() < REQUIRED_MATCHES
@@ -149,7 +158,7 @@ final class GenericPlans {
     }
 
     private static Candidate evaluate(
-            Candidate candidate, Key key, DefaultPreparedSql custom, List<Object> values, Cancellation cancellation) {
+            Candidate candidate, Key key, DefaultPreparedSql custom, StatementShape shape, Cancellation cancellation) {
         if (candidate.matches() < 0) {
             return skipping(-candidate.matches() - 1);
         }
@@ -162,11 +171,12 @@ final class GenericPlans {
             ParsedStatement parsed = engine.withParameterTypes(
                     engine.parse(key.text(), key.path(), cancellation), ParameterTypes.declarations(key.types()));
             PlannedStatement planned = custom.session().preparer().plan(parsed, cancellation);
-            Parameters literals = toParameters(values, planned);
-            PlannedStatement variant = literals == null
+            Parameters literals = toParameters(shape.values(), planned);
+            PlannedStatement variant = literals == null || castsToText(shape, planned)
                     ? null
                     : custom.session().preparer().forValues(parsed, planned, literals, cancellation);
-            boolean again = candidate.planned() != null && candidate.planned().variants() == planned.variants();
+            PlannedStatement earlier = candidate.planned().get();
+            boolean again = earlier != null && earlier.variants() == planned.variants();
             return variant != null
                             && describe(variant.plan())
                                     .equals(describe(custom.planned().plan()))
@@ -176,6 +186,13 @@ final class GenericPlans {
             // The statement needs some of its literals.
             return skipping(RETRY_INTERVAL);
         }
+    }
+
+    /** Such a cast may truncate a literal or pass it on to another cast, and does neither for a parameter. */
+    private static boolean castsToText(StatementShape shape, PlannedStatement planned) {
+        return Lists.anyMatch(
+                shape.casts(),
+                index -> planned.plan().parameterTypes().get(index).kind().isCharacter());
     }
 
     /** Returns the properties that the generic plan must have in common with a custom plan. */

@@ -213,6 +213,7 @@ final class StagePlanner {
             TableLinks links = compilation.links();
             // The conditions may contain inlined routines, so pruning must use the plan whose definitions are locked.
             boolean isPruned = statement instanceof InPartition part
+                    && links.references().get(0).table.id() == part.leafId
                     && PartitionPruning.excludes(
                             view.catalog(),
                             part.root,

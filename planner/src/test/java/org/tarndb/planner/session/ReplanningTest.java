@@ -1,9 +1,12 @@
 package org.tarndb.planner.session;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.lang.ref.WeakReference;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.tarndb.planner.api.Parameters;
@@ -78,6 +81,26 @@ class ReplanningTest {
             assertEquals(3, shared.planned().plan().parameterTypes().size(), "should use the generic plan");
             assertEquals("1", client.outcome(sql.formatted(4)));
             assertEquals("[[4, name 4, 1.3]]", client.text("SELECT * FROM t WHERE id > 3"));
+        }
+    }
+
+    @Test
+    void genericPlanDoesNotOutliveThePlanCache() {
+        try (InMemoryDatabase memory = new InMemoryDatabase();
+                Client client = memory.connect()) {
+            client.execute("CREATE TABLE t (id int)");
+            for (int id = 1; id < 4; id++) {
+                client.execute("INSERT INTO t VALUES (" + id + ")");
+            }
+            WeakReference<?> plan = new WeakReference<>(
+                    ((DefaultPreparedSql) client.session().prepare("INSERT INTO t VALUES (4)")).planned());
+            System.gc();
+            assertFalse(plan.refersTo(null), "should be cached");
+            for (int i = 0; i < 2_000; i++) {
+                client.session().prepare("SELECT true AS c" + i);
+            }
+            System.gc();
+            assertTrue(plan.refersTo(null), "should have been evicted");
         }
     }
 

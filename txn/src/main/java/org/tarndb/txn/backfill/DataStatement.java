@@ -21,7 +21,7 @@ import org.tarndb.storage.catalog.TableDef;
  * @param isOneScan whether the statement reads only its target, in one scan that obeys a
  *     {@link org.tarndb.txn.statement.ScanGate}
  * @param isDeterministic whether the same inputs always yield the same rows and row keys
- * @param isPruned whether the target is a partition whose reserved bounds exclude every row that could match
+ * @param isPruned whether the target is a partition whose bounds exclude every row that could match
  * @param body runs the statement in its transaction
  */
 public record DataStatement(

@@ -654,8 +654,11 @@ public sealed interface CatalogChange extends Catalog.Change {
         }
 
         public boolean hasJobsIn(@Nullable TableDef table) {
+            if (table == null) {
+                return false;
+            }
             for (long id : jobIds) {
-                if (table == null || table.job(id) == null) {
+                if (table.job(id) == null) {
                     return false;
                 }
             }

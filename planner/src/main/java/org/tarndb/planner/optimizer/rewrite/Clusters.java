@@ -107,8 +107,6 @@ final class Clusters {
     private static final class IdlePlanner extends AbstractRelOptPlanner {
         IdlePlanner() {
             super(RelOptCostImpl.FACTORY, null);
-            // Calcite's default constant folder generates and compiles Java code.
-            setExecutor((builder, constants, reduced) -> reduced.addAll(constants));
         }
 
         @Override

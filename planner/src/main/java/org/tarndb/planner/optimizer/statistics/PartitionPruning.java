@@ -55,7 +55,7 @@ public record PartitionPruning(
                 sample == null ? 0 : Math.max(1, rows * count / ids.size() / Math.max(1, statistics.rows(sample))));
     }
 
-    /** Returns whether the bounds below {@code root} keep all rows of a leaf from satisfying conjuncts on that leaf. */
+    /** Returns whether the bounds of a leaf, or of its ancestors below {@code root}, contradict its conjuncts. */
     public static boolean excludes(
             Catalog catalog, TableDef root, TableDef leaf, List<Expr> conjuncts, TableStatistics statistics) {
         for (TableDef level = leaf, parent;
