@@ -301,3 +301,27 @@ INSERT INTO inserted (d) VALUES ('2020-01-03'::text::date);
 --> COUNT 1
 INSERT INTO inserted (d) VALUES ('today'::text::date);
 --> COUNT 1
+INSERT INTO inserted (s) VALUES (CAST('1' AS short)) RETURNING s;
+--> 1
+INSERT INTO inserted (s) VALUES (CAST('2' AS short)) RETURNING s;
+--> 2
+INSERT INTO inserted (s) VALUES (CAST('3' AS short)) RETURNING s;
+--> 3
+INSERT INTO inserted (s) VALUES (CAST('1234' AS short)) RETURNING s;
+--> 123
+INSERT INTO inserted (s) VALUES (('1')::short) RETURNING s;
+--> 1
+INSERT INTO inserted (s) VALUES (('2')::short) RETURNING s;
+--> 2
+INSERT INTO inserted (s) VALUES (('3')::short) RETURNING s;
+--> 3
+INSERT INTO inserted (s) VALUES (('1234')::short) RETURNING s;
+--> 123
+INSERT INTO inserted (s) VALUES (short('1')) RETURNING s;
+--> 1
+INSERT INTO inserted (s) VALUES (short('2')) RETURNING s;
+--> 2
+INSERT INTO inserted (s) VALUES (short('3')) RETURNING s;
+--> 3
+INSERT INTO inserted (s) VALUES (short('1234')) RETURNING s;
+--> 123

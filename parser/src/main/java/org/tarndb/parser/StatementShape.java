@@ -22,7 +22,7 @@ public record StatementShape(String text, List<Object> values, List<Integer> cas
     private static final int MAX_LENGTH = 4096;
     private static final int MAX_DIGITS = 18;
 
-    /** The form in which clients pass an OID to a function. */
+    /** The form in which catalog queries pass an OID to a function. */
     private static final Pattern QUOTED_ID = Pattern.compile("'\\d+'");
 
     private static final Set<Integer> STATEMENTS =
@@ -39,7 +39,10 @@ public record StatementShape(String text, List<Object> values, List<Integer> cas
         private final List<Token> literals = new ArrayList<>();
         private final List<Object> values = new ArrayList<>();
         private final List<Integer> casts = new ArrayList<>(0);
+
+        /** Whether the previous token has become a parameter. */
         private boolean followsValue;
+
         private int previous = Token.INVALID_TYPE;
         private int depth;
         /** The parenthesis depth of the outermost open GROUP BY, ORDER BY or PARTITION BY, or -1. */
@@ -110,11 +113,10 @@ public record StatementShape(String text, List<Object> values, List<Integer> cas
             if (token.getType() != TarnLexer.STRING && token.getType() != TarnLexer.EXACT_NUMBER) {
                 return;
             }
-            Object value = isOperand()
-                            || (previous == TarnLexer.LPAREN
-                                    && QUOTED_ID.matcher(token.getText()).matches())
-                    ? valueOf(token)
-                    : null;
+            boolean isQuotedId = !isInsert
+                    && previous == TarnLexer.LPAREN
+                    && QUOTED_ID.matcher(token.getText()).matches();
+            Object value = isOperand() || isQuotedId ? valueOf(token) : null;
             if (value != null) {
                 values.add(value);
                 literals.add(token);

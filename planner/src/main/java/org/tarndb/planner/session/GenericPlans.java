@@ -188,7 +188,7 @@ final class GenericPlans {
         }
     }
 
-    /** Such a cast may truncate a literal or pass it on to another cast, and does neither for a parameter. */
+    /** Returns whether a string is cast to text. A cast such as {@code 'today'::text::date} needs a literal. */
     private static boolean castsToText(StatementShape shape, PlannedStatement planned) {
         return Lists.anyMatch(
                 shape.casts(),

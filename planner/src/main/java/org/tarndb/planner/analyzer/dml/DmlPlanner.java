@@ -233,6 +233,7 @@ public final class DmlPlanner {
     /** Orders a row of a multi-row VALUES list, which PostgreSQL evaluates as written and before other defaults. */
     private Comparator<ColumnValue> listOrder(Insert node) {
         List<Integer> listed = Lists.map(target.ordinalsOf(node.columns()), relation::tableOrdinal);
+        // The listed columns get negative ranks, so that they precede the others.
         int[] ranks = new int[table.columns().size()];
         for (int i = listed.size() - 1; i >= 0; i--) {
             ranks[listed.get(i)] = i - listed.size();
