@@ -95,3 +95,14 @@ DO $$DECLARE a d[]; b int[]; BEGIN PERFORM a = b; END$$;
 PREPARE with_base (int[]) AS SELECT '{1}'::d[] = $1;
 --> ERROR 42883
 DO $$DECLARE a d[] := '{1}'; BEGIN CASE a WHEN ARRAY[1::d] THEN NULL; END CASE; END$$;
+
+-- A cast truncates the elements of a literal, unless they have a domain.
+CREATE DOMAIN short_list AS varchar(3)[];
+CREATE DOMAIN nested_short_list AS short_list;
+CREATE DOMAIN bit_list AS bit(2)[];
+SELECT '{abcd}'::short_list, '{abcd}'::nested_short_list, '{101}'::bit_list;
+--> {abc}|{abc}|{10}
+CREATE DOMAIN short_item AS varchar(3);
+CREATE DOMAIN short_items AS short_item[];
+SELECT '{abcd}'::short_items;
+--> ERROR 22001

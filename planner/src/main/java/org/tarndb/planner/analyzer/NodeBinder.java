@@ -237,7 +237,7 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
             known = context.isPartial() ? null : DomainBinder.elementsOf(domain);
             value = cast(array, declared.type(), known);
         } else {
-            value = domain == null ? cast(node, declared.type()) : castToDomain(node, declared.type());
+            value = domain == null ? cast(node, declared.type()) : castToDomain(node, declared.type(), domain);
             known = tree.domainOf(node.operand());
         }
         if (domain != null && !domain.equals(known) && context.isPartial() && !(value instanceof Literal)) {
@@ -260,15 +260,16 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
         }
     }
 
-    /** As in PostgreSQL, an untyped parameter or array literal is input for the domain, and is never truncated. */
-    private Expr castToDomain(Cast node, SqlType type) {
+    /** As in PostgreSQL, an untyped parameter or literal array of a domain is input, which is never truncated. */
+    private Expr castToDomain(Cast node, SqlType type, DomainDef.Use domain) {
         TypeKind kind = type.baseType().kind();
         if (type.equals(type.unconstrained())
                 || !(kind.isCharacter() || kind == TypeKind.BIT || kind == TypeKind.VARBIT)) {
             return cast(node, type);
         }
         Expr operand = binder.bindOperand(node.operand());
-        return Coercer.isUnknown(operand) && (operand instanceof ParameterRef || type.kind() == TypeKind.ARRAY)
+        return Coercer.isUnknown(operand)
+                        && (operand instanceof ParameterRef || DomainBinder.elementsOf(domain) != null)
                 ? NormalForm.foldCast(new CastExpr(coercer.coerce(operand, type.unconstrained()), type, true))
                 : cast(operand, type);
     }
