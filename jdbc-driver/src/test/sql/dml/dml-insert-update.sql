@@ -242,3 +242,16 @@ INSERT INTO swap_target (b) SELECT DISTINCT a FROM swap_source RETURNING b;
 --> 0
 INSERT INTO swap_target (a) SELECT abs(b) FROM swap_source GROUP BY abs ORDER BY abs LIMIT 1 RETURNING a;
 --> 9
+
+-- Only a multi-row VALUES list evaluates the values that OVERRIDING USER VALUE ignores.
+CREATE SEQUENCE ignored START 100;
+CREATE TABLE overridden (id int GENERATED ALWAYS AS IDENTITY, v int);
+INSERT INTO overridden OVERRIDING USER VALUE VALUES (nextval('ignored'), nextval('ignored')) RETURNING *;
+--> 1|100
+INSERT INTO overridden (v, id) OVERRIDING USER VALUE
+VALUES (nextval('ignored'), nextval('ignored')), (nextval('ignored'), nullif(nextval('ignored'), 104)), (0, 0) RETURNING *;
+--> 2|101
+--> 3|103
+--> 4|0
+SELECT nextval('ignored');
+--> 105

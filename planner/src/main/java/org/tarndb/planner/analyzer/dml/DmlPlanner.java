@@ -213,6 +213,7 @@ public final class DmlPlanner {
             return insertQuery(node, Select.of(first, List.of(), null, node.position()), scope);
         }
         actions = new ArrayList<>();
+        target.evaluatesIgnored = rows.size() > 1;
         Comparator<ColumnValue> order = rows.size() == 1 || node.columns().isEmpty() ? null : listOrder(node);
         for (RowConstructor row : rows) {
             if (row.values().size() != first.size()) {

@@ -78,6 +78,9 @@ public final class TargetTable {
 
     private List<Integer> resolvedOrdinals = List.of();
 
+    /** Whether the values that OVERRIDING USER VALUE ignores are evaluated, as in a multi-row VALUES list. */
+    boolean evaluatesIgnored;
+
     public TargetTable(TableDef table, BindContext context) {
         this(WriteTarget.of(table), context);
     }
@@ -314,6 +317,9 @@ public final class TargetTable {
             ColumnDef column = column(ordinal);
             OutputColumn value = assigned.get(ordinal);
             if (value == null || (column.isIdentity() && overriding == Overriding.USER)) {
+                if (value != null && evaluatesIgnored && Exprs.isVolatile(value.expr())) {
+                    row.add(valueOf(ordinal, value)); // The default overwrites it.
+                }
                 if (column.expression() != null || column.domain() != null) {
                     row.add(defaultOf(ordinal));
                 }
