@@ -358,6 +358,11 @@ final class DefaultPreparedSql implements PreparedSql {
         return literals == null ? values : literals;
     }
 
+    /** Reverses {@link #planArguments}, even if the statement has since lost its generic plan. */
+    Parameters statementArguments(Parameters values) {
+        return parameterTypes().isEmpty() && parsed.variables() == null && fixed == null ? new Parameters(0) : values;
+    }
+
     /** Returns the statement to replan. Parses the original text if the literals were converted for a generic plan. */
     ParsedStatement parsedForReplanning(Catalog catalog, Cancellation cancellation) {
         forgetLiteralsIfChanged(catalog);

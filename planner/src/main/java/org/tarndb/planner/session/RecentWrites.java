@@ -126,7 +126,7 @@ final class RecentWrites {
                             write.draws,
                             () -> executor.execute(
                                     write.prepared,
-                                    write.parameters,
+                                    write.prepared.statementArguments(write.parameters),
                                     StatementExecutor.NO_TIMEOUT,
                                     context.cancellation(),
                                     StatementExecutor.Mode.NORMAL,

@@ -120,6 +120,23 @@ class ReplanningTest {
         }
     }
 
+    @Test
+    void migrationRepeatsWritesThatUsedAGenericPlan() {
+        try (InMemoryDatabase memory = new InMemoryDatabase();
+                Client client = memory.connect()) {
+            client.execute("CREATE TABLE t (id int PRIMARY KEY, n int)");
+            client.execute("INSERT INTO t SELECT generate_series(1, 3000), 0");
+            client.execute("SET online_ddl = require");
+            client.execute("BEGIN");
+            for (int id = 1; id <= 5; id++) {
+                client.execute("UPDATE t SET n = n + %d WHERE id = %<d".formatted(id));
+            }
+            client.execute("CREATE INDEX ON t (n)");
+            client.execute("COMMIT");
+            assertEquals("[[15]]", client.text("SELECT sum(n) FROM t"));
+        }
+    }
+
     private static void fill(Session session, String table, int rows, String values) {
         StringBuilder sql = new StringBuilder("INSERT INTO " + table + " VALUES ");
         for (int i = 0; i < rows; i++) {
