@@ -325,3 +325,44 @@ INSERT INTO inserted (s) VALUES (short('3')) RETURNING s;
 --> 3
 INSERT INTO inserted (s) VALUES (short('1234')) RETURNING s;
 --> 123
+SELECT CAST('1' AS short);
+--> 1
+SELECT CAST('2' AS short);
+--> 2
+SELECT CAST('3' AS short);
+--> 3
+SELECT CAST('1234' AS short);
+--> 123
+SELECT ('1')::short;
+--> 1
+SELECT ('2')::short;
+--> 2
+SELECT ('3')::short;
+--> 3
+SELECT ('1234')::short;
+--> 123
+SELECT short('1');
+--> 1
+SELECT short('2');
+--> 2
+SELECT short('3');
+--> 3
+SELECT short('1234');
+--> 123
+
+-- A literal has a type of its own in each comparison.
+SELECT id FROM t WHERE id = 1 AND '2020-01-01 01:00' BETWEEN d AND d + time '03:00';
+--> 1
+SELECT id FROM t WHERE id = 1 AND '2020-01-01 02:00' BETWEEN d AND d + time '03:00';
+--> 1
+SELECT id FROM t WHERE id = 1 AND '2020-01-01 03:00' BETWEEN d AND d + time '03:00';
+--> 1
+SELECT id FROM t WHERE id = 1 AND '2020-01-01 04:00' BETWEEN d AND d + time '03:00';
+SELECT id FROM t WHERE id = 1 AND '2020-01-01 01:00' IN (d, d + time '03:00');
+--> 1
+SELECT id FROM t WHERE id = 1 AND '2020-01-01 02:00' IN (d, d + time '03:00');
+--> 1
+SELECT id FROM t WHERE id = 1 AND '2020-01-01 03:00' IN (d, d + time '03:00');
+--> 1
+SELECT id FROM t WHERE id = 1 AND '2020-01-01 04:00' IN (d, d + time '03:00');
+--> 1

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -44,6 +45,7 @@ import org.tarndb.storage.testkit.Sweep;
 public class SqlScriptTest {
     private static final Path SCRIPTS = Path.of("src/test/sql");
     private static final String RESULT = "-->";
+    private static final Pattern SHAREABLE = Pattern.compile("(?i)(SELECT|WITH|INSERT|UPDATE|DELETE)[^?;]*;\n");
 
     @TempDir
     Path directory;
@@ -102,6 +104,14 @@ public class SqlScriptTest {
                         "jdbc:tarn:" + database + ";default_engine=lsm;memtable_size=200B;large_value_size=3B"));
     }
 
+    /** Prepares each statement three times with other trailing spaces first, so that it can use a generic plan. */
+    @ParameterizedTest
+    @MethodSource("sampledScripts")
+    void returnsExpectedResultsFromGenericPlans(Path script) throws Exception {
+        assumeFalse(Boolean.getBoolean("record"));
+        run(script, () -> DriverManager.getConnection("jdbc:tarn:" + directory + ";sync=off;default_engine=memory"), 3);
+    }
+
     /** Expects the same results if DDL reads tables in the background. */
     @Tag("slow")
     @ParameterizedTest(allowZeroInvocations = true)
@@ -155,6 +165,10 @@ public class SqlScriptTest {
 
     /** Runs a script and checks or records its results. The source is called again for each {@code @reopen}. */
     public static void run(Path script, Callable<Connection> source) throws Exception {
+        run(script, source, 0);
+    }
+
+    private static void run(Path script, Callable<Connection> source, int preparations) throws Exception {
         Path name = script.getFileName();
         List<String> lines = Files.readAllLines(script);
         List<String> transcript = new ArrayList<>();
@@ -177,7 +191,7 @@ public class SqlScriptTest {
                     List<String> expected = lines.subList(i + 1, lines.size()).stream()
                             .takeWhile(next -> next.startsWith(RESULT))
                             .toList();
-                    Outcome actual = execute(connection, sql.toString());
+                    Outcome actual = execute(connection, sql.toString(), preparations);
                     if (!actual.lines().equals(expected)) {
                         differences.add(name + ":" + (i + 1) + ": " + sql + "  expected " + expected + "\n  actual   "
                                 + actual.lines() + " " + actual.error());
@@ -221,9 +235,14 @@ public class SqlScriptTest {
     /** The result lines of a statement, and its error message, which is reported but not compared. */
     private record Outcome(List<String> lines, String error) {}
 
-    private static Outcome execute(Connection connection, String sql) {
+    private static Outcome execute(Connection connection, String sql, int preparations) {
         List<String> lines = new ArrayList<>();
         try (Statement statement = connection.createStatement()) {
+            for (int i = 1; i <= preparations && SHAREABLE.matcher(sql).matches(); i++) {
+                try (PreparedStatement prepared = connection.prepareStatement(sql + " ".repeat(i))) {
+                    prepared.getMetaData();
+                }
+            }
             if (statement.execute(sql)) {
                 ResultSet rows = statement.getResultSet();
                 while (rows.next()) {

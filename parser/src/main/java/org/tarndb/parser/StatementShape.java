@@ -16,9 +16,8 @@ import org.tarndb.parser.grammar.TarnLexer;
  *
  * @param text the statement with {@code $1}, {@code $2} and so on, which is not necessarily valid
  * @param values the value of each parameter: an Integer, a Long, a BigDecimal or a String
- * @param casts the indexes of the values that are operands of {@code ::}
  */
-public record StatementShape(String text, List<Object> values, List<Integer> casts) {
+public record StatementShape(String text, List<Object> values) {
     private static final int MAX_LENGTH = 4096;
     private static final int MAX_DIGITS = 18;
 
@@ -38,10 +37,6 @@ public record StatementShape(String text, List<Object> values, List<Integer> cas
     private static final class Scanner {
         private final List<Token> literals = new ArrayList<>();
         private final List<Object> values = new ArrayList<>();
-        private final List<Integer> casts = new ArrayList<>(0);
-
-        /** Whether the previous token has become a parameter. */
-        private boolean followsValue;
 
         private int previous = Token.INVALID_TYPE;
         private int depth;
@@ -64,7 +59,7 @@ public record StatementShape(String text, List<Object> values, List<Integer> cas
                 collect(token);
                 track(token.getType());
             }
-            return values.isEmpty() ? null : new StatementShape(withParameters(tokens), values, casts);
+            return values.isEmpty() ? null : new StatementShape(withParameters(tokens), values);
         }
 
         private String withParameters(SqlTokens tokens) {
@@ -81,7 +76,7 @@ public record StatementShape(String text, List<Object> values, List<Integer> cas
                         .append(' ');
                 offset = start + literal.getText().length();
             }
-            return text.append(sql.substring(offset)).toString();
+            return text.append(sql.substring(offset).stripTrailing()).toString();
         }
 
         /**
@@ -106,21 +101,15 @@ public record StatementShape(String text, List<Object> values, List<Integer> cas
         }
 
         private void collect(Token token) {
-            if (followsValue && token.getType() == TarnLexer.DOUBLE_COLON) {
-                casts.add(values.size() - 1);
-            }
-            followsValue = false;
             if (token.getType() != TarnLexer.STRING && token.getType() != TarnLexer.EXACT_NUMBER) {
                 return;
             }
-            boolean isQuotedId = !isInsert
-                    && previous == TarnLexer.LPAREN
+            boolean isQuotedId = previous == TarnLexer.LPAREN
                     && QUOTED_ID.matcher(token.getText()).matches();
             Object value = isOperand() || isQuotedId ? valueOf(token) : null;
             if (value != null) {
                 values.add(value);
                 literals.add(token);
-                followsValue = true;
             }
         }
 

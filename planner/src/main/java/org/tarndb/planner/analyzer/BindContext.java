@@ -737,10 +737,17 @@ public final class BindContext {
         SqlType nameType = call.nameType(position);
         if (nameType != null && parameters.awaitsType(value)) {
             value = parameters.inferFrom(value, nameType);
-        } else if (SqlType.TEXT.equals(nameType) && value instanceof Literal && type.kind() == TypeKind.OID_ALIAS) {
-            value = coercer.resolve(value); // Unlike a regclass literal, text is looked up in each call.
+        } else if (SqlType.TEXT.equals(nameType) && type.kind() == TypeKind.OID_ALIAS) {
+            // Unlike a regclass literal, text is looked up in each call.
+            value = value instanceof Literal ? coercer.resolve(value) : value;
         } else if (OidAlias.REGCLASS.type().equals(nameType) && type.kind().isCharacter()) {
             value = coercer.sequenceName(value);
+        } else if (value instanceof ParameterRef parameter
+                && Coercer.isUnknown(value)
+                && type.kind() != TypeKind.UNKNOWN) {
+            value = coercer.coerce(value, type);
+            parameters.setTarget(
+                    parameter.index(), parameters.refresh(parameter).type());
         }
         return coercer.coerce(value, type);
     }

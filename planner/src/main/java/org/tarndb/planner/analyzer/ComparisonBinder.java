@@ -162,6 +162,10 @@ final class ComparisonBinder {
     private Call apply(String operator, OutputColumn left, OutputColumn right) {
         ParameterTypes parameters = context.parameters();
         List<Expr> operands = Arrays.asList(parameters.refresh(left.expr()), parameters.refresh(right.expr()));
+        if (left.expr() instanceof ParameterRef reused
+                && !reused.type().equals(operands.get(0).type())) {
+            parameters.setTarget(reused.index(), right.expr().type());
+        }
         if (operands.get(0).type().kind() == TypeKind.ROW
                 && operands.get(1).type().kind() == TypeKind.ROW) {
             // Printed definitions contain NULL::record, which has no fields.
@@ -396,6 +400,12 @@ final class ComparisonBinder {
         boolean adapts = operand instanceof ParameterRef
                 && Coercer.isUnknown(operand)
                 && !context.parameters().awaitsType(operand);
+        for (int i = 1; adapts && i < all.size(); i++) {
+            if (!Coercer.isUnknown(all.get(i))) {
+                context.parameters()
+                        .setTarget(((ParameterRef) operand).index(), all.get(i).type());
+            }
+        }
         List<Expr> shared = adapts ? all : withConstants(all);
         SqlType common = shared.size() > 2 ? Coercions.findCommonType(Exprs.types(shared)) : null;
         if (common != null) {

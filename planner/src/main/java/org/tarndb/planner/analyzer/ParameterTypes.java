@@ -47,7 +47,7 @@ public final class ParameterTypes {
 
     /**
      * Also records in {@code targets} the types that are inferred by PostgreSQL's rules, and for each other parameter
-     * the type that it is first stored in or compared with.
+     * the type that it is stored in, compared with or passed as, or {@link #UNKNOWN} if its targets differ.
      */
     public ParameterTypes(List<@Nullable ColumnDef> declared, Map<Integer, ColumnDef> targets) {
         this.declared = declared;
@@ -207,7 +207,10 @@ public final class ParameterTypes {
     }
 
     void setTarget(int index, SqlType type) {
-        targets.putIfAbsent(index, declaration(type));
+        ColumnDef earlier = targets.putIfAbsent(index, declaration(type));
+        if (earlier != null && !earlier.type().equals(type) && !usesPostgresRules(index)) {
+            targets.put(index, UNKNOWN);
+        }
     }
 
     /** Returns a reference to a parameter, whose type is UNKNOWN until it is inferred. */

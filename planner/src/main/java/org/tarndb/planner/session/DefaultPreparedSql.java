@@ -424,9 +424,10 @@ final class DefaultPreparedSql implements PreparedSql {
     public List<SqlType> parameterTargets() {
         List<SqlType> types = parameterTypes();
         return IntStream.range(0, types.size())
-                .mapToObj(i -> planned.parameterTargets()
-                        .getOrDefault(i, ParameterTypes.declaration(types.get(i)))
-                        .type())
+                .mapToObj(i -> {
+                    ColumnDef target = planned.parameterTargets().getOrDefault(i, ParameterTypes.UNKNOWN);
+                    return target.equals(ParameterTypes.UNKNOWN) ? types.get(i) : target.type();
+                })
                 .toList();
     }
 

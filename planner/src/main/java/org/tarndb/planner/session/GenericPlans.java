@@ -16,7 +16,6 @@ import org.tarndb.planner.exec.scan.InvertedScan;
 import org.tarndb.planner.exec.scan.TableScan;
 import org.tarndb.planner.exec.scan.VirtualScan;
 import org.tarndb.planner.exec.statement.StatementPlan;
-import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.expr.LruCache;
 import org.tarndb.planner.prepare.ParsedStatement;
 import org.tarndb.planner.prepare.PlanCache;
@@ -133,19 +132,24 @@ final class GenericPlans {
     /**
      * Returns a parameter value, or null if the analyzer must see the literal, as with {@code 'today'}.
      *
-     * @param target the type that the parameter is compared with or stored in, which limits a quoted integer
+     * <p>A string that is not parsed here in its final type needs a target. Without one, the analyzer may convert a
+     * literal further by rules that do not apply to a parameter, as in {@code 'today'::text::date}. A literal can
+     * also have several types at once, as the operand of BETWEEN or IN, whereas a parameter has one.
+     *
+     * @param target the type that the parameter is compared with, stored in or passed as
      */
     private static @Nullable Object convert(Object literal, SqlType type, @Nullable ColumnDef target) {
         if (!(literal instanceof String text)) {
             return literal instanceof Integer number ? (Object) number.longValue() : literal;
         }
-        if (TextStyle.isAmbiguous(text, type)) {
+        if (ParameterTypes.UNKNOWN.equals(target) || TextStyle.isAmbiguous(text, type)) {
             return null;
         }
         try {
             return switch (type.kind()) {
-                case VARCHAR, TEXT, BOOLEAN, UUID, ENUM, DATE, TIMESTAMP, TIMESTAMP_WITH_TIME_ZONE ->
+                case BOOLEAN, UUID, ENUM, DATE, TIMESTAMP, TIMESTAMP_WITH_TIME_ZONE ->
                     Casts.cast(text, SqlType.UNKNOWN, type, ZoneOffset.UTC);
+                case VARCHAR, TEXT -> target == null ? null : Casts.cast(text, SqlType.UNKNOWN, type, ZoneOffset.UTC);
                 case BIGINT ->
                     target == null
                             ? null
@@ -172,7 +176,7 @@ final class GenericPlans {
                     engine.parse(key.text(), key.path(), cancellation), ParameterTypes.declarations(key.types()));
             PlannedStatement planned = custom.session().preparer().plan(parsed, cancellation);
             Parameters literals = toParameters(shape.values(), planned);
-            PlannedStatement variant = literals == null || castsToText(shape, planned)
+            PlannedStatement variant = literals == null
                     ? null
                     : custom.session().preparer().forValues(parsed, planned, literals, cancellation);
             PlannedStatement earlier = candidate.planned().get();
@@ -186,13 +190,6 @@ final class GenericPlans {
             // The statement needs some of its literals.
             return skipping(RETRY_INTERVAL);
         }
-    }
-
-    /** Returns whether a string is cast to text. A cast such as {@code 'today'::text::date} needs a literal. */
-    private static boolean castsToText(StatementShape shape, PlannedStatement planned) {
-        return Lists.anyMatch(
-                shape.casts(),
-                index -> planned.plan().parameterTypes().get(index).kind().isCharacter());
     }
 
     /** Returns the properties that the generic plan must have in common with a custom plan. */

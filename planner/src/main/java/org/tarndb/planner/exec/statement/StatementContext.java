@@ -263,7 +263,7 @@ public final class StatementContext implements PooledContext, VersionResolver {
         return view;
     }
 
-    /** Returns the map in which planning records the types that parameters are stored in or compared with. */
+    /** Returns the map in which planning records the target types of parameters. */
     public Map<Integer, ColumnDef> parameterTargets() {
         if (parameterTargets == null) {
             parameterTargets = new HashMap<>();
