@@ -125,6 +125,7 @@ public final class JoinOrder {
         private final RowEstimator estimator;
         private final UnaryOperator<RelNode> optimizeInput;
         private final List<Input> inputs = new ArrayList<>();
+        private long dependentInputs;
 
         /** The input of each field. The graph numbers the fields of all inputs consecutively. */
         private final List<Integer> inputOfField = new ArrayList<>();
@@ -256,6 +257,7 @@ public final class JoinOrder {
             for (int i = 0; i < fields.size(); i++) {
                 inputOfField.add(inputs.size());
             }
+            dependentInputs |= dependency == null ? 0 : 1L << inputs.size();
             inputs.add(input);
             return fields;
         }
@@ -285,7 +287,9 @@ public final class JoinOrder {
 
         /** Returns the dependency of a set that consists of one dependent input, and otherwise null. */
         private @Nullable Dependency dependency(long set) {
-            return Long.bitCount(set) == 1 ? inputs.get(Long.numberOfTrailingZeros(set)).dependency : null;
+            return (set & dependentInputs) != 0 && Long.bitCount(set) == 1
+                    ? inputs.get(Long.numberOfTrailingZeros(set)).dependency
+                    : null;
         }
 
         /** Returns the inputs that a condition uses, among those added so far. */
@@ -354,37 +358,51 @@ public final class JoinOrder {
                             ownCost);
         }
 
-        /** Returns the best tree, ignoring the subtrees that cost more than a known one. */
+        /** Returns the best tree. A subtree that costs more than a known tree is never extended. */
         private Tree exhaustive(Tree known) {
             int all = (int) allInputs();
             @Nullable Tree[] best = new @Nullable Tree[all + 1];
-            for (int set = 1; set <= all; set++) {
-                best[set] = Long.bitCount(set) == 1
-                        ? leaf(Long.numberOfTrailingZeros(set))
-                        : bestOf(set, best, known.cost * ROUNDING);
+            for (int i = 0; i < inputs.size(); i++) {
+                best[1 << i] = leaf(i);
+            }
+            // Both parts of a set are smaller numbers, so its tree is final when the loop reaches it.
+            for (int set = 1; set < all; set++) {
+                Tree tree = best[set];
+                if (tree != null) {
+                    extend(tree, best, known.cost * ROUNDING);
+                }
             }
             return Objects.requireNonNullElse(best[all], known);
         }
 
-        private @Nullable Tree bestOf(int set, @Nullable Tree[] best, double maxCost) {
-            Tree result = null;
-            int lowest = Integer.lowestOneBit(set);
-            int rest = set & ~lowest;
-            for (int others = (rest - 1) & rest; others != rest; others = (others - 1) & rest) {
-                Tree left = best[lowest | others];
-                Tree right = best[rest & ~others];
-                double limit = result == null ? maxCost : result.cost;
-                // A join costs at least as much as its inputs.
-                Tree joined = left == null || right == null || left.cost + right.cost > limit
-                        ? null
-                        : join(left, right, limit);
-                // On a tie, dependent inputs keep their written order.
-                if (joined != null
-                        && (result == null || joined.cost < result.cost || dependency(rest & ~others) != null)) {
-                    result = joined;
+        /** Joins a tree with the best tree of each smaller disjoint set, and records the improvements. */
+        private void extend(Tree tree, @Nullable Tree[] best, double maxCost) {
+            int set = (int) tree.inputs;
+            int free = ~set & (Integer.highestOneBit(set) - 1);
+            for (int others = free; others != 0; others = (others - 1) & free) {
+                Tree other = best[others];
+                if (other == null) {
+                    continue;
+                }
+                Tree earlier = best[set | others];
+                double limit = earlier == null ? maxCost : earlier.cost;
+                if (tree.cost + other.cost > limit) {
+                    continue;
+                }
+                Tree joined = Integer.lowestOneBit(set) < Integer.lowestOneBit(others)
+                        ? join(tree, other, limit)
+                        : join(other, tree, limit);
+                if (joined != null && (earlier == null || joined.cost < limit || rank(joined) < rank(earlier))) {
+                    best[set | others] = joined;
                 }
             }
-            return result;
+        }
+
+        /** Ranks joins of equal cost, the best one lowest, so that dependent inputs keep their written order. */
+        private long rank(Tree join) {
+            long right = Objects.requireNonNull(join.right).inputs;
+            long later = (right & Long.lowestOneBit(join.inputs)) == 0 ? right : join.inputs & ~right;
+            return dependency(later) == null ? later : -later;
         }
 
         private Tree greedy() {
