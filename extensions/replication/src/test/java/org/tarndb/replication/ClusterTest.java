@@ -247,6 +247,45 @@ class ClusterTest {
     }
 
     @Test
+    void replicatesInsertsThatShareAGenericPlan() throws Exception {
+        String leader = cluster.startAll("ab", PATIENT);
+        String follower = cluster.followers().get(0);
+        cluster.run(leader, "CREATE TABLE t (id int PRIMARY KEY, v varchar(5))");
+        String insert = "INSERT INTO t VALUES (%d, 'v%<d')";
+        for (int id = 1; id <= 6; id++) {
+            cluster.run(leader, insert.formatted(id));
+            cluster.assertReads("v" + id, follower, "SELECT v FROM t WHERE id = " + id);
+            String rejected = insert.formatted(id + 10);
+            assertFails("25006", "follower", () -> cluster.run(follower, rejected));
+        }
+        cluster.assertReads("1,2,3,4,5,6", follower, "SELECT id FROM t ORDER BY id");
+    }
+
+    @Test
+    void replicatesMigrationThatUpdatesSomePartitions() throws Exception {
+        String leader = cluster.startAll("ab", PATIENT);
+        cluster.run(leader, """
+                CREATE TABLE t (k int, n int) PARTITION BY LIST (k);
+                CREATE TABLE t0 PARTITION OF t FOR VALUES IN (0);
+                CREATE TABLE t1 PARTITION OF t FOR VALUES IN (1);
+                CREATE TABLE t2 PARTITION OF t FOR VALUES IN (2);
+                INSERT INTO t SELECT i % 3, 0 FROM generate_series(1, 3300) i""");
+        cluster.run(leader, "SET online_ddl = require");
+        cluster.run(leader, "BEGIN");
+        for (int i = 1; i <= 5; i++) {
+            cluster.run(leader, "UPDATE t SET n = n + %d WHERE k = %d".formatted(i, i % 2));
+        }
+        once(cluster.url(leader), "INSERT INTO t VALUES (0, 0), (1, 0), (2, 0)");
+        cluster.run(leader, "COMMIT");
+        for (String node : List.of("a", "b")) {
+            cluster.assertReads(
+                    "0 6 1101,1 9 1101,2 0 1101",
+                    node,
+                    "SELECT concat_ws(' ', k, n, count(*)) FROM t GROUP BY k, n ORDER BY k");
+        }
+    }
+
+    @Test
     @Tag("slow")
     void dataMigrationsSurviveHandover() throws Exception {
         interruptDataMigrations((leader, followers, disks) -> {
