@@ -54,6 +54,22 @@ class BatchInsertTest {
     }
 
     @Test
+    void insertsEachEntryOfAStatementWithAGenericPlan() throws SQLException {
+        try (Connection connection = DriverManager.getConnection("jdbc:tarn:mem:");
+                Statement statement = connection.createStatement()) {
+            statement.execute("CREATE TABLE t (a int)");
+            for (int value = 1; value <= 5; value++) {
+                PreparedStatement insert = connection.prepareStatement("INSERT INTO t VALUES (" + value + ")");
+                for (int entry = 0; entry < 4; entry++) {
+                    insert.addBatch();
+                }
+                insert.executeBatch();
+            }
+            assertEquals(20, statement.executeUpdate("DELETE FROM t"));
+        }
+    }
+
+    @Test
     void holdsNoLocksForEntriesAfterFailure() throws SQLException {
         try (Connection first = DriverManager.getConnection("jdbc:tarn:mem:batch-locks");
                 Connection second = DriverManager.getConnection("jdbc:tarn:mem:batch-locks");

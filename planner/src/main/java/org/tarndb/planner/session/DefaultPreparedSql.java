@@ -472,6 +472,9 @@ final class DefaultPreparedSql implements PreparedSql {
 
     @Override
     public @Nullable Parameters combine(List<Parameters> batch) {
+        if (literals != null) {
+            return null; // The arguments of the generic plan would replace the whole batch.
+        }
         return planned.plan() instanceof TableModify modify && modify.insertsIndependentRow() && acceptsAll(batch)
                 ? Parameters.ofBatch(batch)
                 : null;
