@@ -358,9 +358,11 @@ final class DefaultPreparedSql implements PreparedSql {
         return literals == null ? values : literals;
     }
 
-    /** Reverses {@link #planArguments}, even if the statement has since lost its generic plan. */
-    Parameters statementArguments(Parameters values) {
-        return parameterTypes().isEmpty() && parsed.variables() == null && fixed == null ? new Parameters(0) : values;
+    /** Replaces a generic plan with a plan for the statement's own text. */
+    void useCustomPlan(Cancellation cancellation) {
+        if (literals != null) {
+            replan(cancellation);
+        }
     }
 
     /** Returns the statement to replan. Parses the original text if the literals were converted for a generic plan. */

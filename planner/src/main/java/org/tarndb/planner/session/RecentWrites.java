@@ -126,7 +126,7 @@ final class RecentWrites {
                             write.draws,
                             () -> executor.execute(
                                     write.prepared,
-                                    write.prepared.statementArguments(write.parameters),
+                                    write.parameters,
                                     StatementExecutor.NO_TIMEOUT,
                                     context.cancellation(),
                                     StatementExecutor.Mode.NORMAL,

@@ -81,6 +81,10 @@ final class SessionBackfills {
 
     /** Runs INSERT, UPDATE, DELETE or MERGE, as a stage or with {@code ordinary}. */
     Result write(DefaultPreparedSql prepared, StatementContext context, Supplier<Result> ordinary) {
+        if (!prepared.planned().guards().isEmpty()) { // The estimates may be those for earlier parameter values.
+            prepared.setVariant(session.preparer()
+                    .forValues(prepared.parsed(), prepared.planned(), context.parameters(), context.cancellation()));
+        }
         Plan source = prepared.planned().plan().operators();
         boolean isLarge = !transaction.isMigration() && isLarge(prepared.planned());
         List<Draw> draws = new ArrayList<>(0);

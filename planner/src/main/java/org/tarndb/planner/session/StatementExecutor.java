@@ -193,6 +193,10 @@ final class StatementExecutor {
                 cancellation = cancellation.newChild();
                 timer = engine.timer().schedule(cancellation, limitNanos);
             }
+            if (mayBeStage(statement.planned().executable())) {
+                // Row estimates decide whether it becomes a stage, and a stage analyzes the syntax tree again.
+                statement.useCustomPlan(cancellation);
+            }
             DefaultPreparedSql prepared =
                     statement.accepts(parameters) ? statement : statement.forValues(parameters, cancellation);
 

@@ -7,8 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.lang.ref.WeakReference;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.PreparedSql;
 import org.tarndb.planner.api.Session;
@@ -134,6 +138,80 @@ class ReplanningTest {
             client.execute("CREATE INDEX ON t (n)");
             client.execute("COMMIT");
             assertEquals("[[15]]", client.text("SELECT sum(n) FROM t"));
+        }
+    }
+
+    @Test
+    void stageReadsItsLiteralsAgainAfterWaitingForDdl() {
+        try (ScheduledDatabase db = new ScheduledDatabase()) {
+            ScheduledDatabase.Connection ddl = db.connect();
+            ScheduledDatabase.Connection backfill = db.connect();
+            ddl.run("CREATE TABLE t (id int, code int, day date) PARTITION BY RANGE (id)");
+            ddl.run("CREATE TABLE rest PARTITION OF t DEFAULT");
+            ddl.run("INSERT INTO t SELECT generate_series(1, 2000)");
+            backfill.run("SET online_ddl = require");
+            String update = "UPDATE t SET code = '00%d', day = '2020-01-01 10:00'";
+            for (int code = 1; code <= 4; code++) {
+                backfill.run(update.formatted(code));
+            }
+            ddl.run("BEGIN");
+            ddl.run("ALTER TABLE t ALTER code TYPE text, ALTER day TYPE timestamp");
+            var waiting = backfill.startBlocked(update.formatted(7));
+            ddl.run("COMMIT");
+            db.scheduler.runUntilIdle();
+            assertEquals("2000", waiting.result());
+            assertEquals("[[007, 2020-01-01 10:00:00]]", ddl.run("SELECT DISTINCT code, day::text FROM t"));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UPDATE t SET n = n + 1 WHERE k = %d", "EXECUTE p (%d)"})
+    void largeUpdateBecomesAStageAfterSmallOnesOfItsShape(String update) {
+        try (ScheduledDatabase db = new ScheduledDatabase()) {
+            ScheduledDatabase.Connection backfill = db.connect();
+            backfill.run("CREATE TABLE t (id int PRIMARY KEY, k int, n int)");
+            backfill.run("CREATE INDEX ON t (k)");
+            backfill.run("INSERT INTO t SELECT i, greatest(i - 2000, 0), 0 FROM generate_series(1, 4000) i");
+            backfill.run("PREPARE p (int) AS UPDATE t SET n = n + 1 WHERE k = $1");
+            backfill.run("SET online_ddl = require");
+            for (int k = 1; k <= 4; k++) {
+                backfill.run(update.formatted(k));
+            }
+            backfill.run("BEGIN");
+            backfill.run(update.formatted(0));
+            db.connect().run("UPDATE t SET n = 100 WHERE id = 1");
+            backfill.run("COMMIT");
+            assertEquals("[[101]]", backfill.run("SELECT n FROM t WHERE id = 1"));
+        }
+    }
+
+    @Test
+    void sharesPlansOfEverydayStatementsWithStrings() {
+        try (InMemoryDatabase memory = new InMemoryDatabase();
+                Client client = memory.connect()) {
+            client.execute("CREATE DOMAIN code AS varchar(5) CHECK (VALUE <> '')");
+            client.execute("CREATE TABLE t (k varchar(9) PRIMARY KEY, v varchar(5), s text, c code)");
+            List<String> unshared = new ArrayList<>();
+            for (String sql : List.of(
+                    "SELECT * FROM t WHERE k = 'x%d'",
+                    "SELECT * FROM t WHERE v = 'x%d' AND 'y' = s AND c = 'z'",
+                    "SELECT * FROM t WHERE v IN ('x%d', 'y')",
+                    "SELECT * FROM t WHERE k IN ('x%d')",
+                    "SELECT * FROM t WHERE k BETWEEN 'x%d' AND 'y'",
+                    "SELECT count(*) FROM t JOIN t u USING (k) WHERE t.v = 'x%d' AND lower(u.s) = 'y'",
+                    "UPDATE t SET v = 'x%d', s = 'y', c = 'z' WHERE k = 'k'",
+                    "DELETE FROM t WHERE s = 'x%d'",
+                    "INSERT INTO t VALUES ('x%d', 'v', 's', 'c')")) {
+                for (int i = 1; i <= 3; i++) {
+                    client.session().prepare(sql.formatted(i));
+                }
+                DefaultPreparedSql fourth =
+                        (DefaultPreparedSql) client.session().prepare(sql.formatted(4));
+                if (fourth.planned().plan().parameterTypes().isEmpty()) {
+                    unshared.add(sql);
+                }
+            }
+            assertEquals(List.of(), unshared);
         }
     }
 
