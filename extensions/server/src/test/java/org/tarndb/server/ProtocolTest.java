@@ -162,9 +162,13 @@ class ProtocolTest {
                             "SELECT count(*) FROM times WHERE at = '2020-01-01 00:00' AND day > '200" + i % 2 + "-01-1"
                                     + i + "'")
                     .parse("style" + i, "SELECT count(*) FROM times WHERE day = '01/02/2003'")
+                    .parse(
+                            "typed" + i,
+                            "SELECT count(*) FROM times WHERE at = timestamptz '2020-01-01' AND extract(year FROM day) > "
+                                    + i)
                     .sync();
             client.query("SET TIME ZONE 'Asia/Tokyo'; SET datestyle = 'DMY'");
-            for (String name : List.of("zone" + i, "style" + i)) {
+            for (String name : List.of("zone" + i, "style" + i, "typed" + i)) {
                 assertEquals(
                         "2 D(1) C(SELECT 1) Z(I)",
                         client.bind("", name).execute("", 0).sync(),

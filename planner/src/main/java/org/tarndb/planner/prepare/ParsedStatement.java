@@ -103,7 +103,7 @@ public final class ParsedStatement {
 
     /** Returns a copy that reports another text to monitoring views. The copy must not be cached. */
     public ParsedStatement withSql(String text) {
-        return new ParsedStatement(text, path, syntax, parameterTypes, variables, false, new SessionLiterals(false));
+        return new ParsedStatement(text, path, syntax, parameterTypes, variables, false, literals);
     }
 
     /** Returns false for a query whose result does not depend on the other nodes of a cluster. */

@@ -171,8 +171,9 @@ final class DefaultPreparedSql implements PreparedSql {
 
     /** Fixes the literals, with the values that an earlier plan of the statement may have kept. */
     void fixLiterals(SessionLiterals kept, Cancellation cancellation) {
-        if (literals != null && planned.plan().parameterTypes().stream().anyMatch(SqlType::dependsOnZone)) {
-            replan(cancellation); // A generic plan reads its arguments in each execution.
+        if (parsed.literals().found()
+                || planned.plan().parameterTypes().stream().anyMatch(SqlType::dependsOnZone)) {
+            useCustomPlan(cancellation); // A generic plan reads such literals in each execution.
         }
         if (parsed.literals().found()) {
             parsed = withFixedParameters(parsed).withFixedLiterals(kept);
