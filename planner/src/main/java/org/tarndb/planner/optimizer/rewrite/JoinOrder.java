@@ -108,9 +108,10 @@ public final class JoinOrder {
     /**
      * The inputs and conditions of a multiway join, and the search for its best join tree.
      *
-     * <p>Small graphs are searched exhaustively with the DPsub algorithm (Moerkotte and Neumann, "Analysis of Two Existing
-     * and One New Dynamic Programming Algorithm", VLDB 2006). Larger graphs use a greedy search that repeatedly joins the
-     * pair with the smallest result. Its cost also bounds the exhaustive search. The rows of a cross join count double.
+     * <p>Small graphs are searched exhaustively with a variant of DPsub (Moerkotte and Neumann, "Analysis of Two
+     * Existing and One New Dynamic Programming Algorithm", VLDB 2006) that extends sets instead of splitting them.
+     * Larger graphs use a greedy search that repeatedly joins the pair with the smallest result. Its cost also bounds
+     * the exhaustive search. The rows of a cross join count double.
      */
     private static final class JoinGraph {
         /** The size limit that results from representing sets of inputs as long bit masks. */
