@@ -55,6 +55,9 @@ final class SessionBackfills {
     /** The estimated number of changed rows up to which a statement first runs as usual, however many it reads. */
     private static final int FEW_ROWS = 100;
 
+    /** The number of rows up to which an auto-committed statement with a low estimate runs as usual. */
+    private static final long MAX_BATCH_ROWS = 10_000;
+
     private static final Pattern DDL = Pattern.compile("(?i)\\b(alter|create|drop)\\s+(table|index|unique|type)\\b");
 
     private final DefaultSession session;
@@ -90,8 +93,8 @@ final class SessionBackfills {
         List<Draw> draws = new ArrayList<>(0);
         DefaultSessionCatalog sequences = session.services().catalog();
         if (!transaction.isMigration() && !(isLarge && source != null && source.estimatedRows() > FEW_ROWS)) {
-            Result result = isLarge && isRepeatable()
-                    ? writeFewRows(prepared, context, () -> sequences.recordingDraws(draws, ordinary))
+            Result result = !prepared.planned().sizes().isEmpty() && isRepeatable()
+                    ? writeFewRows(prepared, context, isLarge, () -> sequences.recordingDraws(draws, ordinary))
                     : writeAndRemember(prepared, context, ordinary);
             if (result != null) {
                 return result;
@@ -119,7 +122,7 @@ final class SessionBackfills {
                 }
             } else if (isRequired() && isRepeatable()) {
                 executor.openTables(prepared, context);
-                return onManyRows(() -> requireInsert(prepared, e.reason()), ordinary);
+                return onManyRows(true, () -> requireInsert(prepared, e.reason()), ordinary);
             }
         }
         executor.openTables(prepared, context);
@@ -137,11 +140,15 @@ final class SessionBackfills {
         }
     }
 
-    /** Runs a statement, and an action once the statement has written more than a small number of rows. */
-    private Result onManyRows(Runnable action, Supplier<Result> statement) {
+    /** Runs a statement, and an action once it has written many rows and has read, or is expected to read, as many. */
+    private Result onManyRows(boolean readsMany, Runnable action, Supplier<Result> statement) {
+        // An auto-committed batch of a manual backfill holds its locks briefly, and is much slower as a stage.
+        long limit = readsMany || !transaction.commitsEachStatement() ? BackfillPlanner.SMALL_ROWS : MAX_BATCH_ROWS;
+        long readBefore = transaction.rowsRead();
         long[] rows = {0};
         transaction.migrationRules().setWriteObserver(() -> {
-            if (rows[0]++ == BackfillPlanner.SMALL_ROWS) {
+            if (++rows[0] > limit && (readsMany || transaction.rowsRead() - readBefore > limit)) {
+                transaction.migrationRules().setWriteObserver(null);
                 action.run();
             }
         });
@@ -152,13 +159,19 @@ final class SessionBackfills {
         }
     }
 
-    /** Runs a statement as usual, or undoes it and returns null once it turns out to be a backfill. */
+    /**
+     * Runs a statement as usual, or undoes it and returns null once it turns out to be a backfill. The actual row counts
+     * decide, so a low estimate cannot make writers wait for the commit.
+     */
     private @Nullable Result writeFewRows(
-            DefaultPreparedSql prepared, StatementContext context, Supplier<Result> ordinary) {
+            DefaultPreparedSql prepared, StatementContext context, boolean isLarge, Supplier<Result> ordinary) {
         Transaction current = transaction.commitsEachStatement() ? null : transaction.current();
         Runnable undo = current == null ? () -> {} : recent.runIgnored(() -> RecentWrites.markUndo(current));
         boolean followsWrites = recent.areLastActivity();
         Runnable check = () -> {
+            if (!isLarge && !canBeLarge(prepared.planned())) {
+                return;
+            }
             String reason = stages.blockingReason(prepared, context.parameters(), context);
             if (reason == null) {
                 throw new BlockingRequiredException("The statement writes many rows.");
@@ -168,7 +181,7 @@ final class SessionBackfills {
             }
         };
         try {
-            return onManyRows(check, () -> writeAndRemember(prepared, context, ordinary));
+            return onManyRows(isLarge, check, () -> writeAndRemember(prepared, context, ordinary));
         } catch (BlockingRequiredException e) {
             undo.run();
             if (followsWrites) {
@@ -207,12 +220,24 @@ final class SessionBackfills {
     private boolean isLarge(PlannedStatement planned) {
         for (int i = 0; i < planned.sizes().size(); i++) {
             if (planned.sizes().get(i).rows() > 0) {
-                return readsMany(planned.plan().operators())
-                        && planned.targets().stream()
-                                .noneMatch(table -> table.name().isTemporary());
+                return readsMany(planned.plan().operators()) && hasPermanentTargets(planned);
             }
         }
         return false;
+    }
+
+    /** Returns whether the tables that a statement reads have many rows that other transactions can write. */
+    private boolean canBeLarge(PlannedStatement planned) {
+        long rows = planned.sizes().stream()
+                .flatMap(size -> planned.catalog().withPartitions(size.table()).stream())
+                .distinct()
+                .mapToLong(table -> Math.max(0, stages.sharedRows(table)))
+                .sum();
+        return rows > BackfillPlanner.SMALL_ROWS && hasPermanentTargets(planned);
+    }
+
+    private static boolean hasPermanentTargets(PlannedStatement planned) {
+        return planned.targets().stream().noneMatch(table -> table.name().isTemporary());
     }
 
     private boolean readsMany(@Nullable Plan node) {

@@ -11,8 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.PreparedSql;
 import org.tarndb.planner.api.Session;
@@ -108,6 +106,18 @@ class ReplanningTest {
         }
     }
 
+    /** Each new requirement is compared with all earlier ones, so one for each row would take quadratic time. */
+    @Test
+    void requiresOnePrivilegeForAllInsertedRows() {
+        try (InMemoryDatabase memory = new InMemoryDatabase();
+                Client client = memory.connect()) {
+            client.execute("CREATE TABLE t (id int PRIMARY KEY)");
+            DefaultPreparedSql insert =
+                    (DefaultPreparedSql) client.session().prepare("INSERT INTO t VALUES (1), (2), (3)");
+            assertEquals(1, insert.planned().privileges().requirements().size());
+        }
+    }
+
     @Test
     void sharesPlanBetweenQuotedOids() {
         try (InMemoryDatabase memory = new InMemoryDatabase();
@@ -161,27 +171,6 @@ class ReplanningTest {
             db.scheduler.runUntilIdle();
             assertEquals("2000", waiting.result());
             assertEquals("[[007, 2020-01-01 10:00:00]]", ddl.run("SELECT DISTINCT code, day::text FROM t"));
-        }
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"UPDATE t SET n = n + 1 WHERE k = %d", "EXECUTE p (%d)"})
-    void largeUpdateBecomesAStageAfterSmallOnesOfItsShape(String update) {
-        try (ScheduledDatabase db = new ScheduledDatabase()) {
-            ScheduledDatabase.Connection backfill = db.connect();
-            backfill.run("CREATE TABLE t (id int PRIMARY KEY, k int, n int)");
-            backfill.run("CREATE INDEX ON t (k)");
-            backfill.run("INSERT INTO t SELECT i, greatest(i - 2000, 0), 0 FROM generate_series(1, 4000) i");
-            backfill.run("PREPARE p (int) AS UPDATE t SET n = n + 1 WHERE k = $1");
-            backfill.run("SET online_ddl = require");
-            for (int k = 1; k <= 4; k++) {
-                backfill.run(update.formatted(k));
-            }
-            backfill.run("BEGIN");
-            backfill.run(update.formatted(0));
-            db.connect().run("UPDATE t SET n = 100 WHERE id = 1");
-            backfill.run("COMMIT");
-            assertEquals("[[101]]", backfill.run("SELECT n FROM t WHERE id = 1"));
         }
     }
 

@@ -50,7 +50,7 @@ import org.tarndb.storage.type.SqlType;
  * a full scan of one table, or a select list without FROM. Its methods return null for any other query.
  */
 public final class SimpleSelectPlanner {
-    // These estimates appear only in EXPLAIN output.
+    // These estimates are placeholders, because no other plan competes.
     private static final double FULL_SCAN_ESTIMATE = 1000;
     private static final double RANGE_SCAN_ESTIMATE = 100;
 
