@@ -93,7 +93,7 @@ final class SessionBackfills {
         List<Draw> draws = new ArrayList<>(0);
         DefaultSessionCatalog sequences = session.services().catalog();
         if (!transaction.isMigration() && !(isLarge && source != null && source.estimatedRows() > FEW_ROWS)) {
-            Result result = !prepared.planned().sizes().isEmpty() && isRepeatable()
+            Result result = isRepeatable() && (isLarge || isFirstRead(prepared.planned()))
                     ? writeFewRows(prepared, context, isLarge, () -> sequences.recordingDraws(draws, ordinary))
                     : writeAndRemember(prepared, context, ordinary);
             if (result != null) {
@@ -104,6 +104,16 @@ final class SessionBackfills {
         return draws.isEmpty()
                 ? stageOrWrite(prepared, context, ordinary)
                 : sequences.reusingDraws(draws, () -> stageOrWrite(prepared, context, ordinary));
+    }
+
+    /**
+     * Returns whether a statement is the first of its transaction to use a table. A later start of a migration would
+     * reject stale reads and release earlier row locks, which an ordinary transaction does not expect.
+     */
+    private boolean isFirstRead(PlannedStatement planned) {
+        return !planned.sizes().isEmpty()
+                && (transaction.commitsEachStatement()
+                        || !transaction.current().migration().hasOpenedData());
     }
 
     private Result stageOrWrite(DefaultPreparedSql prepared, StatementContext context, Supplier<Result> ordinary) {
@@ -159,10 +169,7 @@ final class SessionBackfills {
         }
     }
 
-    /**
-     * Runs a statement as usual, or undoes it and returns null once it turns out to be a backfill. The actual row counts
-     * decide, so a low estimate cannot make writers wait for the commit.
-     */
+    /** Runs a statement as usual, or undoes it and returns null once its actual row counts show a backfill. */
     private @Nullable Result writeFewRows(
             DefaultPreparedSql prepared, StatementContext context, boolean isLarge, Supplier<Result> ordinary) {
         Transaction current = transaction.commitsEachStatement() ? null : transaction.current();

@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
+import org.tarndb.parser.ast.expression.CurrentOf;
 import org.tarndb.parser.ast.statement.Delete;
 import org.tarndb.parser.ast.statement.DmlStatement;
 import org.tarndb.parser.ast.statement.Statement;
@@ -109,6 +110,7 @@ final class StagePlanner {
      * @throws BlockingRequiredException if these would not have the effect of the statement
      */
     List<Analysis> split(Statement statement, DefaultPreparedSql prepared, ReadView view) {
+        blockIf(usesCursor(bodyOf(statement)), "It depends on the position of a cursor.");
         Catalog catalog = view.catalog();
         TableDef table = partitionedTarget(statement, catalog);
         if (table == null) {
@@ -143,6 +145,11 @@ final class StagePlanner {
                     "The user does not own all partitions.");
         }
         return Lists.map(catalog.leavesOf(table), leaf -> new InPartition(statement, table, leaf.id()));
+    }
+
+    private static boolean usesCursor(Statement statement) {
+        return (statement instanceof Update update && update.where() instanceof CurrentOf)
+                || (statement instanceof Delete delete && delete.where() instanceof CurrentOf);
     }
 
     private static void blockIf(boolean condition, String reason) {

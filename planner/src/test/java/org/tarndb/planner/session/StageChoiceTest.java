@@ -61,6 +61,46 @@ class StageChoiceTest {
         }
     }
 
+    @Test
+    void rangeUpdateAcceptsAStaleEarlierRead() {
+        try (ScheduledDatabase db = new ScheduledDatabase()) {
+            ScheduledDatabase.Connection first = beginWithLargeTables(db);
+            first.run("SELECT n FROM t WHERE id = 1");
+            db.connect().run("UPDATE t SET n = 100 WHERE id = 2");
+            first.run("UPDATE t SET n = n + 1 WHERE id > 0");
+            first.run("COMMIT");
+            assertEquals("[[4100]]", first.run("SELECT sum(n) FROM t"));
+        }
+    }
+
+    @Test
+    void rangeUpdateKeepsTheLockOfAnEarlierVersionCheck() {
+        try (ScheduledDatabase db = new ScheduledDatabase()) {
+            ScheduledDatabase.Connection first = beginWithLargeTables(db);
+            first.run("UPDATE t SET n = 1 WHERE id = 1 AND n = 0");
+            first.run("UPDATE t SET n = n + 1 WHERE id > 1");
+            db.connect().startBlocked("UPDATE t SET n = 2 WHERE id = 1 AND n = 0");
+            first.run("COMMIT");
+            db.scheduler.runUntilIdle();
+            assertEquals("[[1]]", first.run("SELECT n FROM t WHERE id = 1"));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"UPDATE t SET n = 7, [[4007]]", "DELETE FROM t, [[3999]]"})
+    void writeThroughACursorIsNotAStage(String write, String expected) {
+        try (ScheduledDatabase db = new ScheduledDatabase()) {
+            ScheduledDatabase.Connection first = beginWithLargeTables(db);
+            first.run("SET online_ddl = prefer");
+            first.run("DECLARE c CURSOR FOR SELECT * FROM t FOR UPDATE");
+            first.run("FETCH c");
+            first.run(write + " WHERE CURRENT OF c");
+            first.run("UPDATE t SET n = n + 1");
+            first.run("COMMIT");
+            assertEquals(expected, first.run("SELECT sum(n) FROM t"));
+        }
+    }
+
     /** RETURNING prevents a stage, so the error shows which statements need one. */
     @Test
     void autoCommittedBatchRunsAsUsual() {
