@@ -162,6 +162,7 @@ final class ComparisonBinder {
     private Call apply(String operator, OutputColumn left, OutputColumn right) {
         ParameterTypes parameters = context.parameters();
         List<Expr> operands = Arrays.asList(parameters.refresh(left.expr()), parameters.refresh(right.expr()));
+        // BETWEEN and IN compare one parameter several times, and a generic plan must know if the types differ.
         if (left.expr() instanceof ParameterRef reused
                 && !reused.type().equals(operands.get(0).type())) {
             parameters.setTarget(reused.index(), right.expr().type());

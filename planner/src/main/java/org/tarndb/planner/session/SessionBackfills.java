@@ -93,7 +93,7 @@ final class SessionBackfills {
         List<Draw> draws = new ArrayList<>(0);
         DefaultSessionCatalog sequences = session.services().catalog();
         if (!transaction.isMigration() && !(isLarge && source != null && source.estimatedRows() > FEW_ROWS)) {
-            Result result = isRepeatable() && (isLarge || isFirstRead(prepared.planned()))
+            Result result = isRepeatable() && (isLarge || readsAlone(prepared.planned(), context))
                     ? writeFewRows(prepared, context, isLarge, () -> sequences.recordingDraws(draws, ordinary))
                     : writeAndRemember(prepared, context, ordinary);
             if (result != null) {
@@ -107,13 +107,11 @@ final class SessionBackfills {
     }
 
     /**
-     * Returns whether a statement is the first of its transaction to use a table. A later start of a migration would
-     * reject stale reads and release earlier row locks, which an ordinary transaction does not expect.
+     * Returns whether a statement reads a table and is a whole transaction. Only then may it become a stage despite a
+     * low estimate, because other statements could rely on their row locks and update counts.
      */
-    private boolean isFirstRead(PlannedStatement planned) {
-        return !planned.sizes().isEmpty()
-                && (transaction.commitsEachStatement()
-                        || !transaction.current().migration().hasOpenedData());
+    private boolean readsAlone(PlannedStatement planned, StatementContext context) {
+        return !planned.sizes().isEmpty() && context.isOutermost() && transaction.commitsEachStatement();
     }
 
     private Result stageOrWrite(DefaultPreparedSql prepared, StatementContext context, Supplier<Result> ordinary) {
@@ -151,13 +149,13 @@ final class SessionBackfills {
     }
 
     /** Runs a statement, and an action once it has written many rows and has read, or is expected to read, as many. */
-    private Result onManyRows(boolean readsMany, Runnable action, Supplier<Result> statement) {
+    private Result onManyRows(boolean isExpected, Runnable action, Supplier<Result> statement) {
         // An auto-committed batch of a manual backfill holds its locks briefly, and is much slower as a stage.
-        long limit = readsMany || !transaction.commitsEachStatement() ? BackfillPlanner.SMALL_ROWS : MAX_BATCH_ROWS;
+        long limit = isExpected ? BackfillPlanner.SMALL_ROWS : MAX_BATCH_ROWS;
         long readBefore = transaction.rowsRead();
         long[] rows = {0};
         transaction.migrationRules().setWriteObserver(() -> {
-            if (++rows[0] > limit && (readsMany || transaction.rowsRead() - readBefore > limit)) {
+            if (++rows[0] > limit && (isExpected || transaction.rowsRead() - readBefore > limit)) {
                 transaction.migrationRules().setWriteObserver(null);
                 action.run();
             }

@@ -2,6 +2,7 @@ package org.tarndb.planner.session;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,53 +31,57 @@ class StageChoiceTest {
         }
     }
 
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-            UPDATE t SET n = n + 1 WHERE id > 0                                      | t | [[101]]
-            UPDATE t SET n = n + 1 WHERE id BETWEEN 1 AND 1001                       | t | [[101]]
-            UPDATE t SET n = n + 1 WHERE id BETWEEN (SELECT 1) AND (SELECT max(1500)) | t | [[101]]
-            UPDATE p SET n = n + 1 WHERE id BETWEEN (SELECT 1) AND (SELECT max(1500)) | p | [[101]]
-            UPDATE t SET n = n + 1 WHERE tags @> '{1}'                               | t | [[101]]
-            DELETE FROM t WHERE id < 1500                                            | t | []
-            """)
-    void largeStatementBecomesAStageWhateverItsEstimate(String sql, String table, String expected) {
-        try (ScheduledDatabase db = new ScheduledDatabase()) {
-            ScheduledDatabase.Connection backfill = beginWithLargeTables(db);
-            backfill.run(sql);
-            db.connect().run("UPDATE " + table + " SET n = 100 WHERE id = 1");
-            backfill.run("COMMIT");
-            assertEquals(expected, backfill.run("SELECT n FROM " + table + " WHERE id = 1"));
+    /** RETURNING prevents a stage, so the error shows which statements need one. */
+    @Test
+    void largeAutoCommittedStatementNeedsAStageWhateverItsEstimate() {
+        try (InMemoryDatabase memory = new InMemoryDatabase();
+                Client client = memory.connect()) {
+            client.execute("CREATE TABLE t (id int PRIMARY KEY, n int)");
+            client.execute("CREATE TABLE p (id int PRIMARY KEY, n int) PARTITION BY RANGE (id)");
+            client.execute("CREATE TABLE rest PARTITION OF p DEFAULT");
+            client.execute("INSERT INTO t SELECT i, 0 FROM generate_series(1, 10001) i");
+            client.execute("INSERT INTO p TABLE t");
+            client.execute("SET online_ddl = require");
+            client.text("UPDATE t SET n = n + 1 WHERE id > 1 RETURNING n"); // A batch of 10,000 rows runs as usual.
+            for (String sql : List.of(
+                    "UPDATE t SET n = n + 1 WHERE id > 0",
+                    "DELETE FROM p WHERE id BETWEEN (SELECT 1) AND (SELECT max(10001))")) {
+                assertEquals("error 0A000", client.outcome(sql + " RETURNING n"), sql);
+                assertEquals("10001", client.outcome(sql), sql);
+            }
+            assertEquals("[[20001, 0]]", client.text("SELECT sum(n), (SELECT count(*) FROM p) FROM t"));
         }
     }
 
     @Test
-    void shortRangeKeepsItsRowLocks() {
+    void rangeUpdateKeepsTheLockOfALaterVersionCheck() {
         try (ScheduledDatabase db = new ScheduledDatabase()) {
-            ScheduledDatabase.Connection first = beginWithLargeTables(db);
-            first.run("UPDATE t SET n = n + 1 WHERE id BETWEEN 1 AND 1000");
-            db.connect().startBlocked("UPDATE t SET n = 100 WHERE id = 1");
+            ScheduledDatabase.Connection first = beginWithLargeTable(db);
+            first.run("UPDATE t SET n = n + 1 WHERE id > 1");
+            first.run("UPDATE t SET n = 1 WHERE id = 1 AND n = 0");
+            db.connect().startBlocked("UPDATE t SET n = 2 WHERE id = 1 AND n = 0");
             first.run("COMMIT");
             db.scheduler.runUntilIdle();
-            assertEquals("[[100]]", first.run("SELECT n FROM t WHERE id = 1"));
+            assertEquals("[[1]]", first.run("SELECT n FROM t WHERE id = 1"));
         }
     }
 
     @Test
     void rangeUpdateAcceptsAStaleEarlierRead() {
         try (ScheduledDatabase db = new ScheduledDatabase()) {
-            ScheduledDatabase.Connection first = beginWithLargeTables(db);
+            ScheduledDatabase.Connection first = beginWithLargeTable(db);
             first.run("SELECT n FROM t WHERE id = 1");
             db.connect().run("UPDATE t SET n = 100 WHERE id = 2");
             first.run("UPDATE t SET n = n + 1 WHERE id > 0");
             first.run("COMMIT");
-            assertEquals("[[4100]]", first.run("SELECT sum(n) FROM t"));
+            assertEquals("[[11100]]", first.run("SELECT sum(n) FROM t"));
         }
     }
 
     @Test
     void rangeUpdateKeepsTheLockOfAnEarlierVersionCheck() {
         try (ScheduledDatabase db = new ScheduledDatabase()) {
-            ScheduledDatabase.Connection first = beginWithLargeTables(db);
+            ScheduledDatabase.Connection first = beginWithLargeTable(db);
             first.run("UPDATE t SET n = 1 WHERE id = 1 AND n = 0");
             first.run("UPDATE t SET n = n + 1 WHERE id > 1");
             db.connect().startBlocked("UPDATE t SET n = 2 WHERE id = 1 AND n = 0");
@@ -87,10 +92,10 @@ class StageChoiceTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"UPDATE t SET n = 7, [[4007]]", "DELETE FROM t, [[3999]]"})
+    @CsvSource({"UPDATE t SET n = 7, [[11007]]", "DELETE FROM t, [[10999]]"})
     void writeThroughACursorIsNotAStage(String write, String expected) {
         try (ScheduledDatabase db = new ScheduledDatabase()) {
-            ScheduledDatabase.Connection first = beginWithLargeTables(db);
+            ScheduledDatabase.Connection first = beginWithLargeTable(db);
             first.run("SET online_ddl = prefer");
             first.run("DECLARE c CURSOR FOR SELECT * FROM t FOR UPDATE");
             first.run("FETCH c");
@@ -101,29 +106,10 @@ class StageChoiceTest {
         }
     }
 
-    /** RETURNING prevents a stage, so the error shows which statements need one. */
-    @Test
-    void autoCommittedBatchRunsAsUsual() {
-        try (InMemoryDatabase memory = new InMemoryDatabase();
-                Client client = memory.connect()) {
-            client.execute("CREATE TABLE t (id int PRIMARY KEY, n int)");
-            client.execute("INSERT INTO t SELECT i, 0 FROM generate_series(1, 10001) i");
-            client.execute("SET online_ddl = require");
-            client.text("UPDATE t SET n = n + 1 WHERE id > 1 RETURNING n");
-            assertEquals("error 0A000", client.outcome("UPDATE t SET n = n + 1 WHERE id > 0 RETURNING n"));
-            assertEquals("10001", client.outcome("UPDATE t SET n = n + 1 WHERE id > 0"));
-            assertEquals("[[20001]]", client.text("SELECT sum(n) FROM t"));
-        }
-    }
-
-    private static ScheduledDatabase.Connection beginWithLargeTables(ScheduledDatabase db) {
+    private static ScheduledDatabase.Connection beginWithLargeTable(ScheduledDatabase db) {
         ScheduledDatabase.Connection connection = db.connect();
-        connection.run("CREATE TABLE t (id int PRIMARY KEY, n int, tags int[])");
-        connection.run("CREATE INDEX ON t USING gin (tags)");
-        connection.run("CREATE TABLE p (id int PRIMARY KEY, n int) PARTITION BY RANGE (id)");
-        connection.run("CREATE TABLE rest PARTITION OF p DEFAULT");
-        connection.run("INSERT INTO t SELECT i, 0, ARRAY[1 + i / 1100] FROM generate_series(1, 4000) i");
-        connection.run("INSERT INTO p SELECT id, n FROM t");
+        connection.run("CREATE TABLE t (id int PRIMARY KEY, n int)");
+        connection.run("INSERT INTO t SELECT i, 0 FROM generate_series(1, 11000) i");
         connection.run("SET online_ddl = require");
         connection.run("BEGIN");
         return connection;

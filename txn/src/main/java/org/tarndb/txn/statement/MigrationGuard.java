@@ -555,16 +555,6 @@ public final class MigrationGuard implements VersionReadView.Guard {
         return owner != null && find(tableId) != null;
     }
 
-    /** Returns whether the transaction has opened a table or a sequence. */
-    public boolean hasOpenedData() {
-        for (Read read = reads; read != null; read = read.older) {
-            if (hasData(read.object)) {
-                return true;
-            }
-        }
-        return false;
-    }
-
     /** Returns an action that forgets the reads from now on. Their statements must have been undone. */
     public Runnable markReads() {
         Read before = reads;

@@ -50,7 +50,7 @@ import org.tarndb.storage.type.SqlType;
  * a full scan of one table, or a select list without FROM. Its methods return null for any other query.
  */
 public final class SimpleSelectPlanner {
-    // These estimates are placeholders, because no other plan competes.
+    // No other plan competes, but SessionBackfills treats a range with this estimate as a small statement.
     private static final double FULL_SCAN_ESTIMATE = 1000;
     private static final double RANGE_SCAN_ESTIMATE = 100;
 
