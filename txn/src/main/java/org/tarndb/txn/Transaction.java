@@ -409,8 +409,20 @@ public final class Transaction {
                 || ForeignKeyEnforcer.hasDeferredReferences(state.changes(), table);
     }
 
-    public boolean hasStages() {
-        return !state.deferred().stages().isEmpty();
+    public int stageCount() {
+        return state.deferred().stages().size();
+    }
+
+    /**
+     * Records that the client has received the update count of the latest statement. Unless the transaction changes the
+     * schema, the cut-over validates the count of a {@link org.tarndb.txn.backfill.ConditionalWrite}.
+     *
+     * @param stagesBefore the {@link #stageCount} before that statement
+     */
+    public void onCountReported(int stagesBefore, long rows) {
+        if (stageCount() > stagesBefore) {
+            online().backfills().onCountReported(stagesBefore, rows);
+        }
     }
 
     /** Returns a number that changes whenever the transaction reads a table, writes, or uses a savepoint. */

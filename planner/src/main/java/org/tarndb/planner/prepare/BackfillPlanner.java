@@ -46,6 +46,7 @@ import org.tarndb.planner.expr.Subquery;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.RowConversion;
 import org.tarndb.storage.catalog.TableDef;
@@ -157,7 +158,25 @@ public final class BackfillPlanner {
                 plan.operation() != Operation.INSERT && sources.size() == 1 && isOneScan(plan.operators()),
                 !hasTrigger && isDeterministic(),
                 isPruned,
+                namesRows(),
                 body);
+    }
+
+    private boolean namesRows() {
+        if (plan.operation() == Operation.INSERT) {
+            return links.references().isEmpty() && isCheap();
+        }
+        List<Integer> fixed = links.references().get(0).filters.stream()
+                .filter(BackfillPlanner::isConstantKey)
+                .flatMap(filter -> Exprs.children(filter).stream())
+                .map(operand -> operand instanceof CastExpr cast ? cast.operand() : operand)
+                .filter(ColumnRef.class::isInstance)
+                .map(column -> ((ColumnRef) column).index())
+                .toList();
+        return (target.hasPrimaryKey() && fixed.containsAll(target.primaryKey()))
+                || target.indexes().stream()
+                        .filter(index -> index.unique() && index.coversAllRows())
+                        .anyMatch(index -> fixed.containsAll(Lists.map(index.columns(), IndexColumn::ordinal)));
     }
 
     private boolean isDeterministic() {
@@ -415,7 +434,8 @@ public final class BackfillPlanner {
             }
             if (!reference.isOptional
                     && !linked.contains(reference)
-                    && (reference.extent != Extent.MATCHES || hasConstantKey(reference))) {
+                    && (reference.extent != Extent.MATCHES
+                            || reference.filters.stream().anyMatch(BackfillPlanner::isConstantKey))) {
                 DataStatement.Link filter =
                         new RowLink(reference.table, reference.filters, List.of(), null, true, false);
                 add(
@@ -478,12 +498,11 @@ public final class BackfillPlanner {
         return scan.bounds().isAll() ? rows : Math.min(rows, scan.estimatedRows());
     }
 
-    private static boolean hasConstantKey(Reference reference) {
-        return reference.filters.stream()
-                .anyMatch(filter -> filter instanceof InSet
-                        || (filter instanceof Call call
-                                && call.function() == Intrinsic.EQUAL
-                                && !call.arguments().stream().allMatch(Exprs::usesColumns)));
+    private static boolean isConstantKey(Expr filter) {
+        return filter instanceof InSet
+                || (filter instanceof Call call
+                        && call.function() == Intrinsic.EQUAL
+                        && !call.arguments().stream().allMatch(Exprs::usesColumns));
     }
 
     private void linkChildren(int position) {

@@ -95,7 +95,7 @@ final class MigrationRules {
                     "It scans " + scanned.describe() + " after a schema change in the same transaction.");
         }
         session.openDefinitions(planned, false, cancellation);
-        if (transaction.hasStages()
+        if (transaction.stageCount() > 0
                 && SessionBackfills.relatedTableIds(planned).anyMatch(transaction.deferredObjectIds()::contains)) {
             transaction.cutOver(cancellation);
         }

@@ -10,11 +10,14 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.Result;
 import org.tarndb.planner.exec.statement.StatementContext;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.session.DefaultSessionCatalog.Draw;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.Savepoint;
 import org.tarndb.txn.Transaction;
+import org.tarndb.txn.backfill.ConditionalWrite;
+import org.tarndb.txn.statement.MigrationGuard.ReadMark;
 
 /**
  * The latest consecutive small writes of a transaction under {@code online_ddl}. If a migration starts next, they run
@@ -23,9 +26,28 @@ import org.tarndb.txn.Transaction;
 final class RecentWrites {
     private static final int MAX_WRITES = 200;
 
-    /** An execution of a data statement. */
+    private static final long NOT_REPORTED = -1;
+
+    /** An execution of a data statement, with the update count that the client has received, or {@link #NOT_REPORTED}. */
     private record Write(
-            DefaultPreparedSql prepared, Parameters parameters, Consumer<Runnable> settings, List<Draw> draws) {}
+            DefaultPreparedSql prepared,
+            Parameters parameters,
+            Consumer<Runnable> settings,
+            List<Draw> draws,
+            long count) {}
+
+    /** A position in a transaction. */
+    record Mark(Transaction transaction, Savepoint savepoint, ReadMark reads) {
+        Mark(Transaction transaction) {
+            this(transaction, transaction.savepoint(), transaction.migration().markReads());
+        }
+
+        /** Undoes the later statements, and forgets their reads. */
+        void undo() {
+            transaction.rollbackTo(savepoint);
+            reads.forgetLater();
+        }
+    }
 
     private final DefaultSession session;
     private final StatementExecutor executor;
@@ -33,7 +55,7 @@ final class RecentWrites {
     private final List<Write> latest = new ArrayList<>();
 
     private @Nullable Transaction owner;
-    private @Nullable Runnable undo;
+    private @Nullable Mark start;
     /** The transaction's {@link Transaction#progress} after the latest write. */
     private long progress;
 
@@ -49,27 +71,31 @@ final class RecentWrites {
         if (!areLastActivity() || current != owner || latest.size() == MAX_WRITES) {
             latest.clear();
             owner = current;
-            undo = markUndo(current);
+            start = new Mark(current);
         }
         long effects = current.lastingEffects();
         progress = -1;
         List<Draw> draws = new ArrayList<>();
         Result result = session.services().catalog().recordingDraws(draws, ordinary);
         if (current.lastingEffects() == effects) {
-            latest.add(new Write(prepared, context.parameters().copy(), stages.userAndSettings(), draws));
+            long count = context.isOutermost() ? result.updateCount() : NOT_REPORTED;
+            latest.add(new Write(prepared, context.parameters().copy(), stages.userAndSettings(), draws, count));
             markLastActivity();
         }
         return result;
     }
 
-    /** Returns an action that undoes the statements from now on, and forgets their reads. */
-    static Runnable markUndo(Transaction current) {
-        Savepoint start = current.savepoint();
-        Runnable forgetReads = current.migration().markReads();
-        return () -> {
-            current.rollbackTo(start);
-            forgetReads.run();
-        };
+    /** Returns the position before the writes, or null unless they can all run as stages. */
+    @Nullable
+    Mark startIfRepeatable(StatementContext context) {
+        for (Write write : latest) {
+            // As in PostgreSQL, pending checks must keep DDL from altering their table.
+            if (Lists.anyMatch(write.prepared.planned().targets(), Objects.requireNonNull(owner)::hasDeferredReferences)
+                    || stages.blockingReason(write.prepared, write.parameters, context) != null) {
+                return null;
+            }
+        }
+        return start;
     }
 
     /** Returns whether the transaction has done nothing since the writes. */
@@ -105,33 +131,16 @@ final class RecentWrites {
             return;
         }
         List<Write> writes = List.copyOf(latest);
-        Runnable undoWrites = Objects.requireNonNull(undo);
+        Mark first = startsMigration.getAsBoolean() ? startIfRepeatable(context) : null;
         latest.clear();
         owner = null;
-        // As in PostgreSQL, pending checks must keep DDL from altering their table.
-        if (!startsMigration.getAsBoolean()
-                || writes.stream()
-                        .flatMap(write -> write.prepared.planned().targets().stream())
-                        .anyMatch(current::hasDeferredReferences)
-                || !writes.stream()
-                        .allMatch(write -> stages.blockingReason(write.prepared, write.parameters, context) == null)) {
+        if (first == null) {
             return;
         }
-        undoWrites.run();
+        first.undo();
         try {
             current.startMigration(context.cancellation());
-            writes.forEach(write -> write.settings.accept(() -> session.services()
-                    .catalog()
-                    .reusingDraws(
-                            write.draws,
-                            () -> executor.execute(
-                                    write.prepared,
-                                    write.parameters,
-                                    StatementExecutor.NO_TIMEOUT,
-                                    context.cancellation(),
-                                    StatementExecutor.Mode.NORMAL,
-                                    context,
-                                    0))));
+            writes.forEach(write -> write.settings.accept(() -> repeat(write, current, context)));
         } catch (TarnException e) {
             // The client believes that these statements have succeeded, so the transaction cannot continue.
             current.rollback();
@@ -143,6 +152,30 @@ final class RecentWrites {
                                     e)
                             .withDetail(e.primaryMessage() + ".")
                             .withHint("Retry the transaction.");
+        }
+    }
+
+    private void repeat(Write write, Transaction current, StatementContext context) {
+        int stagesBefore = current.stageCount();
+        Supplier<Result> statement = () -> executor.execute(
+                write.prepared,
+                write.parameters,
+                StatementExecutor.NO_TIMEOUT,
+                context.cancellation(),
+                StatementExecutor.Mode.NORMAL,
+                context,
+                0);
+        long count = session.services()
+                .catalog()
+                .reusingDraws(write.draws, statement)
+                .updateCount();
+        if (write.count == 1 && count == 0) {
+            // The write may have claimed the right to run this migration, and another transaction has now won it.
+            throw ConditionalWrite.countChanged(
+                    write.prepared.planned().targets().get(0), write.count, count);
+        }
+        if (write.count != NOT_REPORTED) {
+            current.onCountReported(stagesBefore, write.count);
         }
     }
 }

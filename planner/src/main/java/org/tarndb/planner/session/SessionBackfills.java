@@ -30,8 +30,10 @@ import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.prepare.BackfillPlanner;
 import org.tarndb.planner.prepare.PlannedStatement;
 import org.tarndb.planner.session.DefaultSessionCatalog.Draw;
+import org.tarndb.planner.session.RecentWrites.Mark;
 import org.tarndb.planner.session.StagePlanner.Analysis;
 import org.tarndb.storage.catalog.ForeignKeyDef;
+import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -55,7 +57,7 @@ final class SessionBackfills {
     /** The estimated number of changed rows up to which a statement first runs as usual, however many it reads. */
     private static final int FEW_ROWS = 100;
 
-    /** The number of rows up to which an auto-committed statement with a low estimate runs as usual. */
+    /** The number of rows up to which a statement with a low estimate runs as usual. */
     private static final long MAX_BATCH_ROWS = 10_000;
 
     private static final Pattern DDL = Pattern.compile("(?i)\\b(alter|create|drop)\\s+(table|index|unique|type)\\b");
@@ -93,7 +95,7 @@ final class SessionBackfills {
         List<Draw> draws = new ArrayList<>(0);
         DefaultSessionCatalog sequences = session.services().catalog();
         if (!transaction.isMigration() && !(isLarge && source != null && source.estimatedRows() > FEW_ROWS)) {
-            Result result = isRepeatable() && (isLarge || readsAlone(prepared.planned(), context))
+            Result result = isRepeatable() && !prepared.planned().sizes().isEmpty()
                     ? writeFewRows(prepared, context, isLarge, () -> sequences.recordingDraws(draws, ordinary))
                     : writeAndRemember(prepared, context, ordinary);
             if (result != null) {
@@ -106,21 +108,19 @@ final class SessionBackfills {
                 : sequences.reusingDraws(draws, () -> stageOrWrite(prepared, context, ordinary));
     }
 
-    /**
-     * Returns whether a statement reads a table and is a whole transaction. Only then may it become a stage despite a
-     * low estimate, because other statements could rely on their row locks and update counts.
-     */
-    private boolean readsAlone(PlannedStatement planned, StatementContext context) {
-        return !planned.sizes().isEmpty() && context.isOutermost() && transaction.commitsEachStatement();
-    }
-
     private Result stageOrWrite(DefaultPreparedSql prepared, StatementContext context, Supplier<Result> ordinary) {
         try (Pin pin = session.engine().database().stores().pin()) {
             session.preparer().revalidate(prepared, transaction.view(), context);
         }
         try {
             if (needsStage(prepared.planned())) {
-                return Result.ofCount(stage(prepared.parsed().statement(), prepared, context));
+                Transaction open = transaction.commitsEachStatement() ? null : transaction.current();
+                int stagesBefore = open == null ? 0 : open.stageCount();
+                long count = stage(prepared.parsed().statement(), prepared, context);
+                if (open != null && context.isOutermost()) {
+                    open.onCountReported(stagesBefore, count);
+                }
+                return Result.ofCount(count);
             }
         } catch (BlockingRequiredException e) {
             if (isRequired() && transaction.isMigration()) {
@@ -150,7 +150,7 @@ final class SessionBackfills {
 
     /** Runs a statement, and an action once it has written many rows and has read, or is expected to read, as many. */
     private Result onManyRows(boolean isExpected, Runnable action, Supplier<Result> statement) {
-        // An auto-committed batch of a manual backfill holds its locks briefly, and is much slower as a stage.
+        // A batch of a manual backfill holds its locks briefly, and is much slower as a stage.
         long limit = isExpected ? BackfillPlanner.SMALL_ROWS : MAX_BATCH_ROWS;
         long readBefore = transaction.rowsRead();
         long[] rows = {0};
@@ -171,13 +171,18 @@ final class SessionBackfills {
     private @Nullable Result writeFewRows(
             DefaultPreparedSql prepared, StatementContext context, boolean isLarge, Supplier<Result> ordinary) {
         Transaction current = transaction.commitsEachStatement() ? null : transaction.current();
-        Runnable undo = current == null ? () -> {} : recent.runIgnored(() -> RecentWrites.markUndo(current));
+        Mark start = current == null ? null : recent.runIgnored(() -> new Mark(current));
         boolean followsWrites = recent.areLastActivity();
         Runnable check = () -> {
             if (!isLarge && !canBeLarge(prepared.planned())) {
                 return;
             }
             String reason = stages.blockingReason(prepared, context.parameters(), context);
+            if (reason == null && !isLarge && start != null) {
+                Mark first = followsWrites ? recent.startIfRepeatable(context) : null;
+                SchemaObject used = (first != null ? first : start).reads().findConflict(tableIds(prepared));
+                reason = used == null ? null : "The transaction has already used " + used.describe() + ".";
+            }
             if (reason == null) {
                 throw new BlockingRequiredException("The statement writes many rows.");
             }
@@ -188,7 +193,9 @@ final class SessionBackfills {
         try {
             return onManyRows(isLarge, check, () -> writeAndRemember(prepared, context, ordinary));
         } catch (BlockingRequiredException e) {
-            undo.run();
+            if (start != null) {
+                start.undo();
+            }
             if (followsWrites) {
                 recent.markLastActivity();
             }

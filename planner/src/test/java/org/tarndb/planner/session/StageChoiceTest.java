@@ -7,6 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.tarndb.storage.error.ErrorCode;
 
 /** The choice of the data statements that start a migration. A writer need not wait for a stage. */
 class StageChoiceTest {
@@ -53,41 +54,33 @@ class StageChoiceTest {
         }
     }
 
-    @Test
-    void rangeUpdateKeepsTheLockOfALaterVersionCheck() {
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"UPDATE t SET n = n + 1 WHERE id > 0", "DO $$ BEGIN UPDATE t SET n = n + 1 WHERE id > 0; END $$"
+            })
+    void lowEstimateInATransactionBlockDoesNotBlockWriters(String update) {
         try (ScheduledDatabase db = new ScheduledDatabase()) {
             ScheduledDatabase.Connection first = beginWithLargeTable(db);
-            first.run("UPDATE t SET n = n + 1 WHERE id > 1");
-            first.run("UPDATE t SET n = 1 WHERE id = 1 AND n = 0");
-            db.connect().startBlocked("UPDATE t SET n = 2 WHERE id = 1 AND n = 0");
-            first.run("COMMIT");
-            db.scheduler.runUntilIdle();
-            assertEquals("[[1]]", first.run("SELECT n FROM t WHERE id = 1"));
-        }
-    }
-
-    @Test
-    void rangeUpdateAcceptsAStaleEarlierRead() {
-        try (ScheduledDatabase db = new ScheduledDatabase()) {
-            ScheduledDatabase.Connection first = beginWithLargeTable(db);
-            first.run("SELECT n FROM t WHERE id = 1");
+            first.run(update);
             db.connect().run("UPDATE t SET n = 100 WHERE id = 2");
-            first.run("UPDATE t SET n = n + 1 WHERE id > 0");
             first.run("COMMIT");
             assertEquals("[[11100]]", first.run("SELECT sum(n) FROM t"));
         }
     }
 
     @Test
-    void rangeUpdateKeepsTheLockOfAnEarlierVersionCheck() {
+    void rangeUpdateAfterAStaleReadRunsAsUsual() {
         try (ScheduledDatabase db = new ScheduledDatabase()) {
             ScheduledDatabase.Connection first = beginWithLargeTable(db);
-            first.run("UPDATE t SET n = 1 WHERE id = 1 AND n = 0");
-            first.run("UPDATE t SET n = n + 1 WHERE id > 1");
-            db.connect().startBlocked("UPDATE t SET n = 2 WHERE id = 1 AND n = 0");
+            first.run("SELECT n FROM t WHERE id = 1");
+            db.connect().run("UPDATE t SET n = 100 WHERE id = 2");
+            first.run("SAVEPOINT s");
+            first.fails(ErrorCode.FEATURE_NOT_SUPPORTED, "UPDATE t SET n = n + 1 WHERE id > 0");
+            first.run("ROLLBACK TO s");
+            first.run("SET online_ddl = prefer");
+            first.run("UPDATE t SET n = n + 1 WHERE id > 0");
             first.run("COMMIT");
-            db.scheduler.runUntilIdle();
-            assertEquals("[[1]]", first.run("SELECT n FROM t WHERE id = 1"));
+            assertEquals("[[11100]]", first.run("SELECT sum(n) FROM t"));
         }
     }
 

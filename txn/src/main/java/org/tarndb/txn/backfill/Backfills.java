@@ -289,6 +289,16 @@ public final class Backfills {
         return stage.writtenRows();
     }
 
+    /** Records that the client has received the update count of the stages from a position on. */
+    public void onCountReported(int firstStage, long rows) {
+        List<DeferredStage> stages = transaction.deferred().stages();
+        List<DataStage> parts = stages.subList(firstStage, stages.size()).stream()
+                .filter(DataStage.class::isInstance)
+                .map(DataStage.class::cast)
+                .toList();
+        parts.get(0).conditional = ConditionalWrite.of(parts, rows);
+    }
+
     private void requireRoomForStage(DdlRecorder recorder) {
         long fitting = transaction.context().memory.limitBytes() / STAGE_BYTES;
         long limit = Math.max(MIN_STAGE_LIMIT, Math.min(MAX_STAGES, fitting));
@@ -571,6 +581,13 @@ public final class Backfills {
             return () -> {};
         }
         Round round = round(statement, false);
+        if (!transaction.migration().hasChangedSchema()) { // M2 lets the counts of a schema migration go stale.
+            for (Stage stage : stages()) {
+                if (stage instanceof DataStage data && data.conditional != null) {
+                    data.conditional.validate();
+                }
+            }
+        }
         List<StagedTable> synced = sync(round);
         transaction.migration().onStagesFinished(statement);
         return () -> synced.forEach(table -> table.adopt(round));

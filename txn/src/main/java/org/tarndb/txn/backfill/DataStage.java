@@ -62,10 +62,16 @@ final class DataStage extends Stage {
     private Map<Long, TableVersion> lastInputs = Map.of();
 
     private @Nullable TableVersion result;
-    /** For INSERT, the hash of each unit followed by the key of a row that it has written. Null until it is needed. */
+    /** Whether the stage keeps the keys of the rows that it writes. A large UPDATE or DELETE does not need them. */
+    private boolean keepsKeys;
+    /** Those keys, each after the hash of its {@linkplain #unitOf unit}. Null until they are needed. */
     private @Nullable SortedStore written;
     /** The rows of the last complete run, from which {@link #written} is derived. */
-    private SortedStore insertedRows = SortedStore.empty();
+    private SortedStore lastRunRows = SortedStore.empty();
+
+    /** The statement if its count needs validation. Only the stage of its first partition has it. */
+    @Nullable
+    ConditionalWrite conditional;
 
     private long count;
     /** The counts of the latest run of the plan. */
@@ -121,6 +127,23 @@ final class DataStage extends Stage {
     @Override
     long writtenRows() {
         return count;
+    }
+
+    TableDef target() {
+        return target;
+    }
+
+    boolean isSmall() {
+        return isSmall;
+    }
+
+    boolean namesRows() {
+        return statement.namesRows();
+    }
+
+    /** Returns the number of rows that the result changes. The statement must have started small, or name its rows. */
+    long changedRows() {
+        return (written != null ? written : lastRunRows).size();
     }
 
     @Override
@@ -220,11 +243,12 @@ final class DataStage extends Stage {
         isNearInput = follows || (isSmall && result == null);
         if (result == null) {
             result = fresh;
+            keepsKeys = inserts || isSmall || namesRows();
         } else {
             result = follows ? keepStamps(round, result, fresh, changed) : keepUnchanged(round, result, fresh, changed);
         }
 
-        insertedRows = inserts ? changed : SortedStore.empty();
+        lastRunRows = keepsKeys ? changed : SortedStore.empty();
         written = null;
         count = restored.size() + lastCounts.affected();
     }
@@ -323,12 +347,13 @@ final class DataStage extends Stage {
     private SortedStore written(Round round) {
         if (written == null) {
             TableVersion data = Objects.requireNonNull(result);
-            written = LinkIndex.entriesOf(round, insertedRows, row -> unitOf(data, row));
-            insertedRows = SortedStore.empty();
+            written = LinkIndex.entriesOf(round, lastRunRows, row -> unitOf(data, row));
+            lastRunRows = SortedStore.empty();
         }
         return written;
     }
 
+    /** Returns the unit of an inserted row, or nothing for any other row. */
     private byte[] unitOf(TableVersion data, byte[] row) {
         LinkIndex unit = ownIndexes.get(0);
         return unit == null ? EMPTY : Objects.requireNonNull(unit.valueOf(data, row));
@@ -501,6 +526,10 @@ final class DataStage extends Stage {
         isNearInput = true;
     }
 
+    private static byte[] entryOf(byte[] unit, byte[] rowKey) {
+        return IndexEntries.join(LinkIndex.hash(unit), rowKey);
+    }
+
     /** Returns the row key in an entry of {@link #written}. */
     private static byte[] rowKeyOf(byte[] entry) {
         return Arrays.copyOfRange(entry, Long.BYTES, entry.length);
@@ -529,11 +558,14 @@ final class DataStage extends Stage {
         void undo(byte[] unit) {
             if (!inserts) {
                 rows.copy(target, input, unit);
+                if (!oldUnitRows.isEmpty() && oldUnitRows.get(entryOf(EMPTY, unit)) != null) {
+                    unitRows.remove(entryOf(EMPTY, unit));
+                }
                 return;
             }
             for (byte[] key : keysOf(unit, Integer.MAX_VALUE)) {
                 rows.copy(target, input, key);
-                unitRows.remove(IndexEntries.join(LinkIndex.hash(unit), key));
+                unitRows.remove(entryOf(unit, key));
             }
         }
 
@@ -573,6 +605,7 @@ final class DataStage extends Stage {
             round.forEach(changed.changesOf(target.id()), (key, row) -> {
                 if (!inserts) {
                     rows.put(key, row == WriteSet.DELETED ? null : Round.attach(target, slice, row));
+                    keepKey(EMPTY, key);
                 } else if (units.contains(unitOf(slice, row))) {
                     insert(slice, key, row);
                 }
@@ -600,8 +633,14 @@ final class DataStage extends Stage {
                 }
             }
             rows.put(key, row);
-            unitRows.put(IndexEntries.join(LinkIndex.hash(unit), key), SortedStore.NO_VALUE);
-            unitRows = round.sorts().spillIfLarge(unitRows, LinkIndex.space(round), round::throwIfCancelled);
+            keepKey(unit, key);
+        }
+
+        private void keepKey(byte[] unit, byte[] key) {
+            if (keepsKeys) {
+                unitRows.put(entryOf(unit, key), SortedStore.NO_VALUE);
+                unitRows = round.sorts().spillIfLarge(unitRows, LinkIndex.space(round), round::throwIfCancelled);
+            }
         }
 
         /** Returns tables with the rows that some units need. */

@@ -22,6 +22,7 @@ import org.tarndb.storage.catalog.TableDef;
  *     {@link org.tarndb.txn.statement.ScanGate}
  * @param isDeterministic whether the same inputs always yield the same rows and row keys
  * @param isPruned whether the target is a partition whose bounds exclude every row that could match
+ * @param namesRows whether the statement lists its rows, by a unique key or by their values
  * @param body runs the statement in its transaction
  */
 public record DataStatement(
@@ -32,6 +33,7 @@ public record DataStatement(
         boolean isOneScan,
         boolean isDeterministic,
         boolean isPruned,
+        boolean namesRows,
         Supplier<Counts> body) {
     /** The kind of statement. */
     public enum Kind {

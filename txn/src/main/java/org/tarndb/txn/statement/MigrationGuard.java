@@ -1,6 +1,7 @@
 package org.tarndb.txn.statement;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -81,6 +82,10 @@ public final class MigrationGuard implements VersionReadView.Guard {
         final List<SequenceCopy> sequenceCopies = new ArrayList<>();
         /** The sequences from which repairs may draw values. */
         final Set<Long> stageSequenceIds = new HashSet<>();
+
+        /** The first change to a shared object. It may have been undone. */
+        @Nullable
+        CatalogChange firstChange;
 
         @Nullable
         RunningStatement latestDdl;
@@ -198,14 +203,23 @@ public final class MigrationGuard implements VersionReadView.Guard {
 
     /** Reports a change to the catalog. */
     void beforeChange(CatalogChange change, RunningStatement statement) {
-        if (!enabled || owner != null) {
+        if (owner == null ? !enabled : hasChangedSchema()) {
             return;
         }
         if (change.isTemporary(statement.catalog())) {
-            statement.onTemporaryObject();
+            if (owner == null) {
+                statement.onTemporaryObject();
+            }
         } else {
             beforeLock(statement.cancellation());
+            ddl().firstChange = change;
         }
+    }
+
+    /** Returns whether the migration has changed the definition of a shared object. */
+    public boolean hasChangedSchema() {
+        CatalogChange first = ddl().firstChange;
+        return first != null && hasChange(change -> change == first);
     }
 
     /** Reports that DDL is about to lock a shared object, or to defer that lock, even if it then changes nothing. */
@@ -555,10 +569,31 @@ public final class MigrationGuard implements VersionReadView.Guard {
         return owner != null && find(tableId) != null;
     }
 
-    /** Returns an action that forgets the reads from now on. Their statements must have been undone. */
-    public Runnable markReads() {
-        Read before = reads;
-        return () -> reads = before;
+    public ReadMark markReads() {
+        return new ReadMark();
+    }
+
+    /** A position in the transaction's reads. */
+    public final class ReadMark {
+        private final @Nullable Read earlier = reads;
+
+        private ReadMark() {}
+
+        /** Forgets the later reads. Their statements must have been undone. */
+        public void forgetLater() {
+            reads = earlier;
+        }
+
+        /** Returns an earlier read that would fail a new migration, or make it lock one of some tables, or else null. */
+        public @Nullable SchemaObject findConflict(Collection<Long> tableIds) {
+            RunningStatement statement = newStatement(Cancellation.never());
+            for (Read read = earlier; read != null; read = read.older) {
+                if (tableIds.contains(read.object.id()) || isStale(read, statement)) {
+                    return read.object;
+                }
+            }
+            return null;
+        }
     }
 
     private @Nullable SequenceCopy usedCopy(long id) {
