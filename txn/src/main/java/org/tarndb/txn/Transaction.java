@@ -341,7 +341,7 @@ public final class Transaction {
             DdlRecorder recorder = statement.record(false);
             DataStatement data = planner.run(scope);
             long[] count = {0};
-            state.migration().runDdl(statement, () -> {
+            state.migration().runStep(statement, () -> {
                 state.migration().beforeLock(cancellation);
                 count[0] = backfills.run(statement, recorder, data);
             });
@@ -414,8 +414,8 @@ public final class Transaction {
     }
 
     /**
-     * Records that the client has received the update count of the latest statement. Unless the transaction changes the
-     * schema, the cut-over validates the count of a {@link org.tarndb.txn.backfill.ConditionalWrite}.
+     * Records that the client has received the update count of the latest statement. Unless the transaction runs
+     * DDL, the cut-over validates the count of a {@link org.tarndb.txn.backfill.ConditionalWrite}.
      *
      * @param stagesBefore the {@link #stageCount} before that statement
      */

@@ -358,8 +358,7 @@ final class SessionBackfills {
                     prepared.sql(), context.cancellation(), JobSettings.DEFAULT, status -> {}, scope -> {
                         TableDef table =
                                 stages.partitionedTarget(statement, scope.view().catalog());
-                        scope.schema()
-                                .runDdl(() -> Stream.ofNullable(table).forEach(scope.schema()::reservePartitions));
+                        Stream.ofNullable(table).forEach(scope.schema()::reservePartitions);
                         return true;
                     });
             return stage(stages.split(statement, prepared, transaction.view()), prepared, context);

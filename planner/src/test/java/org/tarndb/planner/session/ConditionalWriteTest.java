@@ -64,14 +64,15 @@ class ConditionalWriteTest {
         "ALTER TABLE big ADD c int, true",
         "ROLLBACK TO before_claim, true",
         "CREATE TEMP TABLE x (), false",
-        "SAVEPOINT s; ALTER TABLE big ADD c int; ROLLBACK TO s, false"
+        "DROP TABLE IF EXISTS missing, true",
+        "EXPLAIN ALTER TABLE big ADD c int, false"
     })
-    void validatesOnlyLastingWritesOfATransactionWithoutSchemaChanges(String statements, boolean commits) {
+    void validatesOnlyLastingWritesOfATransactionWithoutDdl(String statement, boolean commits) {
         try (ScheduledDatabase db = new ScheduledDatabase()) {
             Connection first = create(db, false);
             List.of("BEGIN", BACKFILL, "SAVEPOINT before_claim", CLAIM).forEach(first::run);
             db.connect().run(CLAIM);
-            List.of(statements.split(";", -1)).forEach(first::run);
+            first.run(statement);
             if (commits) {
                 first.run("COMMIT");
             } else {

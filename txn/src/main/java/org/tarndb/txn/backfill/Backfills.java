@@ -581,7 +581,7 @@ public final class Backfills {
             return () -> {};
         }
         Round round = round(statement, false);
-        if (!transaction.migration().hasChangedSchema()) { // M2 lets the counts of a schema migration go stale.
+        if (!transaction.migration().hasRunDdl()) { // M2 lets the counts of a schema migration go stale.
             for (Stage stage : stages()) {
                 if (stage instanceof DataStage data && data.conditional != null) {
                     data.conditional.validate();

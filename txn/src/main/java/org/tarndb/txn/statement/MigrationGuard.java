@@ -83,10 +83,6 @@ public final class MigrationGuard implements VersionReadView.Guard {
         /** The sequences from which repairs may draw values. */
         final Set<Long> stageSequenceIds = new HashSet<>();
 
-        /** The first change to a shared object. It may have been undone. */
-        @Nullable
-        CatalogChange firstChange;
-
         @Nullable
         RunningStatement latestDdl;
         /** The error of that statement, or null. */
@@ -97,6 +93,7 @@ public final class MigrationGuard implements VersionReadView.Guard {
 
         boolean stagesMayUseAnySequence;
         boolean hadSnapshot;
+        boolean hasRunDdl;
         long startCsn;
         long lockedReads;
     }
@@ -171,6 +168,7 @@ public final class MigrationGuard implements VersionReadView.Guard {
             }
         }
         ddl().startCsn = statement.tip().csn();
+        ddl().hasRunDdl = false;
         ddl().hadSnapshot = transaction.isolation() != IsolationLevel.READ_COMMITTED;
         transaction.readNewestVersions();
     }
@@ -203,23 +201,19 @@ public final class MigrationGuard implements VersionReadView.Guard {
 
     /** Reports a change to the catalog. */
     void beforeChange(CatalogChange change, RunningStatement statement) {
-        if (owner == null ? !enabled : hasChangedSchema()) {
+        if (!enabled || owner != null) {
             return;
         }
         if (change.isTemporary(statement.catalog())) {
-            if (owner == null) {
-                statement.onTemporaryObject();
-            }
+            statement.onTemporaryObject();
         } else {
             beforeLock(statement.cancellation());
-            ddl().firstChange = change;
         }
     }
 
-    /** Returns whether the migration has changed the definition of a shared object. */
-    public boolean hasChangedSchema() {
-        CatalogChange first = ddl().firstChange;
-        return first != null && hasChange(change -> change == first);
+    /** Returns whether the migration has run DDL on a shared object, and not only data statements. */
+    public boolean hasRunDdl() {
+        return ddl().hasRunDdl;
     }
 
     /** Reports that DDL is about to lock a shared object, or to defer that lock, even if it then changes nothing. */
@@ -231,6 +225,13 @@ public final class MigrationGuard implements VersionReadView.Guard {
 
     /** Runs a DDL statement, which starts a migration at the latest when it ends, even if it has skipped its work. */
     public void runDdl(RunningStatement statement, Runnable work) {
+        runStep(statement, work);
+        DdlRecorder recorder = statement.recorder();
+        ddl().hasRunDdl |= !statement.definesTemporaryObject() && (recorder == null || !recorder.explains());
+    }
+
+    /** Runs DDL or the first round of a data statement. */
+    public void runStep(RunningStatement statement, Runnable work) {
         ddl().scanned.clear();
         ddl().ddlError = null;
         ddl().latestDdl = statement;
