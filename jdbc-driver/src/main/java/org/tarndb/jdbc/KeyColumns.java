@@ -7,25 +7,26 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.jdbc.error.SqlErrors;
 import org.tarndb.planner.api.PreparedSql;
-import org.tarndb.planner.api.PreparedSql.TargetColumn;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.StatementKind;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 
-/** The columns that an application requests as generated keys. The factory methods return null if there are none. */
-record KeyColumns(UnaryOperator<List<TargetColumn>> chooser) {
-    private static final Pattern LITERAL = Pattern.compile("(?i)-?[\\d.]+|(\\w+ )?('[^']*')++|true|false|null");
+/**
+ * The columns that an application requests as generated keys. The factory methods return null if there are none.
+ *
+ * @param chooser see {@link PreparedSql#withReturning}
+ */
+record KeyColumns(@Nullable UnaryOperator<List<String>> chooser) {
 
     static @Nullable KeyColumns of(int flag) throws SQLException {
         return switch (flag) {
             case Statement.NO_GENERATED_KEYS -> null;
-            case Statement.RETURN_GENERATED_KEYS -> new KeyColumns(KeyColumns::generated);
+            case Statement.RETURN_GENERATED_KEYS -> new KeyColumns(null);
             default -> throw SqlErrors.of(ErrorCode.INVALID_PARAMETER_VALUE, "invalid generated keys flag: " + flag);
         };
     }
@@ -45,18 +46,7 @@ record KeyColumns(UnaryOperator<List<TargetColumn>> chooser) {
                         Arrays.stream(names).map(name -> byName(columns, name)).toList());
     }
 
-    /** Selects key and computed columns, as H2 does. Callers such as Spring's {@code KeyHolder} reject further columns. */
-    private static List<TargetColumn> generated(List<TargetColumn> columns) {
-        return columns.stream()
-                .filter(column -> column.primaryKey() || isComputed(column.defaultSql()))
-                .toList();
-    }
-
-    private static boolean isComputed(@Nullable String defaultSql) {
-        return defaultSql != null && !LITERAL.matcher(defaultSql).matches();
-    }
-
-    private static TargetColumn byIndex(List<TargetColumn> columns, int index) {
+    private static String byIndex(List<String> columns, int index) {
         if (index < 1 || index > columns.size()) {
             throw new TarnException(
                     ErrorCode.INVALID_INDEX, "generated key column index " + index + " is out of range");
@@ -64,10 +54,10 @@ record KeyColumns(UnaryOperator<List<TargetColumn>> chooser) {
         return columns.get(index - 1);
     }
 
-    private static TargetColumn byName(List<TargetColumn> columns, @Nullable String name) {
+    private static String byName(List<String> columns, @Nullable String name) {
         return columns.stream()
-                .filter(column -> column.name().equalsIgnoreCase(name))
-                .max(Comparator.comparing(column -> column.name().equals(name)))
+                .filter(column -> column.equalsIgnoreCase(name))
+                .max(Comparator.comparing(column -> column.equals(name)))
                 .orElseThrow(() -> new TarnException(
                         ErrorCode.UNDEFINED_COLUMN, "generated key column \"" + name + "\" does not exist"));
     }

@@ -135,7 +135,7 @@ class TarnStatement implements Statement, JdbcWrapper, JobWatcher, CopyStreams {
                     prepared instanceof KeyColumns.Returning returning ? returning.statement() : prepared;
             Result result = connection.session().execute(statement, parameters, timeoutNanos, current);
             tookEffect = result.rows() != null && statement.hasEffects();
-            if (prepared instanceof KeyColumns.Returning) {
+            if (prepared instanceof KeyColumns.Returning && result.rows() != null) {
                 storeKeys(result);
             } else {
                 if (!result.following().isEmpty()) {

@@ -49,6 +49,19 @@ class StatementResultsTest {
     }
 
     @Test
+    void generatedKeysFollowSchemaChanges() throws SQLException {
+        statement.execute("CREATE TABLE g (id serial PRIMARY KEY, a int)");
+        PreparedStatement insert =
+                connection.prepareStatement("INSERT INTO g (a) VALUES (0)", Statement.RETURN_GENERATED_KEYS);
+        statement.execute("ALTER TABLE g RENAME id TO k; ALTER TABLE g ADD id int DEFAULT -1");
+        assertEquals(1, insert.executeUpdate());
+        assertEquals(List.of(1), column(insert.getGeneratedKeys(), 1));
+        statement.execute("ALTER TABLE g DROP k");
+        assertEquals(1, insert.executeUpdate());
+        assertFalse(insert.getGeneratedKeys().next());
+    }
+
+    @Test
     void selectsKeysByFlagNameOrIndex() throws SQLException {
         assertEquals(
                 2,

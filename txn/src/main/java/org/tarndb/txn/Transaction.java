@@ -409,6 +409,10 @@ public final class Transaction {
                 || ForeignKeyEnforcer.hasDeferredReferences(state.changes(), table);
     }
 
+    public boolean hasStages() {
+        return !state.deferred().stages().isEmpty();
+    }
+
     public int stageCount() {
         return state.deferred().stages().size();
     }

@@ -15,14 +15,15 @@ import org.tarndb.cli.shell.output.Screen;
 /** The backslash commands that list and describe objects. */
 final class CatalogCommands {
     private static final String JOBS = """
-            SELECT name, table_name AS table, lower(phase) AS phase, rows_done AS done,
+            SELECT name, table_name AS table, pg_catalog.lower(phase) AS phase, rows_done AS done,
                 rows_total AS total, rows_per_second AS "rows/s", coalesce(error, wait_reason, '') AS detail
             FROM information_schema.tarn_jobs ORDER BY id""";
     private static final String ROUTINES = """
             SELECT nspname AS schema, proname AS name, CASE prokind WHEN 'p' THEN 'procedure' ELSE 'function' END AS type,
-                pg_get_function_arguments(p.oid) AS arguments, coalesce(pg_get_function_result(p.oid), '') AS result
-            FROM pg_proc p JOIN pg_namespace n ON n.oid = pronamespace
-            WHERE nspname <> 'pg_catalog' AND NOT pg_is_other_temp_schema(n.oid) ORDER BY 1, 2, 4""";
+                pg_catalog.pg_get_function_arguments(p.oid) AS arguments,
+                coalesce(pg_catalog.pg_get_function_result(p.oid), '') AS result
+            FROM pg_catalog.pg_proc p JOIN pg_catalog.pg_namespace n ON n.oid = pronamespace
+            WHERE nspname <> 'pg_catalog' AND NOT pg_catalog.pg_is_other_temp_schema(n.oid) ORDER BY 1, 2, 4""";
 
     /** A constraint or an index in the output of SHOW CREATE TABLE. */
     private static final Pattern DETAIL = Pattern.compile(
@@ -55,7 +56,7 @@ final class CatalogCommands {
 
     void listConnections() throws SQLException, IOException {
         client.print(
-                "SELECT pid, usename, application_name, client_addr, state, query FROM pg_stat_activity ORDER BY pid",
+                "SELECT pid, usename, application_name, client_addr, state, query FROM pg_catalog.pg_stat_activity ORDER BY pid",
                 row -> true);
     }
 

@@ -26,7 +26,7 @@ final class Client implements AutoCloseable {
     private static final String SUCCESSFUL_COMPLETION = "00000";
     private static final String QUERY_CANCELED = "57014";
     private static final String PUBLISH_PROGRESS = """
-            SELECT lower(phase) || ' ' || table_name, rows_done, rows_total, rows_per_second
+            SELECT pg_catalog.lower(phase) || ' ' || table_name, rows_done, rows_total, rows_per_second
             FROM information_schema.tarn_publication_runs
             WHERE publication_name IS NULL AND ended IS NULL
             ORDER BY id DESC, rows_total - rows_done DESC NULLS LAST""";

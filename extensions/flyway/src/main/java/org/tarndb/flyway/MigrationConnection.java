@@ -42,7 +42,7 @@ final class MigrationConnection extends Connection<TarnDatabase> {
 
     @Override
     protected void doChangeCurrentSchemaOrSearchPathTo(String searchPath) {
-        execute("SELECT set_config('search_path', ?, false)", searchPath);
+        execute("SELECT pg_catalog.set_config('search_path', ?, false)", searchPath);
     }
 
     /** Holds a session-level lock, because an online index build cannot run inside a transaction. */
@@ -50,8 +50,8 @@ final class MigrationConnection extends Connection<TarnDatabase> {
     @SuppressWarnings("rawtypes")
     public <T> T lock(Table table, Callable<T> action) {
         int key = table.toString().hashCode();
-        execute("SELECT pg_advisory_lock(?, ?)", LOCK_NAMESPACE, key);
-        try (AutoCloseable unlock = () -> execute("SELECT pg_advisory_unlock(?, ?)", LOCK_NAMESPACE, key)) {
+        execute("SELECT pg_catalog.pg_advisory_lock(?, ?)", LOCK_NAMESPACE, key);
+        try (AutoCloseable unlock = () -> execute("SELECT pg_catalog.pg_advisory_unlock(?, ?)", LOCK_NAMESPACE, key)) {
             return action.call();
         } catch (RuntimeException e) {
             throw e;

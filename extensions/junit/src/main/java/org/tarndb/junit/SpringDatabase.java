@@ -117,7 +117,7 @@ final class SpringDatabase implements DisposableBean {
     private static Map<String, Long> blockSequences(Connection connection) throws SQLException {
         Map<String, Long> values = new HashMap<>();
         try (Statement statement = connection.createStatement();
-                ResultSet rows = statement.executeQuery("SELECT format('%I.%I', schemaname, sequencename), last_value"
+                ResultSet rows = statement.executeQuery("SELECT pg_catalog.format('%I.%I', schemaname, sequencename), last_value"
                         + " FROM pg_catalog.pg_sequences WHERE increment_by > 1 AND last_value IS NOT NULL")) {
             while (rows.next()) {
                 values.put(rows.getString(1), rows.getLong(2));
@@ -129,7 +129,7 @@ final class SpringDatabase implements DisposableBean {
     private static void advanceSequences(Connection connection, Map<String, Long> values) throws SQLException {
         for (Map.Entry<String, Long> sequence : values.entrySet()) {
             try (PreparedStatement advance =
-                    connection.prepareStatement("SELECT setval(?, greatest(last_value, ?)) FROM pg_catalog.pg_sequences"
+                    connection.prepareStatement("SELECT pg_catalog.setval(?, greatest(last_value, ?)) FROM pg_catalog.pg_sequences"
                             + " WHERE format('%I.%I', schemaname, sequencename) = ?")) {
                 advance.setString(1, sequence.getKey());
                 advance.setLong(2, sequence.getValue());

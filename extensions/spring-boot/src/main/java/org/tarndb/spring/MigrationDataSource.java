@@ -51,7 +51,7 @@ final class MigrationDataSource extends DelegatingDataSource {
             // Through pgjdbc, Tarn reports itself as PostgreSQL.
             String previous = List.of("Tarn", "PostgreSQL")
                             .contains(connection.getMetaData().getDatabaseProductName())
-                    ? query(connection, "SELECT current_setting('online_ddl', true)")
+                    ? query(connection, "SELECT pg_catalog.current_setting('online_ddl', true)")
                     : null;
             if (previous == null) {
                 return connection;
@@ -87,7 +87,7 @@ final class MigrationDataSource extends DelegatingDataSource {
     }
 
     private static void set(Connection connection, String value) throws SQLException {
-        query(connection, "SELECT set_config('online_ddl', '" + value + "', false)");
+        query(connection, "SELECT pg_catalog.set_config('online_ddl', '" + value + "', false)");
     }
 
     /** Runs a query in a transaction of its own, because a rollback would undo a change of the setting. */

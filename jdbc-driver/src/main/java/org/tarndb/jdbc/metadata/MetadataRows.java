@@ -156,7 +156,7 @@ public final class MetadataRows {
             int @Nullable [] types) {
         List<@Nullable Object[]> rows = new ArrayList<>();
         PreparedSql query = session.prepare(
-                "SELECT nspname, typname, obj_description(t.oid), typbasetype::int FROM pg_catalog.pg_type t JOIN pg_catalog.pg_namespace n ON n.oid = typnamespace WHERE typtype = 'd'");
+                "SELECT nspname, typname, pg_catalog.obj_description(t.oid), typbasetype::int FROM pg_catalog.pg_type t JOIN pg_catalog.pg_namespace n ON n.oid = typnamespace WHERE typtype = 'd'");
         boolean requested = matches(catalog, TableInfo.CATALOG)
                 && (types == null || Arrays.stream(types).anyMatch(type -> type == Types.DISTINCT));
         try (Rows domains = Objects.requireNonNull(

@@ -648,16 +648,20 @@ public final class BindContext {
     /** Checks a literal that names the dictionary {@code unaccent}, and records the dependency on its extension. */
     void useUnaccent(String text) {
         extensions().requireUnaccent(text);
-        tree.use(ExtensionDef.address(RegconfigType.UNACCENT.name()));
+        useExtension(RegconfigType.UNACCENT.name());
     }
 
     /** Records the dependency on the extension of a function. */
     private void use(ResolvedCall call) {
         String name = call.definition().extension();
         if (name != null) {
-            tree.use(ExtensionDef.address(name));
-            privileges.addBuiltIn(catalog -> false);
+            useExtension(name);
         }
+    }
+
+    private void useExtension(String name) {
+        tree.use(ExtensionDef.address(name));
+        privileges.addBuiltIn(catalog -> false);
     }
 
     /** Returns whether a built-in function accepts any type without giving one to a parameter. */

@@ -85,7 +85,7 @@ public record NameResolver(Catalog catalog, SearchPath path) {
 
     /** Returns the resolver for stored SQL, whose names need no USAGE on their schemas. */
     public NameResolver forStoredSql() {
-        return new NameResolver(catalog, new SearchPath(List.of(Catalog.DEFAULT_SCHEMA), path.temporarySchema()));
+        return new NameResolver(catalog, path.forStoredSql());
     }
 
     /** Parses a name that is given as a string, as in {@code nextval('app."Ids"')}. Throws INVALID_NAME. */
@@ -114,14 +114,13 @@ public record NameResolver(Catalog catalog, SearchPath path) {
         if (!name.isSimple()) {
             return new ObjectName(schemaOf(name), last);
         }
-        List<String> schemas = path.lookupOrder(catalog);
+        List<String> schemas = last.startsWith("pg_") ? PgNames.lookupOrder(path, catalog) : path.lookupOrder(catalog);
         for (int i = 0; i < schemas.size(); i++) {
             ObjectName candidate = new ObjectName(schemas.get(i), last);
-            if (exists.test(candidate)) {
+            if (exists.test(candidate) || isSystemView(candidate)) {
                 return candidate;
             }
         }
-        // System views are not in the catalog.
         if (last.startsWith("pg_")) {
             return new ObjectName(Catalog.PG_CATALOG, last);
         }
@@ -130,6 +129,12 @@ public record NameResolver(Catalog catalog, SearchPath path) {
                         ? Catalog.INFORMATION_SCHEMA
                         : Objects.requireNonNullElse(path.currentSchema(catalog), Catalog.PG_CATALOG),
                 last);
+    }
+
+    /** System views are not in the catalog, but must hide the objects of later schemas, which any user may own. */
+    private static boolean isSystemView(ObjectName name) {
+        return name.schema().equals(name.name().startsWith("pg_") ? Catalog.PG_CATALOG : Catalog.INFORMATION_SCHEMA)
+                && (name.name().startsWith("tarn_") || SystemRelation.find(name.name()) != null);
     }
 
     private String schemaOf(QualifiedName name) {

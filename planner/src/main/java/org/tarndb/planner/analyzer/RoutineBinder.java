@@ -68,6 +68,9 @@ public final class RoutineBinder {
     /** The names that are syntax in PostgreSQL, so that a stored function cannot hide them. */
     private static final Set<String> CONSTRUCTS = Set.of("coalesce", "greatest", "least", "nullif", "grouping");
 
+    /** The functions whose keyword syntax the syntax tree does not record. */
+    private static final Set<String> KEYWORD_CALLS = Set.of("extract", "position", "similar_to_escape");
+
     private static final int MAX_INLINED_NODES = 1000;
 
     /**
@@ -103,7 +106,7 @@ public final class RoutineBinder {
                             && names.catalog().object(called.id()) instanceof RoutineDef routine
                     ? new RoutineBinder(context, node, Collections.singletonList(List.of(routine)))
                     : null;
-        } else if (isConstruct(name)) {
+        } else if (isConstruct(name) || hasKeywordSyntax(node)) {
             return null;
         }
         if (name.parts().size() > 2) {
@@ -139,6 +142,13 @@ public final class RoutineBinder {
             path.remove(null); // The functions of an extension take the position of its schema.
         }
         return found ? new RoutineBinder(context, node, path) : null;
+    }
+
+    /** Returns whether a call stands for syntax such as TRIM or SIMILAR TO, which always denotes a built-in function. */
+    private static boolean hasKeywordSyntax(FunctionCall node) {
+        Identifier name = node.name().last();
+        return node.syntax() != null
+                || (node.name().isSimple() && !name.quoted() && KEYWORD_CALLS.contains(name.text()));
     }
 
     static boolean isConstruct(QualifiedName name) {

@@ -39,9 +39,10 @@ public interface PreparedSql {
      * Returns the text of this statement with a RETURNING clause, or null unless it is an INSERT, UPDATE, DELETE or MERGE.
      * A statement that already has the clause is unchanged.
      *
-     * @param chooser selects the returned columns of the target table; if it selects none, the result is null
+     * @param chooser selects from the target's column names. If it is null, the statement returns the generated keys;
+     *     the result is then null if the target has none.
      */
-    default @Nullable String withReturning(UnaryOperator<List<TargetColumn>> chooser) {
+    default @Nullable String withReturning(@Nullable UnaryOperator<List<String>> chooser) {
         return null;
     }
 
@@ -52,8 +53,4 @@ public interface PreparedSql {
     default @Nullable Parameters combine(List<Parameters> batch) {
         return null;
     }
-
-    /** A column of the table that a statement modifies. */
-    record TargetColumn(
-            String name, boolean primaryKey, @Nullable String defaultSql) {}
 }

@@ -51,7 +51,9 @@ public record PgNames(PgObjects objects, SearchPath path, boolean quotesAll) {
     public static List<String> lookupOrder(SearchPath path, Catalog catalog) {
         List<String> schemas = new ArrayList<>(path.lookupOrder(catalog));
         if (!schemas.contains(Catalog.PG_CATALOG)) {
-            schemas.add(schemas.indexOf(path.temporarySchema()) == 0 ? 1 : 0, Catalog.PG_CATALOG);
+            boolean isTemporaryImplicit =
+                    path.temporarySchema() != null && !path.schemas().contains(SearchPath.TEMPORARY_ALIAS);
+            schemas.add(isTemporaryImplicit ? 1 : 0, Catalog.PG_CATALOG);
         }
         return schemas;
     }
@@ -83,6 +85,10 @@ public record PgNames(PgObjects objects, SearchPath path, boolean quotesAll) {
     public PgNames unchecked() {
         return new PgNames(
                 objects, new SearchPath(path.lookupOrder(objects.catalog()), path.temporarySchema()), quotesAll);
+    }
+
+    public PgNames forStoredSql() {
+        return new PgNames(objects, path.forStoredSql(), quotesAll);
     }
 
     private List<String> localName(String text) {

@@ -35,6 +35,7 @@ import org.tarndb.planner.exec.scan.PartitionScan;
 import org.tarndb.planner.exec.scan.ScanOrder;
 import org.tarndb.planner.exec.scan.TableScan;
 import org.tarndb.planner.exec.sort.Limit;
+import org.tarndb.planner.expr.AnyElement;
 import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.expr.CastExpr;
 import org.tarndb.planner.expr.ColumnRef;
@@ -42,11 +43,11 @@ import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.InSet;
 import org.tarndb.planner.expr.Lists;
+import org.tarndb.planner.expr.Logical;
 import org.tarndb.planner.expr.Subquery;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.storage.catalog.Catalog;
-import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.RowConversion;
 import org.tarndb.storage.catalog.TableDef;
@@ -162,21 +163,36 @@ public final class BackfillPlanner {
                 body);
     }
 
+    /** Returns whether the statement inserts a few constant rows, or restricts a unique key to constants. */
     private boolean namesRows() {
         if (plan.operation() == Operation.INSERT) {
             return links.references().isEmpty() && isCheap();
         }
-        List<Integer> fixed = links.references().get(0).filters.stream()
-                .filter(BackfillPlanner::isConstantKey)
-                .flatMap(filter -> Exprs.children(filter).stream())
-                .map(operand -> operand instanceof CastExpr cast ? cast.operand() : operand)
-                .filter(ColumnRef.class::isInstance)
-                .map(column -> ((ColumnRef) column).index())
-                .toList();
-        return (target.hasPrimaryKey() && fixed.containsAll(target.primaryKey()))
+        Expr condition = Logical.and(links.references().get(0).filters);
+        return (target.hasPrimaryKey() && target.primaryKey().stream().allMatch(ordinal -> fixes(condition, ordinal)))
                 || target.indexes().stream()
                         .filter(index -> index.unique() && index.coversAllRows())
-                        .anyMatch(index -> fixed.containsAll(Lists.map(index.columns(), IndexColumn::ordinal)));
+                        .anyMatch(index -> index.columns().stream().allMatch(part -> fixes(condition, part.ordinal())));
+    }
+
+    /** Returns whether a condition restricts a column to a list of constants. */
+    private static boolean fixes(Expr condition, int ordinal) {
+        List<Expr> operands = Exprs.children(condition);
+        if (condition instanceof Logical logical) {
+            return logical.kind() == Logical.Kind.AND
+                    ? operands.stream().anyMatch(part -> fixes(part, ordinal))
+                    : operands.stream().allMatch(part -> fixes(part, ordinal));
+        }
+        List<Expr> variables = operands.stream().filter(Exprs::usesColumns).toList();
+        if (variables.size() != 1
+                || !(isConstantKey(condition) || (condition instanceof AnyElement any && any.isEquality()))) {
+            return false;
+        }
+        Expr value = variables.get(0) instanceof CastExpr cast
+                        && RowConversion.preservesValues(cast.operand().type(), cast.type())
+                ? cast.operand()
+                : variables.get(0);
+        return value instanceof ColumnRef column && column.index() == ordinal;
     }
 
     private boolean isDeterministic() {

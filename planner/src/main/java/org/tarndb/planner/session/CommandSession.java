@@ -150,7 +150,7 @@ final class CommandSession implements SessionControl {
     @Override
     public void adoptStages() {
         Transaction transaction = session.transaction().transactionWithDdl();
-        if (transaction != null && transaction.stageCount() > 0) {
+        if (transaction != null && transaction.hasStages()) {
             transaction.cutOver(cancellation());
         }
     }

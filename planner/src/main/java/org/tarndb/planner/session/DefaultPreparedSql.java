@@ -19,9 +19,9 @@ import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.ParameterTypes;
 import org.tarndb.planner.analyzer.RequiredPrivileges;
 import org.tarndb.planner.analyzer.SessionLiterals;
+import org.tarndb.planner.analyzer.dml.GeneratedKeyColumns;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.PreparedSql;
-import org.tarndb.planner.api.PreparedSql.TargetColumn;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.StatementKind;
 import org.tarndb.planner.exec.modify.TableModify;
@@ -36,10 +36,7 @@ import org.tarndb.planner.prepare.PlannedStatement;
 import org.tarndb.planner.prepare.UntypedPlan;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
-import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.SchemaObject;
-import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.ViewDef;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -435,7 +432,7 @@ final class DefaultPreparedSql implements PreparedSql {
     }
 
     @Override
-    public @Nullable String withReturning(UnaryOperator<List<TargetColumn>> chooser) {
+    public @Nullable String withReturning(@Nullable UnaryOperator<List<String>> chooser) {
         Statement body = parsed.statement() instanceof WithStatement with ? with.body() : parsed.statement();
         if (!(body instanceof DmlStatement dml)) {
             return null;
@@ -449,28 +446,15 @@ final class DefaultPreparedSql implements PreparedSql {
         String text = sql().indexOf(';') < 0
                 ? sql()
                 : ScriptSplitter.split(sql()).get(0).text();
-        List<TargetColumn> columns = new ArrayList<>();
-        while (columns.size() < relation.columns().size()) {
-            columns.add(targetColumn(relation, columns.size()));
+        if (chooser == null
+                && GeneratedKeyColumns.of(relation, planned.catalog()).isEmpty()) {
+            return null;
         }
-        List<String> returned =
-                Lists.map(chooser.apply(columns), column -> qualifier + "." + Identifiers.alwaysQuote(column.name()));
-        return returned.isEmpty() ? null : text + "\nRETURNING " + String.join(", ", returned);
-    }
-
-    /** Describes a column of a table, or that of a view by the column that it shows. */
-    private TargetColumn targetColumn(SchemaObject relation, int ordinal) {
-        String name = relation.columns().get(ordinal).name();
-        ObjectAddress stored = ViewDef.tableColumn(relation, ordinal, planned.catalog());
-        if (stored == null) {
-            return new TargetColumn(name, false, null);
-        }
-        TableDef table = (TableDef) planned.catalog().containerOf(stored);
-        int position = table.ordinalOfNumber(stored.part());
-        return new TargetColumn(
-                name,
-                table.primaryKey().contains(position),
-                table.columns().get(position).defaultSql());
+        List<String> names = chooser == null
+                ? List.of(GeneratedKeyColumns.WILDCARD)
+                : chooser.apply(Lists.map(relation.columns(), ColumnDef::name));
+        return text + "\nRETURNING "
+                + String.join(", ", Lists.map(names, name -> qualifier + "." + Identifiers.alwaysQuote(name)));
     }
 
     @Override

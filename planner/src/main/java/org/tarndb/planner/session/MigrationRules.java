@@ -95,7 +95,7 @@ final class MigrationRules {
                     "It scans " + scanned.describe() + " after a schema change in the same transaction.");
         }
         session.openDefinitions(planned, false, cancellation);
-        if (transaction.stageCount() > 0
+        if (transaction.hasStages()
                 && SessionBackfills.relatedTableIds(planned).anyMatch(transaction.deferredObjectIds()::contains)) {
             transaction.cutOver(cancellation);
         }

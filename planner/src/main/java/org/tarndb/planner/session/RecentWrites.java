@@ -26,9 +26,7 @@ import org.tarndb.txn.statement.MigrationGuard.ReadMark;
 final class RecentWrites {
     private static final int MAX_WRITES = 200;
 
-    private static final long NOT_REPORTED = -1;
-
-    /** An execution of a data statement, with the update count that the client has received, or {@link #NOT_REPORTED}. */
+    /** An execution of a data statement, with the update count that the client has received. */
     private record Write(
             DefaultPreparedSql prepared,
             Parameters parameters,
@@ -78,7 +76,7 @@ final class RecentWrites {
         List<Draw> draws = new ArrayList<>();
         Result result = session.services().catalog().recordingDraws(draws, ordinary);
         if (current.lastingEffects() == effects) {
-            long count = context.isOutermost() ? result.updateCount() : NOT_REPORTED;
+            long count = executor.isInRoutine() ? ConditionalWrite.NOT_REPORTED : result.updateCount();
             latest.add(new Write(prepared, context.parameters().copy(), stages.userAndSettings(), draws, count));
             markLastActivity();
         }
@@ -170,12 +168,10 @@ final class RecentWrites {
                 .reusingDraws(write.draws, statement)
                 .updateCount();
         if (write.count == 1 && count == 0) {
-            // The write may have claimed the right to run this migration, and another transaction has now won it.
+            // Migration tools take their lock with such a write, so two of them would otherwise both proceed.
             throw ConditionalWrite.countChanged(
                     write.prepared.planned().targets().get(0), write.count, count);
         }
-        if (write.count != NOT_REPORTED) {
-            current.onCountReported(stagesBefore, write.count);
-        }
+        current.onCountReported(stagesBefore, write.count);
     }
 }

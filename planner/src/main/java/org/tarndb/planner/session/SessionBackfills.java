@@ -117,7 +117,7 @@ final class SessionBackfills {
                 Transaction open = transaction.commitsEachStatement() ? null : transaction.current();
                 int stagesBefore = open == null ? 0 : open.stageCount();
                 long count = stage(prepared.parsed().statement(), prepared, context);
-                if (open != null && context.isOutermost()) {
+                if (open != null && !executor.isInRoutine()) {
                     open.onCountReported(stagesBefore, count);
                 }
                 return Result.ofCount(count);
@@ -179,9 +179,13 @@ final class SessionBackfills {
             }
             String reason = stages.blockingReason(prepared, context.parameters(), context);
             if (reason == null && !isLarge && start != null) {
+                // A migration would lock the objects of earlier reads, and fail if they have changed.
                 Mark first = followsWrites ? recent.startIfRepeatable(context) : null;
-                SchemaObject used = (first != null ? first : start).reads().findConflict(tableIds(prepared));
-                reason = used == null ? null : "The transaction has already used " + used.describe() + ".";
+                SchemaObject used = (first != null ? first : start).reads().findEarlier();
+                reason = used == null
+                        ? null
+                        : "The transaction has already used " + used.describe()
+                                + ". Run the statement first, or in its own transaction.";
             }
             if (reason == null) {
                 throw new BlockingRequiredException("The statement writes many rows.");

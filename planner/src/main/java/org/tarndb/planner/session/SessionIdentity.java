@@ -80,6 +80,10 @@ final class SessionIdentity {
         return catalog().access().user(name) != null;
     }
 
+    boolean isAuthenticatedAs(long userId) {
+        return authenticated.id() == userId;
+    }
+
     UserDef sessionUser() {
         return sessionUser;
     }

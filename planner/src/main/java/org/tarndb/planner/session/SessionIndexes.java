@@ -105,6 +105,11 @@ final class SessionIndexes {
         SessionSettings settings = session.settings();
         if (fill != comparedFill || settings.info() != comparedSession) {
             overrides = new HashMap<>(fill.settings());
+            if (session.searchPath().temporarySchema() != null) {
+                // The user's temporary objects would otherwise hide those that the owner's functions name.
+                overrides.computeIfPresent(
+                        "search_path", (name, path) -> path.isEmpty() ? "pg_temp" : path + ", pg_temp");
+            }
             overrides.entrySet().removeIf(setting -> setting.getValue().equals(settings.get(setting.getKey())));
             comparedFill = fill;
             comparedSession = settings.info();

@@ -255,7 +255,7 @@ final class SessionTransaction {
         beginUnit(CommitUnit.SCRIPT);
         try {
             deferredWork.accept(cancellation);
-            if (open != null && open.stageCount() > 0) {
+            if (open != null && open.hasStages()) {
                 open.cutOver(cancellation); // Its repairs run statements in this session.
             }
         } catch (RuntimeException | Error e) {

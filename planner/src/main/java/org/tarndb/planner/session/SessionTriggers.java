@@ -15,7 +15,6 @@ import org.tarndb.planner.exec.modify.RowExpr;
 import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.function.Routine;
 import org.tarndb.planner.function.RoutineLanguage.TriggerData;
-import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.RoutineDef;
@@ -56,12 +55,15 @@ final class SessionTriggers implements TriggerEvaluator {
 
     @Override
     public void runAs(long userId, Runnable action) {
-        Authorizer current = session.identity().authorizer();
-        if (current.userId() == userId) {
+        if (currentUserId() == userId) {
             action.run();
-            return;
+        } else {
+            switchUser(userId, action);
         }
-        UserDef user = current.catalog().access().user(userId);
+    }
+
+    private void switchUser(long userId, Runnable action) {
+        UserDef user = session.identity().authorizer().catalog().access().user(userId);
         if (user == null) {
             throw new TarnException(ErrorCode.UNDEFINED_OBJECT, "the user of a trigger has been dropped");
         }
@@ -73,10 +75,11 @@ final class SessionTriggers implements TriggerEvaluator {
 
     @Override
     public void runAsOwner(long ownerId, Runnable action) {
-        if (currentUserId() == ownerId) {
+        // After SET ROLE, the owner's functions could return to the authenticated user.
+        if (currentUserId() == ownerId && session.identity().isAuthenticatedAs(ownerId)) {
             action.run();
         } else {
-            session.identity().runRestricted(() -> runAs(ownerId, action));
+            session.identity().runRestricted(() -> switchUser(ownerId, action));
         }
     }
 

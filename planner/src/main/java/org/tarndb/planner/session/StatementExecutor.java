@@ -437,6 +437,10 @@ final class StatementExecutor {
         }
     }
 
+    boolean isInRoutine() {
+        return !activations.isEmpty();
+    }
+
     /** Returns whether a running routine can act on the error or the row count of the running statement. */
     boolean dependsOnOutcome() {
         return subtransactions > 0

@@ -21,6 +21,12 @@ class ConditionalWriteTest {
             UPDATE t SET v = 1 WHERE id = 1 AND v = 2            | UPDATE t SET v = 2 WHERE id = 1 |
             UPDATE t SET v = v WHERE id = 1 AND v = 0            | DELETE FROM t WHERE id = 1      |
             UPDATE t SET v = random() WHERE k = 1 AND v = 0      | UPDATE t SET v = 2 WHERE id = 1 |
+            EXECUTE claim                                        | UPDATE t SET v = 2 WHERE id = 1 |
+            DELETE FROM t WHERE (id, v) IN ((1, 0), (2, 0))      | UPDATE t SET v = 2 WHERE id = 2 |
+            DELETE FROM t WHERE id = ANY (ARRAY[1, 2]) AND v = 0 | UPDATE t SET v = 2 WHERE id = 2 |
+            DELETE FROM t WHERE id = 1::int8 OR id = 2           | DELETE FROM t WHERE id = 2      |
+            DO 'BEGIN DELETE FROM t WHERE id = 1; END'           | DELETE FROM t WHERE id = 1      | [[0]]
+            UPDATE t SET v = 1 WHERE id::bool = true             | DELETE FROM t WHERE id = 2      | [[1]]
             DELETE FROM t WHERE id IN (1, 2) AND v = 0           | UPDATE t SET v = 2 WHERE id = 2 |
             INSERT INTO t VALUES (3, 3, 1) ON CONFLICT DO NOTHING | INSERT INTO t VALUES (3, 3, 2) |
             INSERT INTO t VALUES (1, 1, 1) ON CONFLICT DO NOTHING | DELETE FROM t WHERE id = 1     |
@@ -107,6 +113,7 @@ class ConditionalWriteTest {
             connection.run("CREATE TABLE rest PARTITION OF t DEFAULT");
         }
         connection.run("INSERT INTO t VALUES (1, 1, 0)");
+        connection.run("PREPARE claim AS " + CLAIM);
         connection.run("SET online_ddl = require");
         return connection;
     }

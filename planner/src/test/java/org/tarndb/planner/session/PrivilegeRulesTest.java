@@ -528,4 +528,21 @@ class PrivilegeRulesTest {
         }
         return values;
     }
+
+    @Test
+    void indexBuildIgnoresTheTemporaryTablesOfItsCaller() {
+        try (InMemoryDatabase memory = new InMemoryDatabase();
+                Client caller = memory.connect()) {
+            caller.execute("""
+                CREATE TABLE config AS SELECT 1 AS n;
+                CREATE TABLE indexed AS SELECT 1 AS a;
+                CREATE FUNCTION f(a int) RETURNS int IMMUTABLE LANGUAGE sql AS 'SELECT a + n FROM config';
+                CREATE INDEX ON indexed (f(a));
+                CREATE ROLE eve;
+                GRANT MAINTAIN ON indexed TO eve;
+                SET ROLE eve;
+                CREATE TEMP VIEW config AS SELECT current_user::text::int AS n""");
+            assertEquals("0", caller.outcome("REINDEX TABLE indexed"));
+        }
+    }
 }

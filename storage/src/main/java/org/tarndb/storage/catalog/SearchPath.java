@@ -43,6 +43,11 @@ public record SearchPath(List<String> schemas, @Nullable String temporarySchema,
         return new SearchPath(schemas, temporarySchema, changed);
     }
 
+    /** Returns the path for stored SQL, in which no temporary object hides another and no privilege is needed. */
+    public SearchPath forStoredSql() {
+        return new SearchPath(List.of(Catalog.DEFAULT_SCHEMA, TEMPORARY_ALIAS), temporarySchema);
+    }
+
     public static SearchPath of(String... schemas) {
         return new SearchPath(List.of(schemas), null);
     }

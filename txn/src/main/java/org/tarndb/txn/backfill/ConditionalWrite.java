@@ -11,6 +11,9 @@ import org.tarndb.storage.error.TarnException;
  * version = 1}. Stages hold no row locks, so the cut-over validates that count instead.
  */
 public final class ConditionalWrite {
+    /** The count of a statement in a routine, which the client does not receive. */
+    public static final long NOT_REPORTED = -1;
+
     private final List<DataStage> parts;
     private final long reportedRows;
     private final boolean namesRows;
@@ -22,12 +25,15 @@ public final class ConditionalWrite {
     }
 
     /**
-     * Returns null unless a statement names its rows, or has found a single one among a few. Any other statement
+     * Returns null unless a statement names its rows, or has changed one and read only a few. Any other statement
      * describes a set of rows, which writers may change.
      *
      * @param parts the statement's stages, one for each partition
      */
     static @Nullable ConditionalWrite of(List<DataStage> parts, long reportedRows) {
+        if (reportedRows == NOT_REPORTED) {
+            return null;
+        }
         boolean namesRows = parts.stream().allMatch(DataStage::namesRows);
         return namesRows || (reportedRows == 1 && parts.stream().allMatch(DataStage::isSmall))
                 ? new ConditionalWrite(parts, reportedRows, namesRows)

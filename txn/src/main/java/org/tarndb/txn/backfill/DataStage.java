@@ -141,7 +141,7 @@ final class DataStage extends Stage {
         return statement.namesRows();
     }
 
-    /** Returns the number of rows that the result changes. The statement must have started small, or name its rows. */
+    /** Returns the number of rows that the result changes. Requires {@link #keepsKeys}. */
     long changedRows() {
         return (written != null ? written : lastRunRows).size();
     }

@@ -1,7 +1,6 @@
 package org.tarndb.txn.statement;
 
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -585,11 +584,10 @@ public final class MigrationGuard implements VersionReadView.Guard {
             reads = earlier;
         }
 
-        /** Returns an earlier read that would fail a new migration, or make it lock one of some tables, or else null. */
-        public @Nullable SchemaObject findConflict(Collection<Long> tableIds) {
-            RunningStatement statement = newStatement(Cancellation.never());
+        /** Returns a table or sequence that the transaction had read at this position, or null. */
+        public @Nullable SchemaObject findEarlier() {
             for (Read read = earlier; read != null; read = read.older) {
-                if (tableIds.contains(read.object.id()) || isStale(read, statement)) {
+                if (hasData(read.object)) {
                     return read.object;
                 }
             }

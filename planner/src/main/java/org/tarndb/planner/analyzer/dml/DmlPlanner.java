@@ -381,7 +381,10 @@ public final class DmlPlanner {
                                     operation == Operation.MERGE,
                                     operation == Operation.INSERT && relation.relation() instanceof TableDef),
                             "RETURNING")
-                    .bindSelectList(statement.returning())
+                    .bindSelectList(GeneratedKeyColumns.expand(
+                            statement.returning(),
+                            relation.relation(),
+                            planner.context().names().catalog()))
                     .stream()
                     .map(column -> column.map(scope::afterChange))
                     .toList();

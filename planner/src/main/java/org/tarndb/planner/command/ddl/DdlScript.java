@@ -50,11 +50,11 @@ public final class DdlScript {
                 pending text[] := ARRAY[%s];
                 name text;
             BEGIN
-                FOR attempt IN REVERSE cardinality(pending)..1 LOOP
+                FOR attempt IN REVERSE pg_catalog.cardinality(pending)..1 LOOP
                     FOREACH name IN ARRAY pending LOOP
                         BEGIN
                             EXECUTE '%s' || name;
-                            pending := array_remove(pending, name);
+                            pending := pg_catalog.array_remove(pending, name);
                         EXCEPTION WHEN object_not_in_prerequisite_state THEN
                             IF attempt = 1 THEN RAISE WARNING '%% is not populated: %%', name, sqlerrm; END IF;
                         END;

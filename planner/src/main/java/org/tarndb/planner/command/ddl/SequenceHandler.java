@@ -31,7 +31,8 @@ final class SequenceHandler extends ObjectHandler<SequenceDef> {
             SequencePosition position = script.sequences.position(sequence);
             script.add(
                     DdlScript.Section.POSITIONS,
-                    "SELECT setval(" + quoteLiteral(name) + ", " + position.value() + ", " + position.called() + ")");
+                    "SELECT pg_catalog.setval(" + quoteLiteral(name) + ", " + position.value() + ", "
+                            + position.called() + ")");
         }
     }
 }

@@ -1,0 +1,62 @@
+package org.tarndb.planner.analyzer.dml;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.tarndb.parser.Identifiers;
+import org.tarndb.parser.ast.expression.ColumnReference;
+import org.tarndb.parser.ast.query.SelectItem;
+import org.tarndb.parser.ast.query.SelectItem.SelectExpression;
+import org.tarndb.planner.expr.Lists;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.ViewDef;
+
+/**
+ * The columns that JDBC's {@code RETURN_GENERATED_KEYS} selects: the primary key and the columns with computed defaults,
+ * as in H2. Callers such as Spring's {@code KeyHolder} reject further columns.
+ */
+public final class GeneratedKeyColumns {
+    /** The name that stands for these columns in a RETURNING clause. Like {@code *}, it follows schema changes. */
+    public static final String WILDCARD = "*generated keys*";
+
+    private static final Pattern LITERAL = Pattern.compile("(?i)-?[\\d.]+|(\\w+ )?('[^']*')++|true|false|null");
+
+    private GeneratedKeyColumns() {}
+
+    /** Returns the names of the columns. A view's column qualifies if the column that it shows does. */
+    public static List<String> of(SchemaObject relation, Catalog catalog) {
+        List<String> names = new ArrayList<>();
+        for (int i = 0; i < relation.columns().size(); i++) {
+            ObjectAddress stored = ViewDef.tableColumn(relation, i, catalog);
+            if (stored != null && catalog.containerOf(stored) instanceof TableDef table) {
+                int ordinal = table.ordinalOfNumber(stored.part());
+                String defaultSql = table.columns().get(ordinal).defaultSql();
+                if (table.primaryKey().contains(ordinal)
+                        || (defaultSql != null && !LITERAL.matcher(defaultSql).matches())) {
+                    names.add(relation.columns().get(i).name());
+                }
+            }
+        }
+        return names;
+    }
+
+    /** Expands a RETURNING list that consists of the qualified wildcard, and returns any other list unchanged. */
+    static List<SelectItem> expand(List<SelectItem> items, SchemaObject relation, Catalog catalog) {
+        if (items.size() != 1
+                || !(items.get(0) instanceof SelectExpression item)
+                || !(item.expression() instanceof ColumnReference column)
+                || !column.name().last().text().equals(WILDCARD)) {
+            return items;
+        }
+        String qualifier = column.name().texts().get(0);
+        return Lists.map(
+                of(relation, catalog),
+                name -> new SelectExpression(
+                        new ColumnReference(Identifiers.qualified(List.of(qualifier, name)), item.position()),
+                        null,
+                        item.position()));
+    }
+}
