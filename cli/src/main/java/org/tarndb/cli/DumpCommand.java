@@ -100,7 +100,10 @@ final class DumpCommand extends BaseCommand {
 
     private void dump(Connection connection, Writer out) throws SQLException, IOException {
         try (Statement statement = connection.createStatement()) {
+            // The defaults of the database or role could round numbers, or swap days and months.
             statement.execute("SET TIME ZONE 'UTC'");
+            statement.execute("SET datestyle = ISO; SET intervalstyle = postgres; SET extra_float_digits = 3");
+            statement.execute("SET statement_timeout = 0; SET idle_in_transaction_session_timeout = 0");
             statement.execute("SET row_security = off"); // A dump must fail rather than omit rows.
             statement.execute("BEGIN ISOLATION LEVEL REPEATABLE READ, READ ONLY");
             try (ResultSet script = statement.executeQuery(

@@ -98,6 +98,17 @@ class DumpAndBackupTest {
         assertEquals(csv("TABLE t", path("db") + key), csv("TABLE t", path("plain")));
     }
 
+    @Test
+    void dumpIgnoresOutputSettingsOfDatabase() {
+        csv("CREATE TABLE t AS SELECT 1234.5678::float8, date '2020-02-03', interval '-1 day -2 hours'", path("a"));
+        for (String setting :
+                List.of("datestyle = 'SQL, DMY'", "extra_float_digits = -15", "intervalstyle = sql_standard")) {
+            csv("ALTER DATABASE tarn SET " + setting, path("a"));
+        }
+        String script = dump(new StringWriter(), path("a"));
+        assertTrue(script.contains("1234.5678\t2020-02-03\t-1 days -02:00:00"), script);
+    }
+
     /** Describes a database without using the DDL generator or COPY. */
     private static List<String> contents(String database) {
         StringBuilder queries = new StringBuilder();

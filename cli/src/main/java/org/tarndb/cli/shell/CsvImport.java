@@ -144,7 +144,8 @@ final class CsvImport {
     private boolean describeTable() throws SQLException, IOException {
         // On a server, an error would abort the open transaction.
         if (client.inTransaction()
-                && client.strings("SELECT 1 WHERE pg_catalog.to_regclass(" + SqlPrinter.quoteLiteral(table) + ") IS NOT NULL")
+                && client.strings("SELECT 1 WHERE pg_catalog.to_regclass(" + SqlPrinter.quoteLiteral(table)
+                                + ") IS NOT NULL")
                         .isEmpty()) {
             return false;
         }

@@ -69,6 +69,21 @@ class DatabasesTest {
     }
 
     @Test
+    void onlyAdministratorCopiesUnfinishedStatement() throws SQLException {
+        try (TestServer server = new TestServer()) {
+            Connector connector = overNetwork("" + server.port);
+            connector.in("tarn", "CREATE DATABASE source IS_TEMPLATE true", "CREATE ROLE copier CREATEDB");
+            connector.in(
+                    "source",
+                    "CREATE TABLE t AS SELECT generate_series(1, 5000) n",
+                    "UPDATE t SET n = abs(n) ONLINE NOWAIT WITH (max_rows_per_second = 1)");
+            assertState(
+                    "55006", () -> connector.in("tarn", "SET ROLE copier", "CREATE DATABASE copied TEMPLATE source"));
+            connector.in("tarn", "CREATE DATABASE copied TEMPLATE source");
+        }
+    }
+
+    @Test
     @Tag("slow")
     void behavesLikePostgresInProcessAndOnDisk() throws SQLException {
         try (Connection keeper = DriverManager.getConnection("jdbc:tarn:" + directory)) {

@@ -129,7 +129,7 @@ public final class BackfillPlanner {
      *
      * @throws BlockingRequiredException if a change to one row can affect an unknown part of the result
      */
-    public DataStatement plan(Supplier<DataStatement.Counts> body, boolean isPruned) {
+    public DataStatement plan(DataStatement.Body body, boolean isPruned) {
         if (plan.operation() == Operation.MERGE) {
             throw new BlockingRequiredException("MERGE does not run online. Use UPDATE, DELETE and INSERT instead.");
         }

@@ -31,6 +31,7 @@ import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.DatabaseDef;
 import org.tarndb.storage.catalog.DatabaseProperty;
+import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.Signal;
@@ -118,6 +119,7 @@ final class DatabaseCommands {
             awaitUnused(template, "source database");
             pending.accept(created.oid());
             UnaryOperator<Catalog> localize = catalog -> {
+                requireNoStatementJob(catalog, templateName);
                 if (!node.options().containsKey("locale_provider")
                         || Objects.equals(icuLocale, catalog.property(DatabaseProperty.ICU_LOCALE))) {
                     return catalog;
@@ -127,6 +129,18 @@ final class DatabaseCommands {
             };
             server.databases.copy(template, created.oid(), localize, control.cancellation());
         });
+    }
+
+    /** A job runs again in the copy, whose owner could supply the functions that its statement then finds. */
+    private void requireNoStatementJob(Catalog template, String name) {
+        if (!user().isAdministrator()
+                && template.objects().stream()
+                        .anyMatch(object -> object instanceof TableDef table && table.statementJob() != null)) {
+            throw new TarnException(
+                            ErrorCode.OBJECT_IN_USE,
+                            "source database \"" + name + "\" has an unfinished online statement")
+                    .withHint("Wait for its job, or cancel it.");
+        }
     }
 
     /** Removes the options that the provider ICU accepts, and returns the locale. It ignores those of the C library. */

@@ -216,7 +216,7 @@ final class StagePlanner {
             if (locksDefinitions) {
                 transaction.openDefinitions(planned, true, caller.cancellation());
             }
-            Body body = new Body(plan, prepared.sql(), parameters);
+            Body body = new Body(plan, planned, prepared.sql(), parameters);
             TableLinks links = compilation.links();
             // The conditions may contain inlined routines, so pruning must use the plan whose definitions are locked.
             boolean isPruned = statement instanceof InPartition part
@@ -241,8 +241,9 @@ final class StagePlanner {
     }
 
     /** The execution of a stage's plan, in the first round and in each repair. */
-    private final class Body implements Supplier<DataStatement.Counts> {
+    private final class Body implements DataStatement.Body {
         private final TableModify plan;
+        private final PlannedStatement planned;
         private final String sql;
         private final Parameters parameters;
         private boolean hasUnits;
@@ -254,14 +255,20 @@ final class StagePlanner {
         /** The results of {@code currval} after the latest run, or null. */
         private @Nullable Map<Long, Long> drawn;
 
-        Body(TableModify plan, String sql, Parameters parameters) {
+        Body(TableModify plan, PlannedStatement planned, String sql, Parameters parameters) {
             this.plan = plan;
+            this.planned = planned;
             this.sql = sql;
             this.parameters = parameters;
         }
 
         @Override
-        public DataStatement.Counts get() {
+        public void authorize() {
+            session.identity().authorize(planned.privileges(), planned.catalog());
+        }
+
+        @Override
+        public DataStatement.Counts execute() {
             DefaultSessionCatalog sequences = session.services().catalog();
             long readBefore = transaction.rowsRead();
 

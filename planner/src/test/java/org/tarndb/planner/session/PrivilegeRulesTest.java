@@ -231,6 +231,28 @@ class PrivilegeRulesTest {
     }
 
     @Test
+    void migrationReadsNoRowsThatAreWrittenAfterRevoke() {
+        try (InMemoryDatabase memory = new InMemoryDatabase();
+                Client administrator = memory.connect();
+                Client migration = memory.connect()) {
+            administrator.execute(
+                    "CREATE ROLE eve; CREATE SCHEMA AUTHORIZATION eve; CREATE TABLE shared (n int PRIMARY KEY)");
+            administrator.execute("GRANT SELECT ON shared TO eve");
+            migration.execute("SET ROLE eve; SET online_ddl = require");
+            // The migration's own later REVOKE does not apply to its statement.
+            migration.execute("BEGIN; CREATE TABLE a (n int); INSERT INTO a TABLE shared; REVOKE ALL ON a FROM eve");
+            administrator.execute("INSERT INTO shared VALUES (1)");
+            migration.execute("COMMIT");
+            assertEquals("[[1]]", administrator.text("TABLE eve.a"));
+
+            migration.execute("BEGIN; CREATE TABLE b AS TABLE shared");
+            administrator.execute("REVOKE SELECT ON shared FROM eve");
+            administrator.execute("INSERT INTO shared VALUES (2)");
+            assertEquals("error 42501", migration.outcome("COMMIT"));
+        }
+    }
+
+    @Test
     void deniesUnregisteredStatement() {
         Statement unknown = () -> Position.NONE;
         assertEquals(

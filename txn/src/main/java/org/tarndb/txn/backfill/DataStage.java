@@ -14,6 +14,7 @@ import java.util.function.BiFunction;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.AccessControl;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.RowConversion;
 import org.tarndb.storage.catalog.TableDef;
@@ -72,6 +73,9 @@ final class DataStage extends Stage {
     /** The statement if its count needs validation. Only the stage of its first partition has it. */
     @Nullable
     ConditionalWrite conditional;
+
+    /** The privileges against which the statement was last checked. */
+    private @Nullable AccessControl authorizedBy;
 
     private long count;
     /** The counts of the latest run of the plan. */
@@ -174,6 +178,7 @@ final class DataStage extends Stage {
         }
         if (changed) {
             settings.run(round.statement().cancellation(), () -> {
+                authorize(round);
                 SortedStore units =
                         result == null || isRepeatedIn(round, current) ? null : affectedUnits(round, current);
                 if (units == null || !tryRepair(round, current, units)) {
@@ -183,6 +188,24 @@ final class DataStage extends Stage {
         }
         watchedIds.forEach(id -> current.put(id, inputs.read(round, id)));
         lastInputs = current;
+    }
+
+    /** Keeps a user from reading the rows that were written after a REVOKE. */
+    @SuppressWarnings("ReferenceEquality") // A miss only repeats the check.
+    private void authorize(Round round) {
+        AccessControl access = round.version().catalog().access();
+        if (result != null && access != authorizedBy) {
+            round.statement()
+                    .transaction()
+                    .runInSandbox(
+                            inputs.catalogChanges(),
+                            WriteSet.EMPTY,
+                            target.id(),
+                            key -> false,
+                            null,
+                            statement.body()::authorize);
+            authorizedBy = access;
+        }
     }
 
     /** Returns whether a round runs the whole statement, so that its work is independent of the number of changes. */
@@ -301,7 +324,7 @@ final class DataStage extends Stage {
         return round.statement()
                 .transaction()
                 .runInSandbox(inputs.catalogChanges(), bases, target.id(), rowKeys, scan, () -> {
-                    lastCounts = statement.body().get();
+                    lastCounts = statement.body().execute();
                     round.countRows(lastCounts.excessReads());
                 });
     }

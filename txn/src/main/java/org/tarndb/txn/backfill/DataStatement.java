@@ -2,7 +2,6 @@ package org.tarndb.txn.backfill;
 
 import java.util.List;
 import java.util.function.IntPredicate;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.TableDef;
 
@@ -23,7 +22,6 @@ import org.tarndb.storage.catalog.TableDef;
  * @param isDeterministic whether the same inputs always yield the same rows and row keys
  * @param isPruned whether the target is a partition whose bounds exclude every row that could match
  * @param namesRows whether the statement lists its rows, by a unique key or by their values
- * @param body runs the statement in its transaction
  */
 public record DataStatement(
         Kind kind,
@@ -34,7 +32,15 @@ public record DataStatement(
         boolean isDeterministic,
         boolean isPruned,
         boolean namesRows,
-        Supplier<Counts> body) {
+        Body body) {
+    /** The session's part of the work. Its methods run in the statement's sandbox. */
+    public interface Body {
+        Counts execute();
+
+        /** Throws INSUFFICIENT_PRIVILEGE unless the statement's user may still run it. */
+        void authorize();
+    }
+
     /** The kind of statement. */
     public enum Kind {
         INSERT,
