@@ -71,6 +71,7 @@ abstract class BackupCommand extends BaseCommand {
         try (Connection connection = (url.isInMemory() ? url : url.existing()).connect();
                 Connection monitor = url.connect();
                 Statement statement = connection.createStatement()) {
+            statement.execute("SET statement_timeout = 0; SET default_transaction_read_only = off");
             var unused = timer.scheduleWithFixedDelay(
                     () -> printProgress(monitor), PROGRESS_SECONDS, PROGRESS_SECONDS, TimeUnit.SECONDS);
             try (ResultSet rows = statement.executeQuery(

@@ -34,6 +34,11 @@ public final class TarnCommand {
     }
 
     private static int run(String[] args) {
+        if (String.join("", args).contains("\uFFFD") && !"UTF-8".equals(System.getProperty("sun.jnu.encoding"))) {
+            System.err.println("ERROR: an argument has characters that the locale cannot represent");
+            System.err.println("HINT: Set LC_ALL=C.UTF-8, or pass the SQL in a file.");
+            return 2;
+        }
         // Building picocli's model would take a third of the time to the prompt, so skip it if there are no options.
         if (args.length == 1 && args[0].equals("shell")) {
             return ShellCommand.runWithDefaults(DatabaseUrl.IN_MEMORY);

@@ -101,12 +101,17 @@ class DumpAndBackupTest {
     @Test
     void dumpIgnoresOutputSettingsOfDatabase() {
         csv("CREATE TABLE t AS SELECT 1234.5678::float8, date '2020-02-03', interval '-1 day -2 hours'", path("a"));
-        for (String setting :
-                List.of("datestyle = 'SQL, DMY'", "extra_float_digits = -15", "intervalstyle = sql_standard")) {
+        for (String setting : List.of(
+                "datestyle = 'SQL, DMY'",
+                "extra_float_digits = -15",
+                "intervalstyle = sql_standard",
+                "default_transaction_read_only = on")) {
             csv("ALTER DATABASE tarn SET " + setting, path("a"));
         }
         String script = dump(new StringWriter(), path("a"));
         assertTrue(script.contains("1234.5678\t2020-02-03\t-1 days -02:00:00"), script);
+        assertTrue(script.matches("(?is).*\nSET datestyle = .*COPY.*"), script);
+        output(0, "backup", path("a"), path("backups"));
     }
 
     /** Describes a database without using the DDL generator or COPY. */

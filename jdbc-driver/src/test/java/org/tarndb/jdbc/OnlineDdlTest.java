@@ -3,6 +3,7 @@ package org.tarndb.jdbc;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.tarndb.jdbc.Sql.assertState;
 import static org.tarndb.jdbc.Sql.column;
@@ -10,6 +11,7 @@ import static org.tarndb.jdbc.Sql.run;
 
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
@@ -91,6 +93,30 @@ class OnlineDdlTest {
         explain("ALTER TABLE t ALTER a SET NOT NULL");
         run(migration, "ALTER TABLE t ALTER a SET NOT NULL");
         assertEquals(List.of(), column(monitor, EXCLUSIVE_LOCKS));
+    }
+
+    @Test
+    void jobsUseTextStyleOfTheirStatement() throws SQLException {
+        try (Connection own = DriverManager.getConnection("jdbc:tarn:mem:");
+                Statement sql = own.createStatement()) {
+            sql.execute("CREATE TABLE u AS SELECT '03/04/2020' AS s, 0 AS i");
+            sql.execute("SET datestyle = 'ISO, DMY'; SET intervalstyle = sql_standard; SET online_ddl = require");
+            assertEquals(
+                    "23514",
+                    assertThrows(
+                                    SQLException.class,
+                                    () -> sql.execute("ALTER TABLE u ADD CHECK (s::date < '2020-04-01')"))
+                            .getSQLState());
+            sql.execute("ALTER TABLE u ADD d date DEFAULT ('03/04/202' || floor(random()))::date");
+            sql.execute("ALTER TABLE u ALTER s TYPE int USING s::date - '02/04/2020'::date ONLINE");
+            sql.execute("ALTER TABLE u ALTER i TYPE int USING extract(epoch FROM interval '-1 2:00') / 3600 ONLINE");
+            ResultSet row = sql.executeQuery("SELECT u::text FROM u");
+            row.next();
+            assertEquals("(1,-26,2020-04-03)", row.getString(1));
+            assertEquals(
+                    "{2020-04-03}",
+                    own.createArrayOf("date", new String[] {"03/04/2020"}).toString());
+        }
     }
 
     static Stream<Arguments> statementsAndForms() {

@@ -56,7 +56,8 @@ public final class ArrayValue implements Array {
         try {
             SqlType type = Objects.requireNonNullElse(BuiltinTypes.parse(typeName), SqlType.TEXT)
                     .unconstrained();
-            return new ArrayValue(SqlType.array(type), JavaValues.elements(objects, type, owner.zone()), owner);
+            return new ArrayValue(
+                    SqlType.array(type), JavaValues.elements(objects, type, owner.zone(), owner.style()), owner);
         } catch (TarnException e) {
             throw SqlErrors.of(e);
         }

@@ -342,7 +342,7 @@ public final class JavaValues {
             return ofExtension(value);
         }
         SqlType type = Objects.requireNonNullElse(elementType(value, 1), SqlType.TEXT);
-        return new SqlValue(SqlType.array(type), elements(value, type, ZoneId.systemDefault()));
+        return new SqlValue(SqlType.array(type), elements(value, type, ZoneId.systemDefault(), TextStyle.DEFAULT));
     }
 
     /** Returns the type of the first element at any depth that is not null, or null if there is none. */
@@ -365,11 +365,12 @@ public final class JavaValues {
     }
 
     /** Converts a Java array of any component class. Nested arrays become further dimensions. */
-    static List<@Nullable Object> elements(Object array, SqlType type, ZoneId zone) throws SQLException {
-        return elements(array, type, zone, 1);
+    static List<@Nullable Object> elements(Object array, SqlType type, ZoneId zone, TextStyle style)
+            throws SQLException {
+        return elements(array, type, zone, style, 1);
     }
 
-    private static List<@Nullable Object> elements(Object array, SqlType type, ZoneId zone, int depth)
+    private static List<@Nullable Object> elements(Object array, SqlType type, ZoneId zone, TextStyle style, int depth)
             throws SQLException {
         ArrayShape.checkDimensions(depth);
         List<@Nullable Object> items = new ArrayList<>();
@@ -377,11 +378,11 @@ public final class JavaValues {
         for (int i = 0; i < getLength(array); i++) {
             Object item = get(array, i);
             SqlValue value = isSubArray(item)
-                    ? new SqlValue(SqlType.array(type), elements(item, type, zone, depth + 1))
+                    ? new SqlValue(SqlType.array(type), elements(item, type, zone, style, depth + 1))
                     : infer(item);
             boolean nested = value.type().kind() == TypeKind.ARRAY;
             subArrays += nested ? 1 : 0;
-            items.add(Casts.cast(value.value(), value.type(), nested ? SqlType.array(type) : type, zone));
+            items.add(Casts.cast(value.value(), value.type(), nested ? SqlType.array(type) : type, zone, style));
         }
         if (subArrays > 0 && subArrays < items.size()) {
             throw SqlErrors.of(ErrorCode.ARRAY_SUBSCRIPT_ERROR, "nested arrays must have matching dimensions");

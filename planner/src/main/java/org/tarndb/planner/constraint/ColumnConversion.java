@@ -79,10 +79,9 @@ public final class ColumnConversion implements RowExpression {
         return new ColumnConversion(table, bound, names.tree().domainOf(value), column, names, context);
     }
 
-    /** Returns whether a background job, which knows only the time and the time zone, gets the same results. */
+    /** Returns whether a job, which knows only the time, the time zone and the text style, gets the same results. */
     public boolean isReproducible() {
-        return input.compareTo(Input.CLOCK) <= 0
-                && !Exprs.contains(expression, part -> context.session().style().affects(part.type()));
+        return input.compareTo(Input.CLOCK) <= 0;
     }
 
     /**

@@ -38,6 +38,7 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.index.OperatorClass;
 import org.tarndb.storage.type.DateTimes;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TextStyle;
 
 /**
  * The compiler for index expressions and predicates, which the storage module loads as a service. Thread-safe.
@@ -150,7 +151,13 @@ public final class RowExpressionService implements RowExpressionCompiler {
 
     private static EvaluationContext contextOf(JobDef.Environment environment, SessionServices services) {
         return new RowEvaluationContext(
-                new SessionInfo("", SearchPath.DEFAULT, Catalog.SQL_NAME, environment.zone(), services),
+                new SessionInfo(
+                        "",
+                        SearchPath.DEFAULT,
+                        Catalog.SQL_NAME,
+                        environment.zone(),
+                        Objects.requireNonNullElse(environment.style(), TextStyle.DEFAULT),
+                        services),
                 DateTimes.toInstant(environment.nowMicros()));
     }
 

@@ -16,6 +16,7 @@ import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.IndexEvaluator;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.type.DateTimes;
+import org.tarndb.storage.type.TextStyle;
 import org.tarndb.txn.statement.RowCheck;
 import org.tarndb.txn.statement.RowEvaluator;
 import org.tarndb.txn.statement.TriggerEvaluator;
@@ -68,6 +69,11 @@ final class SessionRowEvaluator implements RowEvaluator {
     @Override
     public IndexEvaluator indexEvaluator(boolean builds) {
         return session.indexes().evaluator(builds);
+    }
+
+    @Override
+    public TextStyle style() {
+        return context().session().style();
     }
 
     @Override

@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.format.Stored;
+import org.tarndb.storage.type.TextStyle;
 
 /**
  * An online change of a table that has not taken effect yet. See docs/internals/online-jobs.md.
@@ -70,17 +71,19 @@ public record JobDef(
      *
      * @param objects the definitions of the types and sequences that the expressions can use, and of the uncommitted
      *     routines and extensions that the indexes need
+     * @param style null for the default style
      */
     public record Environment(
             @Stored(1) String zoneId,
             @Stored(2) long nowMicros,
-            @Stored(3) List<SchemaObject> objects) {
+            @Stored(3) List<SchemaObject> objects,
+            @Stored(value = 4, nullable = true) @Nullable TextStyle style) {
         public Environment {
             objects = List.copyOf(objects);
         }
 
         public Environment withZone(ZoneId changed) {
-            return new Environment(changed.getId(), nowMicros, objects);
+            return new Environment(changed.getId(), nowMicros, objects, style);
         }
 
         /** Returns a copy with more definitions. */
@@ -88,7 +91,8 @@ public record JobDef(
             return new Environment(
                     zoneId,
                     nowMicros,
-                    Stream.concat(added.stream(), objects.stream()).distinct().toList());
+                    Stream.concat(added.stream(), objects.stream()).distinct().toList(),
+                    style);
         }
 
         public ZoneId zone() {

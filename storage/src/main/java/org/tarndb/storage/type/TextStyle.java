@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.format.Stored;
 
 /**
  * The session settings that select the text form of values: {@code DateStyle}, {@code IntervalStyle},
@@ -14,12 +15,12 @@ import org.tarndb.storage.error.TarnException;
  * default style.
  */
 public record TextStyle(
-        DateFormat dateFormat,
-        DateOrder dateOrder,
-        IntervalStyle intervals,
-        ByteaOutput bytea,
-        int extraFloatDigits,
-        boolean quotesAll) {
+        @Stored(1) DateFormat dateFormat,
+        @Stored(2) DateOrder dateOrder,
+        @Stored(3) IntervalStyle intervals,
+        @Stored(4) ByteaOutput bytea,
+        @Stored(5) int extraFloatDigits,
+        @Stored(6) boolean quotesAll) {
     public static final TextStyle DEFAULT =
             new TextStyle(DateFormat.ISO, DateOrder.MDY, IntervalStyle.POSTGRES, ByteaOutput.HEX, 1, false);
 

@@ -39,6 +39,7 @@ import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.TextStyle;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.constraint.SupportingIndex;
 import org.tarndb.txn.ddl.CatalogChange;
@@ -265,14 +266,16 @@ final class JobPlanner {
         return conversion;
     }
 
-    /** Returns the session's time zone and time, with the definitions of the types and sequences among some objects. */
+    /** Returns the session's settings and time, with the definitions of the types and sequences among some objects. */
     static JobDef.Environment environment(RunningStatement statement, Collection<Long> objectIds) {
         Map<Long, SchemaObject> types = new LinkedHashMap<>();
         objectIds.forEach(id -> addType(statement.catalog(), id, types));
+        TextStyle style = statement.transaction().evaluator().style();
         return new JobDef.Environment(
                 statement.transaction().evaluator().zone().getId(),
                 statement.transaction().evaluator().nowMicros(),
-                List.copyOf(types.values()));
+                List.copyOf(types.values()),
+                style.equals(TextStyle.DEFAULT) ? null : style);
     }
 
     private static void addType(Catalog catalog, long id, Map<Long, SchemaObject> types) {

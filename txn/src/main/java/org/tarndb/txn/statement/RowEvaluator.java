@@ -9,6 +9,7 @@ import org.tarndb.storage.catalog.IndexEvaluator;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.TextStyle;
 
 /** A session's evaluator for CHECK constraints and column defaults, supplied by the SQL layer. Not thread-safe. */
 public interface RowEvaluator {
@@ -43,6 +44,10 @@ public interface RowEvaluator {
             return TarnException.internal("no expression evaluator for table " + table.name());
         }
     };
+
+    default TextStyle style() {
+        return TextStyle.DEFAULT;
+    }
 
     /** Returns the session's time zone. */
     default ZoneId zone() {

@@ -165,6 +165,10 @@ public final class DdlScript {
                 script.statements.add("CREATE SCHEMA " + quote(schema));
             }
         }
+        // Checks and materialized views can depend on these defaults.
+        Map<String, String> defaults = new TreeMap<>(catalog.access().database().settings());
+        defaults.keySet().removeIf(name -> !name.matches("(?i)timezone|datestyle"));
+        defaults.forEach((name, value) -> script.statements.add("SET " + name + " = " + quoteLiteral(value)));
         // Stored SQL does not qualify the operators of extensions.
         List<String> path = Stream.concat(
                         Stream.of(Catalog.DEFAULT_SCHEMA),
@@ -175,7 +179,7 @@ public final class DdlScript {
                 .filter(schema -> !Catalog.isSystemSchema(schema))
                 .map(schema -> quote(schema))
                 .toList();
-        if (path.size() > 1) {
+        if (!catalog.extensions().isEmpty()) {
             script.statements.add("SET search_path = " + String.join(", ", path));
         }
         script.addContent(Section.values());
