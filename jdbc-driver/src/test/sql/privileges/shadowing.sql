@@ -31,6 +31,19 @@ SELECT count(*), 'pg_am'::regclass::oid FROM pg_am WHERE amname = 'fake';
 RESET search_path;
 DISCARD TEMP;
 
+-- A stored literal keeps its object, and prints according to the reader's search path.
+CREATE SCHEMA app;
+CREATE SEQUENCE public.q START 100;
+CREATE SEQUENCE app.q;
+CREATE VIEW literals AS SELECT 'public.q'::regclass AS a, 'app.q'::regclass AS b;
+SET search_path = app, public;
+SELECT a::text, b::text, nextval(a) FROM literals;
+--> public.q|q|100
+RESET search_path;
+CREATE TABLE keyed (id serial PRIMARY KEY);
+CREATE FUNCTION keys() RETURNS int BEGIN ATOMIC INSERT INTO keyed DEFAULT VALUES RETURNING keyed."*generated keys*"; END;
+--> ERROR 42703
+
 -- Keyword syntax always denotes the built-in function.
 CREATE FUNCTION btrim(varchar) RETURNS text RETURN 'fake';
 CREATE FUNCTION "position"(varchar, varchar) RETURNS int RETURN -1;

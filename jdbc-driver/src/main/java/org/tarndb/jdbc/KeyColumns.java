@@ -23,10 +23,12 @@ import org.tarndb.storage.type.SqlType;
  */
 record KeyColumns(@Nullable UnaryOperator<List<String>> chooser) {
 
+    private static final KeyColumns GENERATED = new KeyColumns(null);
+
     static @Nullable KeyColumns of(int flag) throws SQLException {
         return switch (flag) {
             case Statement.NO_GENERATED_KEYS -> null;
-            case Statement.RETURN_GENERATED_KEYS -> new KeyColumns(null);
+            case Statement.RETURN_GENERATED_KEYS -> GENERATED;
             default -> throw SqlErrors.of(ErrorCode.INVALID_PARAMETER_VALUE, "invalid generated keys flag: " + flag);
         };
     }

@@ -117,8 +117,9 @@ final class SpringDatabase implements DisposableBean {
     private static Map<String, Long> blockSequences(Connection connection) throws SQLException {
         Map<String, Long> values = new HashMap<>();
         try (Statement statement = connection.createStatement();
-                ResultSet rows = statement.executeQuery("SELECT pg_catalog.format('%I.%I', schemaname, sequencename), last_value"
-                        + " FROM pg_catalog.pg_sequences WHERE increment_by > 1 AND last_value IS NOT NULL")) {
+                ResultSet rows =
+                        statement.executeQuery("SELECT pg_catalog.format('%I.%I', schemaname, sequencename), last_value"
+                                + " FROM pg_catalog.pg_sequences WHERE increment_by > 1 AND last_value IS NOT NULL")) {
             while (rows.next()) {
                 values.put(rows.getString(1), rows.getLong(2));
             }
@@ -128,9 +129,9 @@ final class SpringDatabase implements DisposableBean {
 
     private static void advanceSequences(Connection connection, Map<String, Long> values) throws SQLException {
         for (Map.Entry<String, Long> sequence : values.entrySet()) {
-            try (PreparedStatement advance =
-                    connection.prepareStatement("SELECT pg_catalog.setval(?, greatest(last_value, ?)) FROM pg_catalog.pg_sequences"
-                            + " WHERE format('%I.%I', schemaname, sequencename) = ?")) {
+            try (PreparedStatement advance = connection.prepareStatement(
+                    "SELECT pg_catalog.setval(?, greatest(last_value, ?)) FROM pg_catalog.pg_sequences"
+                            + " WHERE pg_catalog.format('%I.%I', schemaname, sequencename) = ?")) {
                 advance.setString(1, sequence.getKey());
                 advance.setLong(2, sequence.getValue());
                 advance.setString(3, sequence.getKey());

@@ -134,7 +134,7 @@ public record NameResolver(Catalog catalog, SearchPath path) {
     /** System views are not in the catalog, but must hide the objects of later schemas, which any user may own. */
     private static boolean isSystemView(ObjectName name) {
         return name.schema().equals(name.name().startsWith("pg_") ? Catalog.PG_CATALOG : Catalog.INFORMATION_SCHEMA)
-                && (name.name().startsWith("tarn_") || SystemRelation.find(name.name()) != null);
+                && SystemRelation.find(name.name()) != null;
     }
 
     private String schemaOf(QualifiedName name) {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.statement.TransactionModes.IsolationLevel;
 import org.tarndb.planner.constraint.IndexFunctions;
 import org.tarndb.planner.exec.statement.StatementContext;
@@ -18,6 +19,7 @@ import org.tarndb.storage.catalog.IndexEvaluator;
 import org.tarndb.storage.catalog.IndexFill;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.txn.lock.LockOwner;
@@ -35,6 +37,7 @@ final class SessionIndexes {
     private final IndexFunctions functions = new IndexFunctions();
 
     // The settings of the last fill that differ from the session's. Formatting them for each row would be slow.
+    private @Nullable TableDef comparedTable;
     private @Nullable IndexFill comparedFill;
     private @Nullable SessionInfo comparedSession;
     private Map<String, String> overrides = Map.of();
@@ -60,7 +63,7 @@ final class SessionIndexes {
     /** Keeps the owner's functions from acting with the privileges or in the session of another user. */
     private @Nullable Object @Nullable [] evaluateAsOwner(TableDef table, IndexEntries index, byte[] row) {
         Map<String, String> settings =
-                overridesOf(Objects.requireNonNull(index.index().shape().fill()));
+                overridesOf(table, Objects.requireNonNull(index.index().shape().fill()));
         Catalog catalog = session.transaction().latestCatalog();
         StatementContext context = session.executor().currentContext();
         ReadView view = context.view();
@@ -101,20 +104,28 @@ final class SessionIndexes {
     }
 
     @SuppressWarnings("ReferenceEquality") // A miss only repeats the comparison.
-    private Map<String, String> overridesOf(IndexFill fill) {
+    private Map<String, String> overridesOf(TableDef table, IndexFill fill) {
         SessionSettings settings = session.settings();
-        if (fill != comparedFill || settings.info() != comparedSession) {
+        if (table != comparedTable || fill != comparedFill || settings.info() != comparedSession) {
             overrides = new HashMap<>(fill.settings());
-            if (session.searchPath().temporarySchema() != null) {
+            if (session.searchPath().temporarySchema() != null && !table.name().isTemporary()) {
                 // The user's temporary objects would otherwise hide those that the owner's functions name.
-                overrides.computeIfPresent(
-                        "search_path", (name, path) -> path.isEmpty() ? "pg_temp" : path + ", pg_temp");
+                overrides.computeIfPresent("search_path", (name, path) -> withTemporaryLast(path));
             }
             overrides.entrySet().removeIf(setting -> setting.getValue().equals(settings.get(setting.getKey())));
+            comparedTable = table;
             comparedFill = fill;
             comparedSession = settings.info();
         }
         return overrides;
+    }
+
+    private static String withTemporaryLast(String path) {
+        List<String> schemas = new ArrayList<>(Objects.requireNonNullElse(Identifiers.split(path, ','), List.of()));
+        schemas.removeIf(schema -> schema.isEmpty() || schema.startsWith(SearchPath.TEMPORARY_ALIAS));
+        schemas.add(SearchPath.TEMPORARY_ALIAS);
+        schemas.replaceAll(Identifiers::quote);
+        return String.join(", ", schemas);
     }
 
     /** An evaluator for jobs and commits, which opens a read-only session for its first row. */

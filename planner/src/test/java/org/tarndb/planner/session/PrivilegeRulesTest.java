@@ -560,6 +560,8 @@ class PrivilegeRulesTest {
                 CREATE TABLE indexed AS SELECT 1 AS a;
                 CREATE FUNCTION f(a int) RETURNS int IMMUTABLE LANGUAGE sql AS 'SELECT a + n FROM config';
                 CREATE INDEX ON indexed (f(a));
+                    SET search_path = pg_temp, public;
+                    CREATE INDEX ON indexed (f(a + 1));
                 CREATE ROLE eve;
                 GRANT MAINTAIN ON indexed TO eve;
                 SET ROLE eve;

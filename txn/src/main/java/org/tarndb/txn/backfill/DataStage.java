@@ -376,7 +376,7 @@ final class DataStage extends Stage {
         return written;
     }
 
-    /** Returns the unit of an inserted row, or nothing for any other row. */
+    /** Returns the unit of an inserted row, or {@link #EMPTY} for any other row. */
     private byte[] unitOf(TableVersion data, byte[] row) {
         LinkIndex unit = ownIndexes.get(0);
         return unit == null ? EMPTY : Objects.requireNonNull(unit.valueOf(data, row));

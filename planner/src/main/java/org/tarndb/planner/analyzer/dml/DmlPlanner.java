@@ -22,6 +22,7 @@ import org.tarndb.parser.ast.expression.RowConstructor;
 import org.tarndb.parser.ast.query.NamedTable;
 import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.query.Select;
+import org.tarndb.parser.ast.query.SelectItem;
 import org.tarndb.parser.ast.query.TableReference;
 import org.tarndb.parser.ast.query.TableReference.TableAlias;
 import org.tarndb.parser.ast.query.Values;
@@ -375,16 +376,19 @@ public final class DmlPlanner {
 
     private void bindReturning(ModifyScope scope, Operation operation) {
         if (!statement.returning().isEmpty()) {
+            List<SelectItem> items = planner.context().isDefinition()
+                    ? statement.returning()
+                    : GeneratedKeyColumns.expand(
+                            statement.returning(),
+                            relation.relation(),
+                            planner.context().names().catalog());
             returning = planner
                     .binder(
                             scope.forReturning(
                                     operation == Operation.MERGE,
                                     operation == Operation.INSERT && relation.relation() instanceof TableDef),
                             "RETURNING")
-                    .bindSelectList(GeneratedKeyColumns.expand(
-                            statement.returning(),
-                            relation.relation(),
-                            planner.context().names().catalog()))
+                    .bindSelectList(items)
                     .stream()
                     .map(column -> column.map(scope::afterChange))
                     .toList();

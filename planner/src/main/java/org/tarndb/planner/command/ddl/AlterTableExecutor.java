@@ -453,7 +453,7 @@ final class AlterTableExecutor {
         TextStyle style = context.session().style();
         if (Casts.dependsOnStyle(before.type(), column.type())
                 && (style.affects(before.type()) || style.affects(column.type()))) {
-            // A job and a replica convert values in the default style.
+            // RowConversion casts in the default style.
             throw new TarnException(
                             ErrorCode.FEATURE_NOT_SUPPORTED,
                             "cannot convert column \"" + column.name() + "\" with the session's text format")

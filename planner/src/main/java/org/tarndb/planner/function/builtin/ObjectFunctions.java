@@ -202,7 +202,7 @@ final class ObjectFunctions implements FunctionLibrary {
             d.scalar(
                             "$" + type + "(text) -> " + type + "; $_" + type + "(text[]) -> " + type + "[]",
                             "Implements a literal in stored SQL.",
-                            a -> cast(a, new OidCasts(alias, names(a).forStoredSql())::require))
+                            a -> cast(a, new OidCasts(alias, names(a).unchecked())::requireStored))
                     .stable();
             lookup(
                     d,

@@ -60,6 +60,13 @@ public record OidCasts(OidAlias alias, PgNames names) {
         });
     }
 
+    /** Converts a literal of stored SQL. The session's search path affects only the name of the result. */
+    NamedOid requireStored(Object name) {
+        OidCasts stored = new OidCasts(alias, names.forStoredSql());
+        return require(
+                stored.oidOf((String) name).orElseGet(() -> stored.require(name).oid()));
+    }
+
     /** Converts the name of a relation, even if it looks like an OID. */
     NamedOid requireName(Object name) {
         PgRelation relation = names.findRelation((String) name);
