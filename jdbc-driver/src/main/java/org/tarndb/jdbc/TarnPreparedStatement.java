@@ -418,8 +418,16 @@ class TarnPreparedStatement extends TarnStatement implements PreparedStatement {
         if (value == null) {
             set(index, SqlType.of(kind), null);
         } else {
-            SqlType expected = prepared.parameterTypes().get(inputIndex(index));
-            set(index, JavaValues.ofLegacy(value, calendar, kind, expected.kind()));
+            int input = inputIndex(index);
+            try {
+                writableParameters()
+                        .setUntyped(
+                                input,
+                                JavaValues.ofLegacy(value, calendar, kind),
+                                prepared.parameterTypes().get(input));
+            } catch (TarnException e) {
+                throw SqlErrors.of(e);
+            }
         }
     }
 

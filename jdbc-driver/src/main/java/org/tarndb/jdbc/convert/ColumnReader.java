@@ -416,7 +416,7 @@ public final class ColumnReader {
 
     public Date readSqlDate(Rows rows, int column, @Nullable Calendar calendar) throws SQLException {
         return kind == TypeKind.TIMESTAMP_WITH_TIME_ZONE
-                ? LegacyDates.truncate(readSqlTimestamp(rows, column, calendar), calendar)
+                ? LegacyDates.truncate(readSqlTimestamp(rows, column, calendar), LegacyDates.zoneOf(calendar))
                 : LegacyDates.toDate(readDate(rows, column), calendar);
     }
 
@@ -427,7 +427,8 @@ public final class ColumnReader {
             case TIMESTAMP_WITH_TIME_ZONE -> LegacyDates.toTime(readInSessionZone(rows, column));
             case TIMESTAMP ->
                 LegacyDates.toTime(
-                        LegacyDates.toLocalTime(readSqlTimestamp(rows, column, calendar), calendar), calendar);
+                        LegacyDates.toLocalTime(readSqlTimestamp(rows, column, calendar), LegacyDates.zoneOf(calendar)),
+                        calendar);
             default -> LegacyDates.toTime(readTime(rows, column), calendar);
         };
     }

@@ -34,10 +34,12 @@ import java.util.ArrayList;
 import java.util.Calendar;
 import java.util.List;
 import java.util.Objects;
+import java.util.TimeZone;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.jdbc.error.SqlErrors;
 import org.tarndb.planner.api.ListRows;
+import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -164,9 +166,12 @@ public final class JavaValues {
             return ofDuration(duration);
         }
         if (value instanceof Calendar calendar) {
-            return ofLegacy(calendar.getTime(), calendar, TypeKind.TIMESTAMP_WITH_TIME_ZONE, TypeKind.UNKNOWN);
+            return ofLegacy(
+                    calendar.getTime(), calendar.getTimeZone(), TypeKind.TIMESTAMP_WITH_TIME_ZONE, TypeKind.UNKNOWN);
         }
-        return value instanceof java.util.Date date ? ofLegacy(date, null, kindOf(date), TypeKind.UNKNOWN) : null;
+        return value instanceof java.util.Date date
+                ? ofLegacy(date, TimeZone.getDefault(), kindOf(date), TypeKind.UNKNOWN)
+                : null;
     }
 
     /**
@@ -175,29 +180,32 @@ public final class JavaValues {
      *
      * @param declared the type that the setter stands for: DATE, TIME, TIMESTAMP or TIMESTAMP WITH TIME ZONE
      */
-    public static SqlValue ofLegacy(
-            java.util.Date value, @Nullable Calendar calendar, TypeKind declared, TypeKind expected)
-            throws SQLException {
+    public static Parameters.Untyped ofLegacy(java.util.Date value, @Nullable Calendar calendar, TypeKind declared) {
+        java.util.Date copy = (java.util.Date) value.clone();
+        TimeZone zone = LegacyDates.zoneOf(calendar);
+        return (expected, target, index) -> {
+            SqlValue resolved = ofLegacy(copy, zone, declared, expected.kind());
+            target.set(index, resolved.type(), resolved.value());
+        };
+    }
+
+    private static SqlValue ofLegacy(java.util.Date value, TimeZone zone, TypeKind declared, TypeKind expected) {
         boolean zonedTime = expected == TypeKind.TIME_WITH_TIME_ZONE && declared != TypeKind.DATE;
         boolean adapts = declared == TypeKind.TIMESTAMP
                 ? expected.isDateTime() || expected == TypeKind.TIME
                 : declared == TypeKind.DATE && expected.isDateTime();
-        java.util.Date date = declared == TypeKind.DATE ? LegacyDates.truncate(value, calendar) : value;
+        java.util.Date date = declared == TypeKind.DATE ? LegacyDates.truncate(value, zone) : value;
         if (date instanceof Timestamp exact) {
             date = declared == TypeKind.TIME ? new Time(exact.getTime()) : round(exact);
         }
-        try {
-            return switch (adapts || zonedTime ? expected : declared) {
-                case DATE -> ofDate(LegacyDates.toLocalDate(date, calendar));
-                case TIME -> ofTime(LegacyDates.toLocalTime(date, calendar));
-                case TIME_WITH_TIME_ZONE ->
-                    ofZonedTime(LegacyDates.toOffsetDateTime(date, calendar).toOffsetTime());
-                case TIMESTAMP -> ofTimestamp(LegacyDates.toLocalDateTime(date, calendar));
-                default -> ofOffset(LegacyDates.toOffsetDateTime(date, calendar));
-            };
-        } catch (TarnException e) {
-            throw SqlErrors.of(e);
-        }
+        return switch (adapts || zonedTime ? expected : declared) {
+            case DATE -> ofDate(LegacyDates.toLocalDate(date, zone));
+            case TIME -> ofTime(LegacyDates.toLocalTime(date, zone));
+            case TIME_WITH_TIME_ZONE ->
+                ofZonedTime(LegacyDates.toOffsetDateTime(date, zone).toOffsetTime());
+            case TIMESTAMP -> ofTimestamp(LegacyDates.toLocalDateTime(date, zone));
+            default -> ofOffset(LegacyDates.toOffsetDateTime(date, zone));
+        };
     }
 
     /** Returns the type that the class of a value stands for. */

@@ -63,18 +63,17 @@ final class LegacyDates {
         return new GregorianCalendar(new SimpleTimeZone(offset.getTotalSeconds() * MILLIS_PER_SECOND, offset.getId()));
     }
 
-    static OffsetDateTime toOffsetDateTime(java.util.Date dateTime, @Nullable Calendar calendar) {
-        int offsetMillis = zoneOf(calendar).getOffset(dateTime.getTime());
-        return toLocalDateTime(dateTime, calendar)
-                .atOffset(ZoneOffset.ofTotalSeconds(offsetMillis / MILLIS_PER_SECOND));
+    static OffsetDateTime toOffsetDateTime(java.util.Date dateTime, TimeZone zone) {
+        int offsetMillis = zone.getOffset(dateTime.getTime());
+        return toLocalDateTime(dateTime, zone).atOffset(ZoneOffset.ofTotalSeconds(offsetMillis / MILLIS_PER_SECOND));
     }
 
     /** Returns the start of the day. */
-    static Date truncate(java.util.Date dateTime, @Nullable Calendar calendar) {
+    static Date truncate(java.util.Date dateTime, TimeZone zone) {
         if (isInfinite(dateTime)) {
             return new Date(dateTime.getTime());
         }
-        Calendar fields = calendarAt(dateTime.getTime(), calendar);
+        Calendar fields = calendarAt(dateTime.getTime(), zone);
         for (int field : new int[] {Calendar.HOUR_OF_DAY, Calendar.MINUTE, Calendar.SECOND, Calendar.MILLISECOND}) {
             fields.set(field, 0);
         }
@@ -96,32 +95,32 @@ final class LegacyDates {
         return timestamp;
     }
 
-    static LocalDate toLocalDate(java.util.Date date, @Nullable Calendar calendar) {
+    static LocalDate toLocalDate(java.util.Date date, TimeZone zone) {
         if (isInfinite(date)) {
             return date.getTime() < 0 ? LocalDate.MIN : LocalDate.MAX;
         }
-        LocalDateTime local = isoFields(date, calendar);
-        return isGregorian(local.getYear()) ? local.toLocalDate() : dateOf(calendarAt(date.getTime(), calendar));
+        LocalDateTime local = isoFields(date, zone);
+        return isGregorian(local.getYear()) ? local.toLocalDate() : dateOf(calendarAt(date.getTime(), zone));
     }
 
     /** Returns the time of day, including fractional seconds. */
-    static LocalTime toLocalTime(java.util.Date time, @Nullable Calendar calendar) {
-        return isoFields(time, calendar).toLocalTime();
+    static LocalTime toLocalTime(java.util.Date time, TimeZone zone) {
+        return isoFields(time, zone).toLocalTime();
     }
 
     /** Returns the local date and time in the proleptic Gregorian calendar. */
-    private static LocalDateTime isoFields(java.util.Date value, @Nullable Calendar calendar) {
+    private static LocalDateTime isoFields(java.util.Date value, TimeZone zone) {
         long millis = value.getTime();
         return LocalDateTime.ofEpochSecond(
-                Math.floorDiv(millis, MILLIS_PER_SECOND) + zoneOf(calendar).getOffset(millis) / MILLIS_PER_SECOND,
+                Math.floorDiv(millis, MILLIS_PER_SECOND) + zone.getOffset(millis) / MILLIS_PER_SECOND,
                 value instanceof Timestamp exact
                         ? exact.getNanos()
                         : Math.floorMod(millis, MILLIS_PER_SECOND) * (int) NANOS_PER_MILLI,
                 ZoneOffset.UTC);
     }
 
-    static LocalDateTime toLocalDateTime(java.util.Date dateTime, @Nullable Calendar calendar) {
-        return LocalDateTime.of(toLocalDate(dateTime, calendar), toLocalTime(dateTime, calendar));
+    static LocalDateTime toLocalDateTime(java.util.Date dateTime, TimeZone zone) {
+        return LocalDateTime.of(toLocalDate(dateTime, zone), toLocalTime(dateTime, zone));
     }
 
     /** Returns the epoch milliseconds of a date and time in the calendar, ignoring fractional seconds. */
@@ -160,13 +159,13 @@ final class LegacyDates {
         }
     }
 
-    private static Calendar calendarAt(long epochMillis, @Nullable Calendar calendar) {
-        Calendar fields = new GregorianCalendar(zoneOf(calendar));
+    private static Calendar calendarAt(long epochMillis, TimeZone zone) {
+        Calendar fields = new GregorianCalendar(zone);
         fields.setTimeInMillis(epochMillis);
         return fields;
     }
 
-    private static TimeZone zoneOf(@Nullable Calendar calendar) {
+    static TimeZone zoneOf(@Nullable Calendar calendar) {
         return calendar == null ? TimeZone.getDefault() : calendar.getTimeZone();
     }
 }

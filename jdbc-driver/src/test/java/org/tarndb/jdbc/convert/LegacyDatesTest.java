@@ -32,8 +32,10 @@ class LegacyDatesTest {
         assertEquals(
                 Time.valueOf("23:59:58").getTime() + 123,
                 LegacyDates.toTime(dateTime.toLocalTime(), null).getTime());
-        assertEquals(dateTime, LegacyDates.toLocalDateTime(Timestamp.valueOf(dateTime), null));
-        assertEquals(dateTime.toLocalDate(), LegacyDates.toLocalDate(Date.valueOf(dateTime.toLocalDate()), null));
+        assertEquals(dateTime, LegacyDates.toLocalDateTime(Timestamp.valueOf(dateTime), LegacyDates.zoneOf(null)));
+        assertEquals(
+                dateTime.toLocalDate(),
+                LegacyDates.toLocalDate(Date.valueOf(dateTime.toLocalDate()), LegacyDates.zoneOf(null)));
     }
 
     @Test
@@ -45,7 +47,8 @@ class LegacyDatesTest {
         assertEquals(
                 LocalDateTime.of(2024, 1, 15, 21, 0),
                 LegacyDates.toLocalDateTime(
-                        Timestamp.from(Instant.parse("2024-01-15T12:00:00Z")), calendar("Asia/Tokyo")));
+                        Timestamp.from(Instant.parse("2024-01-15T12:00:00Z")),
+                        LegacyDates.zoneOf(calendar("Asia/Tokyo"))));
     }
 
     @Test
@@ -53,7 +56,7 @@ class LegacyDatesTest {
         Calendar calendar = calendar("UTC");
         calendar.setTimeInMillis(42);
         LegacyDates.toDate(LocalDate.of(2024, 1, 1), calendar);
-        LegacyDates.toLocalDate(new Date(0), calendar);
+        LegacyDates.toLocalDate(new Date(0), LegacyDates.zoneOf(calendar));
         assertEquals(42, calendar.getTimeInMillis());
     }
 
@@ -62,7 +65,10 @@ class LegacyDatesTest {
         for (LocalDate date : new LocalDate[] {
             LocalDate.of(1582, 10, 4), LocalDate.of(1000, 2, 28), LocalDate.of(1, 1, 1), LocalDate.of(-43, 3, 15)
         }) {
-            assertEquals(date, LegacyDates.toLocalDate(LegacyDates.toDate(date, calendar("UTC")), calendar("UTC")));
+            assertEquals(
+                    date,
+                    LegacyDates.toLocalDate(
+                            LegacyDates.toDate(date, calendar("UTC")), LegacyDates.zoneOf(calendar("UTC"))));
         }
         assertEquals(
                 "1500-03-01", LegacyDates.toDate(LocalDate.of(1500, 3, 1), null).toString());
@@ -84,10 +90,13 @@ class LegacyDatesTest {
         for (int i = 0; i < 2000; i++) {
             Timestamp dateTime = new Timestamp(random.nextLong(4_102_444_800_000L));
             dateTime.setNanos(random.nextInt(1_000_000_000));
-            LocalDateTime fields = LegacyDates.toLocalDateTime(dateTime, calendar(zone));
+            LocalDateTime fields = LegacyDates.toLocalDateTime(dateTime, LegacyDates.zoneOf(calendar(zone)));
             Timestamp roundTripped = LegacyDates.toTimestamp(fields, calendar(zone));
             // Compare fields, not instants: a local time is ambiguous when daylight saving time ends.
-            assertEquals(fields, LegacyDates.toLocalDateTime(roundTripped, calendar(zone)), "seed " + seed);
+            assertEquals(
+                    fields,
+                    LegacyDates.toLocalDateTime(roundTripped, LegacyDates.zoneOf(calendar(zone))),
+                    "seed " + seed);
         }
     }
 
@@ -103,7 +112,9 @@ class LegacyDatesTest {
                     LocalDateTime local = transition.getDateTimeBefore().plusMinutes(minutes);
                     Timestamp timestamp = LegacyDates.toTimestamp(local, calendar(zone));
                     assertEquals(timestamp, LegacyDates.toTimestamp(local, null), local::toString);
-                    assertEquals(timestamp.toLocalDateTime(), LegacyDates.toLocalDateTime(timestamp, null));
+                    assertEquals(
+                            timestamp.toLocalDateTime(),
+                            LegacyDates.toLocalDateTime(timestamp, LegacyDates.zoneOf(null)));
                 }
             }
         } finally {
@@ -116,7 +127,11 @@ class LegacyDatesTest {
         LocalTime time = LocalTime.of(1, 2, 3, 456_789_000);
         Time legacy = LegacyDates.toTime(time, calendar("UTC"));
         assertEquals(3_723_456, legacy.getTime());
-        assertEquals(LocalTime.of(1, 2, 3, 456_000_000), LegacyDates.toLocalTime(legacy, calendar("UTC")));
-        assertEquals(LocalTime.of(23, 59, 59, 999_000_000), LegacyDates.toLocalTime(new Time(-1), calendar("UTC")));
+        assertEquals(
+                LocalTime.of(1, 2, 3, 456_000_000),
+                LegacyDates.toLocalTime(legacy, LegacyDates.zoneOf(calendar("UTC"))));
+        assertEquals(
+                LocalTime.of(23, 59, 59, 999_000_000),
+                LegacyDates.toLocalTime(new Time(-1), LegacyDates.zoneOf(calendar("UTC"))));
     }
 }

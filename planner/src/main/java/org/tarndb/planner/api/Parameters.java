@@ -8,11 +8,22 @@ import org.tarndb.storage.type.SqlType;
 
 /** The values of a statement's parameters, indexed from 0. Reusable and not thread-safe. */
 public final class Parameters {
+    /** A value that, like an untyped literal, takes the type that the statement expects. Immutable. */
+    public interface Untyped {
+        /** Calls {@link Parameters#set} with the value for an expected type. */
+        void resolve(SqlType expected, Parameters target, int index);
+    }
+
+    private record Resolved(Untyped source, SqlType expected) {}
+
     private final @Nullable Object[] values;
     private @Nullable SqlType[] types;
 
     /** Whether a copy uses the same array of types, as the entries of a batch usually do. */
     private boolean sharesTypes;
+
+    /** The sources of the untyped values, or null if there have been none. */
+    private @Nullable Resolved @Nullable [] untyped;
 
     private List<Parameters> batch = List.of();
     private List<ColumnDef> checked = List.of();
@@ -61,6 +72,28 @@ public final class Parameters {
         }
         values[index] = value;
         checked = List.of();
+        if (untyped != null) {
+            untyped[index] = null;
+        }
+    }
+
+    /** Sets a parameter to an untyped value, for the type that the statement currently expects. */
+    public void setUntyped(int index, Untyped value, SqlType expected) {
+        value.resolve(expected, this, index);
+        if (untyped == null) {
+            untyped = new @Nullable Resolved[values.length];
+        }
+        untyped[index] = new Resolved(value, expected);
+    }
+
+    /** Converts the untyped values again if the expected types have changed. */
+    public void resolve(List<SqlType> expected) {
+        for (int i = 0; untyped != null && i < Math.min(untyped.length, expected.size()); i++) {
+            Resolved value = untyped[i];
+            if (value != null && !value.expected.equals(expected.get(i))) {
+                setUntyped(i, value.source, expected.get(i));
+            }
+        }
     }
 
     /** Records that the current values satisfy the domains in their declarations. */
@@ -98,6 +131,7 @@ public final class Parameters {
 
     public void clear() {
         Arrays.fill(values, null);
+        untyped = null;
         types = sharesTypes ? types.clone() : types;
         sharesTypes = false;
         Arrays.fill(types, null);
@@ -106,6 +140,7 @@ public final class Parameters {
     public Parameters copy() {
         Parameters copy = new Parameters(values.clone(), types);
         copy.batch = batch;
+        copy.untyped = untyped == null ? null : untyped.clone();
         copy.sharesTypes = true;
         sharesTypes = true;
         return copy;
@@ -116,6 +151,7 @@ public final class Parameters {
         Parameters copy = new Parameters(Math.min(count, values.length - offset));
         System.arraycopy(values, offset, copy.values, 0, copy.count());
         System.arraycopy(types, offset, copy.types, 0, copy.count());
+        copy.untyped = untyped == null ? null : Arrays.copyOfRange(untyped, offset, offset + copy.count());
         return copy;
     }
 }

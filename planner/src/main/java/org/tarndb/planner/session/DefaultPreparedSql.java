@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -59,9 +60,12 @@ final class DefaultPreparedSql implements PreparedSql {
     private @Nullable DefaultPreparedSql retyped;
 
     private List<@Nullable SqlType> retypedFor = List.of();
+
+    /** The statement with the inferred types. It differs from this one in a {@link #retyped} variant. */
+    private DefaultPreparedSql origin = this;
     /** The parameters if a client relies on the parameter and result types of the first plan, and otherwise null. */
     private @Nullable FixedParameters fixed;
-    /** Whether DISCARD PLANS has dropped the values of the fixed literals. */
+    /** Whether the next execution must start from the SQL text, as after DISCARD PLANS. */
     private boolean discarded;
     /** The arguments of a generic plan, or null if the plan was created for this statement's own text. */
     private @Nullable Parameters literals;
@@ -196,7 +200,7 @@ final class DefaultPreparedSql implements PreparedSql {
 
     /** Makes the next execution read the fixed literals again. */
     void discardLiterals() {
-        discarded = parsed.literals().keepsValues();
+        discarded |= parsed.literals().keepsValues();
     }
 
     /** Returns the statement for one cursor, which returns {@link CursorKeys} if its query can have any. */
@@ -242,8 +246,9 @@ final class DefaultPreparedSql implements PreparedSql {
         return parsed.statement() instanceof Query && !(typed().plan() instanceof LockingPlan plan && plan.writes());
     }
 
-    /** Returns whether the current plan can be used for some parameter values. */
-    boolean accepts(Parameters values) {
+    /** Resolves the untyped values, and returns whether the current plan can be used for all values. */
+    private boolean bind(Parameters values) {
+        values.resolve(parameterTypes());
         return fixed != null
                 || parsed.variables() != null
                 || (isTyped() && ParameterTyping.fits(parameterTypes(), values));
@@ -265,28 +270,59 @@ final class DefaultPreparedSql implements PreparedSql {
     }
 
     /**
-     * Returns the variant for the types of some values. If they are invalid, this statement converts the values
-     * instead.
+     * Returns this statement, or its variant for the types of some values. If those types are invalid, this statement
+     * converts the values instead.
      */
     DefaultPreparedSql forValues(Parameters values, Cancellation cancellation) {
+        return bind(values)
+                ? this
+                : variantFor(values, typed -> session.preparer().prepare(typed, cancellation).planned);
+    }
+
+    /** Returns whether the parameter types depend on the values, and were inferred from another catalog. */
+    boolean hasStaleTypes(Catalog catalog) {
+        return !(origin.planned.isBoundTo(catalog) && planned.isBoundTo(catalog))
+                && !parameterTypes().isEmpty()
+                && fixed == null
+                && parsed.variables() == null
+                && !parsed.isCursor()
+                && (origin.discarded || origin.parsed.parameterTypes().isEmpty());
+    }
+
+    /** Switches a running statement to the plan that a newly prepared one would use for the values. */
+    void retype(Parameters values, Function<ParsedStatement, PlannedStatement> planner, Cancellation cancellation) {
+        ParsedStatement source = session.engine().parse(sql(), parsed.path(), cancellation);
+        DefaultPreparedSql inferred = new DefaultPreparedSql(session, source, planner.apply(source));
+        if (values.isBatch() && !inferred.parameterTypes().equals(parameterTypes())) {
+            throw new TarnException(ErrorCode.DATATYPE_MISMATCH, "parameter types have changed during the batch");
+        }
+        DefaultPreparedSql chosen = inferred.bind(values) ? inferred : inferred.variantFor(values, planner);
+        origin.setPlanned(source, inferred.planned);
+        origin.retypedFor = List.of();
+        setPlanned(chosen.parsed, chosen.planned);
+        discarded = chosen != inferred;
+    }
+
+    private DefaultPreparedSql variantFor(Parameters values, Function<ParsedStatement, PlannedStatement> planner) {
         List<@Nullable SqlType> types = ParameterTyping.typesOf(parameterTypes(), values);
         if (retyped == null || !retypedFor.equals(types)) {
-            retyped = tryTypes(types, cancellation);
+            retyped = tryTypes(types, planner);
             List<@Nullable SqlType> others = ParameterTyping.withoutStrings(types);
             if (retyped == null && !others.equals(types)) {
-                retyped = tryTypes(others, cancellation);
+                retyped = tryTypes(others, planner);
             }
             if (retyped == null) {
-                retyped = isTyped() ? this : withTypes(ParameterTyping.declaredTypes(values), cancellation);
+                retyped = isTyped() ? this : withTypes(ParameterTyping.declaredTypes(values), planner);
             }
             retypedFor = types;
         }
         return retyped;
     }
 
-    private @Nullable DefaultPreparedSql tryTypes(List<@Nullable SqlType> types, Cancellation cancellation) {
+    private @Nullable DefaultPreparedSql tryTypes(
+            List<@Nullable SqlType> types, Function<ParsedStatement, PlannedStatement> planner) {
         try {
-            return withTypes(types, cancellation);
+            return withTypes(types, planner);
         } catch (TarnException e) {
             if (!ParameterTyping.isTypeError(e)) {
                 throw e;
@@ -295,9 +331,12 @@ final class DefaultPreparedSql implements PreparedSql {
         }
     }
 
-    private DefaultPreparedSql withTypes(List<@Nullable SqlType> types, Cancellation cancellation) {
-        return session.preparer()
-                .prepare(session.engine().withParameterTypes(parsed, ParameterTypes.declarations(types)), cancellation);
+    private DefaultPreparedSql withTypes(
+            List<@Nullable SqlType> types, Function<ParsedStatement, PlannedStatement> planner) {
+        ParsedStatement typed = session.engine().withParameterTypes(parsed, ParameterTypes.declarations(types));
+        DefaultPreparedSql variant = new DefaultPreparedSql(session, typed, planner.apply(typed));
+        variant.origin = this;
+        return variant;
     }
 
     /** Resolves the statement's names again if the session's search path has changed. */
@@ -462,7 +501,10 @@ final class DefaultPreparedSql implements PreparedSql {
         if (literals != null) {
             return null; // The arguments of the generic plan would replace the whole batch.
         }
-        return planned.plan() instanceof TableModify modify && modify.insertsIndependentRow() && acceptsAll(batch)
+        return !discarded
+                        && planned.plan() instanceof TableModify modify
+                        && modify.insertsIndependentRow()
+                        && acceptsAll(batch)
                 ? Parameters.ofBatch(batch)
                 : null;
     }
@@ -470,7 +512,8 @@ final class DefaultPreparedSql implements PreparedSql {
     private boolean acceptsAll(List<Parameters> batch) {
         Parameters previous = null;
         for (Parameters entry : batch) {
-            if ((previous == null || !entry.hasSameTypes(previous)) && !accepts(entry)) {
+            entry.resolve(parameterTypes());
+            if ((previous == null || !entry.hasSameTypes(previous)) && !bind(entry)) {
                 return false;
             }
             previous = entry;

@@ -197,8 +197,7 @@ final class StatementExecutor {
                 // Row estimates decide whether it becomes a stage, and a stage analyzes the syntax tree again.
                 statement.useCustomPlan(cancellation);
             }
-            DefaultPreparedSql prepared =
-                    statement.accepts(parameters) ? statement : statement.forValues(parameters, cancellation);
+            DefaultPreparedSql prepared = statement.forValues(parameters, cancellation);
 
             // 2. Push the statement.
             StatementContext context = newContext(prepared.planArguments(parameters), cancellation);

@@ -71,16 +71,20 @@ final class StatementPreparer {
         } catch (TarnException e) {
             session.executor().afterError(e);
             return new DefaultPreparedSql(
-                    session,
-                    parsed,
-                    PlannedStatement.of(
-                            UntypedPlan.orThrow(parsed, e),
-                            Map.of(),
-                            transaction.view(),
-                            List.of(),
-                            RequiredPrivileges.NONE,
-                            List.of(),
-                            new PlanVariants()));
+                    session, parsed, placeholder(UntypedPlan.orThrow(parsed, e), transaction.view()));
+        }
+    }
+
+    private static PlannedStatement placeholder(UntypedPlan plan, ReadView view) {
+        return PlannedStatement.of(
+                plan, Map.of(), view, List.of(), RequiredPrivileges.NONE, List.of(), new PlanVariants());
+    }
+
+    private PlannedStatement planOrPlaceholder(ParsedStatement parsed, ReadView view, StatementContext context) {
+        try {
+            return engine.plan(session, parsed, view, context);
+        } catch (TarnException e) {
+            return placeholder(UntypedPlan.orThrow(parsed, e), view);
         }
     }
 
@@ -181,6 +185,10 @@ final class StatementPreparer {
         Statement statement = prepared.parsed().statement();
         ReadView view =
                 statement instanceof Commit || statement instanceof Rollback ? read : transaction.forPlanning(read);
+        if (prepared.hasStaleTypes(view.catalog())) {
+            prepared.retype(
+                    context.parameters(), parsed -> planOrPlaceholder(parsed, view, context), context.cancellation());
+        }
         PlannedStatement planned = prepared.planned();
         if (!planned.isValidFor(view, context) || prepared.parsed().statement() instanceof SessionStatement) {
             ParsedStatement parsed = prepared.parsedForReplanning(view.catalog(), context.cancellation());
