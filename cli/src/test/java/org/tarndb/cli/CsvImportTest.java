@@ -95,6 +95,37 @@ class CsvImportTest {
         assertEquals("name,a_b_c\nTee,3\n", csv(importOf("Name;a, b, c\r\nTee;3\r\n") + "TABLE t"));
     }
 
+    @Test
+    void rejectsQuoteInUnquotedField() throws IOException {
+        assertFails(importOf("a,b\n1,5\" pipe\n2,6\" pipe\n"), "contains a quote", 2);
+        assertEquals("a,b\n1,\"5\"\" pipe\"\n", csv(importOf("\"a\",b\n1,\"5\"\" pipe\"\n") + "TABLE t"));
+    }
+
+    @Test
+    void keepsEmptyValueThatTypeAccepts() throws IOException {
+        assertEquals(
+                "a,b,c\n\"\",\\x,\n",
+                csv("CREATE TABLE t (a name, b bytea, c int);\n" + importOf("a,b,c\n\"\",\"\",\"\"\n") + "TABLE t"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "timestamp|2020-01-01 12:00:00 PST",
+                "timestamp|2020-01-01 01:00 PM +02",
+                "date|20200101T123000",
+                "numeric(5,2)|1_0.239"
+            })
+    void rejectsLossInOtherNotations(String typeAndValue) throws IOException {
+        String[] parts = typeAndValue.split("\\|");
+        assertFails("CREATE TABLE t (v " + parts[0] + ");\n" + importOf("v\n" + parts[1] + "\n"), "exactly", 2);
+    }
+
+    @Test
+    void exportQuotesEndOfDataMarker() {
+        assertEquals("v\n\"\\.\"\n", csv("SELECT '\\.' AS v"));
+    }
+
     @ParameterizedTest
     @CsvSource({
         "UTF-8,",

@@ -53,6 +53,9 @@ final class CsvImport {
     private static final Pattern SCALE = Pattern.compile("(-?\\d+)\\)");
     private static final Pattern DECIMAL = Pattern.compile(" *[+-]?(\\d+\\.?\\d*|\\.\\d+)([eE][+-]?\\d{1,4})? *");
 
+    /** An offset or a zone name after a time of day. */
+    private static final String ZONE = "(?i)(:\\d\\d|T\\d{4}).*?([+-]\\d|(?<![a-z])(?!([ap]m|bc|ad)\\b)[a-z])";
+
     private final Client client;
     private final Output output;
     private final Path path;
@@ -215,6 +218,7 @@ final class CsvImport {
     /** Reads the headings, and infers the types of a new table or checks the values for an existing one. */
     private void analyze(FileChannel file, boolean exists) throws SQLException, IOException {
         CsvText text = new CsvText(file, encoding, length);
+        text.checkQuotes(delimiter);
         // COPY reports rows with the wrong number of fields, with their line and column.
         Iterator<CsvRecord> records = CsvReader.builder()
                 .fieldSeparator(delimiter)
@@ -281,16 +285,19 @@ final class CsvImport {
         Matcher scale = SCALE.matcher(type);
         if (type.startsWith("numeric") && scale.find()) {
             int digits = Integer.parseInt(scale.group(1));
-            return value -> DECIMAL.matcher(value).matches()
-                    && new BigDecimal(value.strip()).stripTrailingZeros().scale() > digits;
+            return value -> DECIMAL.matcher(value.replace("_", "")).matches()
+                    && new BigDecimal(value.strip().replace("_", ""))
+                                    .stripTrailingZeros()
+                                    .scale()
+                            > digits;
         }
         if (type.startsWith("time") || type.startsWith("interval")) {
             String fraction = ":\\d\\d\\.\\d{" + (scale.find() ? scale.group(1) : "6") + "}\\d*[1-9]";
-            return Pattern.compile(fraction + (type.contains("without") ? "|:\\d\\d(\\.\\d+)? ?(Z|[+-]\\d)" : ""))
+            return Pattern.compile(fraction + (type.contains("without") ? "|" + ZONE : ""))
                     .asPredicate();
         }
         return type.equals("date")
-                ? Pattern.compile("[ T](?=\\d\\d?:)[0:.]*[1-9]").asPredicate()
+                ? Pattern.compile("( (?=\\d\\d?:)|\\dT)[0:.]*[1-9]").asPredicate()
                 : value -> false;
     }
 
@@ -332,9 +339,13 @@ final class CsvImport {
     private void copy(FileChannel file) throws SQLException, IOException {
         // Some programs quote every field, so "" means NULL in columns that cannot hold an empty string.
         StringJoiner forceNull = new StringJoiner(", ", ", FORCE_NULL (", ")").setEmptyValue("");
-        columns.stream()
-                .filter(column -> !types.getOrDefault(column, "text").matches("text|bpchar|character.*"))
-                .forEach(forceNull::add);
+        for (String column : columns) {
+            String type = SqlPrinter.quoteLiteral(types.getOrDefault(column, "text"));
+            if (client.strings("SELECT 1 WHERE pg_catalog.pg_input_is_valid('', " + type + ")")
+                    .isEmpty()) {
+                forceNull.add(column);
+            }
+        }
         String sql =
                 "COPY " + table + " (" + String.join(", ", columns) + ") FROM STDIN (FORMAT csv, HEADER, DELIMITER "
                         + SqlPrinter.quoteLiteral(String.valueOf(delimiter)) + forceNull + ")";

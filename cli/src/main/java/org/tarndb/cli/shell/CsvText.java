@@ -38,6 +38,11 @@ final class CsvText extends Reader {
     private long line = 1;
     private char previous;
 
+    /** The field delimiter, or zero if quotes are not checked. */
+    private char delimiter;
+
+    private boolean quoted;
+
     /**
      * Starts reading at the beginning of a file, which stays open.
      *
@@ -79,6 +84,11 @@ final class CsvText extends Reader {
         return Arrays.equals(first, prefix);
     }
 
+    /** Rejects a quote inside an unquoted field, which COPY would read as the start of a quoted section. */
+    void checkQuotes(char fieldDelimiter) {
+        delimiter = fieldDelimiter;
+    }
+
     /** Formats the message of an error in the file. */
     static String message(String problem, long line, String hint) {
         return problem + " (line " + line + ")\n  Hint: " + hint;
@@ -109,6 +119,15 @@ final class CsvText extends Reader {
                     "file is not valid " + encoding + " text",
                     line,
                     "Name the encoding after the table, as in encoding=windows-1252 or encoding=UTF-16LE."));
+        }
+        if (c == '"' && delimiter != 0) {
+            if (!quoted && length > 0 && previous != delimiter && "\"\r\n".indexOf(previous) < 0) {
+                throw new IOException(message(
+                        "unquoted field contains a quote",
+                        line,
+                        "Enclose the field in quotes, and double the quotes inside it."));
+            }
+            quoted = !quoted;
         }
         length++;
         if (c != '\r' && c != '\n') {

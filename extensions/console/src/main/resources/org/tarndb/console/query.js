@@ -110,7 +110,7 @@ const NEGATIVE_NUMBER = /^-(\d+(\.\d+)?(e[-+]?\d+)?|Infinity)$/i;
 function field(value) {
   if (value === null) return '';
   const text = FORMULA.test(value) && !NEGATIVE_NUMBER.test(value) ? `'${value}` : value;
-  return text !== value || /^$|[",;\t\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
+  return text !== value || /^(\\\.)?$|[",;\t\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
 }
 
 function download({ columns, rows }) {

@@ -3,7 +3,7 @@ package org.tarndb.cli.shell.output;
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import de.siegmar.fastcsv.writer.CsvWriter;
 import de.siegmar.fastcsv.writer.LineDelimiter;
-import de.siegmar.fastcsv.writer.QuoteStrategies;
+import de.siegmar.fastcsv.writer.QuoteStrategy;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;
@@ -38,7 +38,17 @@ public enum Format {
             CsvWriter csv = CsvWriter.builder()
                     .bufferSize(0)
                     .lineDelimiter(LineDelimiter.LF)
-                    .quoteStrategy(QuoteStrategies.EMPTY)
+                    .quoteStrategy(new QuoteStrategy() {
+                        @Override
+                        public boolean quoteEmpty(int line, int field) {
+                            return true;
+                        }
+
+                        @Override
+                        public boolean quoteValue(int line, int field, String value) {
+                            return value.equals("\\."); // COPY's end-of-data marker
+                        }
+                    })
                     .build(out);
             csv.writeRecord(rows.labels());
             while (rows.next()) {
