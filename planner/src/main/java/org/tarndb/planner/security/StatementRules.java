@@ -204,6 +204,12 @@ public record StatementRules(Authorizer user, NameResolver names, Database datab
             user.requireOnSchema(node.target().text(), Privilege.CREATE);
         } else {
             find(node.type(), node.name()).forEach(this::requireCreateBeside);
+            if (names.find(node.name()) instanceof TableDef table
+                    && names.catalog().publications().values().stream()
+                            .anyMatch(publication -> publication.isParent()
+                                    && publication.tableIds().contains(table.id()))) {
+                user.requireAdministrator("rename a table whose name is a directory of a publication");
+            }
         }
     }
 

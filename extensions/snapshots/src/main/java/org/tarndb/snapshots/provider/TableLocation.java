@@ -49,6 +49,12 @@ record TableLocation(
 
     /** Resolves a table name against a parent location. */
     static TableLocation resolve(ExternalAccess access, SnapshotLocation location, String name) {
+        if (name.contains("/") || name.contains("\\")) {
+            throw new TarnException(
+                            ErrorCode.INVALID_PARAMETER_VALUE,
+                            "table name \"" + name + "\" is not a valid directory name")
+                    .withHint("Publish the table to a location of its own.");
+        }
         URI uri = uri(location.uri());
         return of(access, location, uri, stripTrailingSlashes(uri.getPath()) + "/", name);
     }

@@ -51,6 +51,25 @@ class PublishedPartitionsSqlTest {
         }
     }
 
+    @Test
+    void ownerCannotChooseDirectory(@TempDir Path directory) throws SQLException {
+        try (SqlClient sql = new SqlClient()) {
+            sql.run(
+                    "CREATE USER eve",
+                    "GRANT ALL ON SCHEMA public TO eve",
+                    "CREATE TABLE t (a int)",
+                    "CREATE TABLE u (a int)",
+                    "CREATE TABLE \"u/metadata\" (a int)",
+                    "ALTER TABLE t OWNER TO eve");
+            sql.fails("22023", "PUBLISH TABLE u, \"u/metadata\" TO '" + directory + "'");
+            sql.run(
+                    "CREATE PUBLICATION p FOR TABLE t, u TO '" + directory + "' EVERY INTERVAL '1' HOUR",
+                    "SET ROLE eve");
+            sql.fails("42501", "ALTER TABLE t RENAME TO payroll");
+            sql.run("RESET ROLE", "DROP PUBLICATION p", "SET ROLE eve", "ALTER TABLE t RENAME TO payroll");
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"PRIMARY KEY", "NOT NULL"})
     void followsRowsAndPartitions(String key, @TempDir Path directory) throws SQLException {
