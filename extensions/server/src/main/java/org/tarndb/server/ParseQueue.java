@@ -22,11 +22,13 @@ final class ParseQueue {
             return remote.parse(name, sql, parameterOids);
         }
         int chars = Math.min(CAPACITY_CHARS, sql.length());
-        AVAILABLE.acquireUninterruptibly(chars);
-        try {
-            return remote.parse(name, sql, parameterOids);
-        } finally {
-            AVAILABLE.release(chars);
-        }
+        return remote.parse(name, sql, parameterOids, preparation -> {
+            AVAILABLE.acquireUninterruptibly(chars);
+            try {
+                return preparation.get();
+            } finally {
+                AVAILABLE.release(chars);
+            }
+        });
     }
 }

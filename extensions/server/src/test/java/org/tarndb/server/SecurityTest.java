@@ -20,8 +20,10 @@ import java.sql.DriverManager;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -60,6 +62,44 @@ class SecurityTest {
                             "jdbc:postgresql://127.0.0.1:" + run(again, "SHOW port") + "/tarn", "tarn", password)
                     .close();
             assertFalse(Files.exists(file));
+        }
+    }
+
+    @Test
+    void policiesFollowRevokedRole() throws Exception {
+        try (TestServer server = new TestServer()) {
+            server.run("CREATE USER app PASSWORD 'x'; CREATE ROLE other; GRANT other TO app");
+            server.run("CREATE TABLE t (o) AS VALUES ('app'), ('other'); GRANT ALL ON t TO PUBLIC");
+            server.run("ALTER TABLE t ENABLE ROW LEVEL SECURITY; CREATE POLICY p ON t USING (o = current_user)");
+            server.run("ALTER ROLE app SET role other");
+            try (Connection app = DriverManager.getConnection(server.url(""), "app", "x")) {
+                run(app, "RESET SESSION AUTHORIZATION");
+                assertEquals("other", run(app, "TABLE t"));
+                server.run("REVOKE other FROM app");
+                assertEquals("app", run(app, "TABLE t"));
+            }
+        }
+    }
+
+    @Test
+    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void longStatementLeavesParseQueueWhileWaitingForLock() throws Exception {
+        String comment = " -- " + "x".repeat((int) (Runtime.getRuntime().maxMemory() / 1024));
+        try (TestServer server = new TestServer();
+                Connection migration = server.connect("");
+                Connection writer = server.connect("options=-c%20lock_timeout=0")) {
+            server.run("CREATE TABLE t (a int)");
+            run(migration, "BEGIN; ALTER TABLE t ADD b int");
+            FutureTask<String> insert =
+                    new FutureTask<>(() -> run(writer, "INSERT INTO t VALUES (1, 2) RETURNING b" + comment));
+            new Thread(insert).start();
+            while (!insert.isDone()
+                    && server.run("SELECT count(*) FROM pg_locks WHERE NOT granted")
+                            .equals("0")) {
+                Thread.yield();
+            }
+            run(migration, "COMMIT" + comment);
+            assertEquals("2", insert.get());
         }
     }
 

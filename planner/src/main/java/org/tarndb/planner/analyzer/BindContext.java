@@ -37,7 +37,6 @@ import org.tarndb.planner.function.Routine;
 import org.tarndb.planner.function.Variables;
 import org.tarndb.planner.function.builtin.BuiltinFunctions;
 import org.tarndb.planner.optimizer.statistics.PlanGuards;
-import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ExtensionDef;
@@ -50,7 +49,6 @@ import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.catalog.ViewDef;
 import org.tarndb.storage.catalog.Volatility;
 import org.tarndb.storage.error.Cancellation;
@@ -429,10 +427,10 @@ public final class BindContext {
     /** Binds the body of a function in a context of its own. Returns null if the function must be called instead. */
     @Nullable
     Expr inline(RoutineDef routine, Function<BindContext, @Nullable Expr> binder) {
-        UserDef user = names.catalog().access().user(sessionPath.user());
+
         if (inlining.contains(routine.id())
                 || ++root.inlinedBodies > MAX_INLINED_BODIES
-                || (user != null && !new Authorizer(names.catalog(), user.id()).has(routine, Privilege.EXECUTE))) {
+                || !sessionPath.authorizer(names.catalog()).has(routine, Privilege.EXECUTE)) {
             return null;
         }
         BindContext inner = new BindContext(new NameResolver(names.catalog(), pathOf(routine)), null, cancellation);

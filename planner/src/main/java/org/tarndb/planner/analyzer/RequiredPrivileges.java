@@ -55,8 +55,13 @@ public record RequiredPrivileges(
 
     /** Throws INSUFFICIENT_PRIVILEGE unless a user may run the plan. */
     public void check(Authorizer user) {
+        check(user, true);
+    }
+
+    /** Checks the privileges, including USAGE on schemas only if the user has supplied the names. */
+    public void check(Authorizer user, boolean suppliedNames) {
         for (String schema : schemas) {
-            if (user.catalog().hasSchema(schema) && !SearchPath.isTemporary(schema)) {
+            if (suppliedNames && user.catalog().hasSchema(schema) && !SearchPath.isTemporary(schema)) {
                 user.requireOnSchema(schema, Privilege.USAGE);
             }
         }
@@ -65,7 +70,7 @@ public record RequiredPrivileges(
                 user.require(ObjectAddress.of(required.object), Privilege.EXECUTE); // Binding has checked the schema.
             } else {
                 Authorizer holder = required.view == null ? user : user.asOwnerOf(required.view);
-                if (required.isNamed) {
+                if (suppliedNames && required.isNamed) {
                     user.requireUsage(required.object);
                 }
                 if (!holder.has(required.object, required.privilege)

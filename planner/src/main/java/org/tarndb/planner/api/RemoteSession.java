@@ -2,6 +2,7 @@ package org.tarndb.planner.api;
 
 import java.util.List;
 import java.util.function.IntPredicate;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.ErrorCode;
@@ -54,6 +55,14 @@ public interface RemoteSession extends AutoCloseable {
 
     /** Prepares at most one statement. A parameter type is inferred if its OID is 0 or missing. */
     NamedStatement parse(String name, String sql, int[] parameterOids);
+
+    /** Prepares a statement under a concurrency limit. It leaves the limit to wait for a lock, and then starts again. */
+    NamedStatement parse(String name, String sql, int[] parameterOids, Admission admission);
+
+    /** A limit on the statements that are prepared at the same time. */
+    interface Admission {
+        NamedStatement run(Supplier<NamedStatement> preparation);
+    }
 
     /** Finds a statement. Fails with {@code RESULT_TYPE_CHANGED} if a schema change has altered its result columns. */
     NamedStatement statement(String name);

@@ -4,6 +4,7 @@ import java.time.ZoneId;
 import org.tarndb.planner.catalog.PgNames;
 import org.tarndb.planner.catalog.PgObjects;
 import org.tarndb.storage.catalog.SearchPath;
+import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.type.TextStyle;
 
 /** The session state that SQL functions can read. */
@@ -21,8 +22,10 @@ public record SessionInfo(
         return new SessionInfo(user, newPath, catalog, zone, style, services);
     }
 
-    public SessionInfo withUser(String name) {
-        return new SessionInfo(name, searchPath.withUser(name), catalog, zone, style, services);
+    public SessionInfo withUser(UserDef newUser) {
+        return searchPath.userId() == newUser.id() && user.equals(newUser.name())
+                ? this
+                : new SessionInfo(newUser.name(), searchPath.withUser(newUser), catalog, zone, style, services);
     }
 
     public SessionInfo withZone(ZoneId newZone) {

@@ -106,7 +106,7 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
         session.engine().server().connections.put(remote.processId(), remote);
         int limit = remote.database.connectionLimit();
         if (limit >= 0
-                && !session.identity().isAdministrator()
+                && !remote.user.administrator()
                 && session.engine().server().connectionsTo(remote.database).size() > limit) {
             TarnException error = new TarnException(
                     ErrorCode.TOO_MANY_CONNECTIONS,
@@ -157,6 +157,17 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
                 .map(statement ->
                         new StatementText(statement.text(), statement.start().offset()))
                 .toList();
+    }
+
+    @Override
+    public NamedStatement parse(String name, String sql, int[] parameterOids, Admission admission) {
+        while (true) {
+            try {
+                return admission.run(() -> transaction.withoutDdlWaits(() -> parse(name, sql, parameterOids)));
+            } catch (SessionTransaction.DdlPendingException e) {
+                transaction.awaitDdl(e.table, Objects.requireNonNull(running));
+            }
+        }
     }
 
     @Override
@@ -234,6 +245,11 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
         DefaultNamedStatement statement = objects.statement(name);
         requireRunnable(statement.syntax());
         DefaultPreparedSql prepared = statement.prepared();
+        FixedParameters fixed = prepared == null ? null : prepared.fixedParameters();
+        if (fixed != null && fixed.hasUserTypes() && session.engine().database().isReplicated()) {
+            // The caller decodes the arguments with the current definitions of their types.
+            transaction.awaitCurrent(start(statement.sql(), session.newCancellation()));
+        }
         if (prepared != null && prepared.isStale()) {
             prepared.replan(start(prepared.sql(), session.newCancellation()));
         }
@@ -416,7 +432,15 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
 
     @Override
     public String user() {
-        return user.name();
+        return Objects.requireNonNullElse(
+                        session.engine()
+                                .database()
+                                .confirmedVersion()
+                                .catalog()
+                                .access()
+                                .user(user.id()),
+                        user)
+                .name();
     }
 
     @Override

@@ -535,6 +535,7 @@ public final class DefaultSession implements Session {
     }
 
     SearchPath searchPath() {
+        identity.refresh();
         return settings.info().searchPath();
     }
 

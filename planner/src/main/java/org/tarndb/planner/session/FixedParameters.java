@@ -86,6 +86,10 @@ final class FixedParameters {
         return types;
     }
 
+    boolean hasUserTypes() {
+        return hasUserTypes;
+    }
+
     private void refresh(Catalog current) {
         if (current != catalog) {
             declarations.replaceAll(declaration -> declaration.refresh(current));

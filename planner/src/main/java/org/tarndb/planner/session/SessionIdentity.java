@@ -1,6 +1,7 @@
 package org.tarndb.planner.session;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -65,7 +66,7 @@ final class SessionIdentity {
         authenticated = users.get(0);
         sessionUser = users.get(1);
         role = users.get(2).id() == sessionUser.id() ? null : users.get(2);
-        session.settings().setCurrentUser(current().name());
+        refresh();
     }
 
     private UserDef requireUser(long id) {
@@ -84,8 +85,36 @@ final class SessionIdentity {
         return authenticated.id() == userId;
     }
 
+    /** Updates the name and the search path of the current user, whom another session may have renamed or demoted. */
+    void refresh() {
+        session.settings().setCurrentUser(latest(current()));
+    }
+
+    /** Returns the newest definition of a user, or the given one if the user has been dropped. */
+    private UserDef latest(UserDef user) {
+        return user.isBuiltIn()
+                ? user
+                : Objects.requireNonNullElse(catalog().access().user(user.id()), user);
+    }
+
+    /** Returns the user that a configuration parameter denotes, or null. */
+    @Nullable
+    UserDef userOf(String parameter) {
+        return parameter.equals("role") ? role : parameter.equals("session_authorization") ? sessionUser : null;
+    }
+
+    /** Restores a result of {@link #userOf}. It cannot fail, and {@link #current} still checks the membership. */
+    void restore(String parameter, UserDef user) {
+        if (parameter.equals("role")) {
+            role = user;
+        } else {
+            sessionUser = user;
+        }
+        refresh();
+    }
+
     UserDef sessionUser() {
-        return sessionUser;
+        return latest(sessionUser);
     }
 
     void setSessionUser(String name) {
@@ -95,16 +124,16 @@ final class SessionIdentity {
     }
 
     String role() {
-        return role == null ? NONE : role.name();
+        return role == null ? NONE : latest(role).name();
     }
 
     void setRole(String name) {
         role = name.equals(NONE) ? null : assume(sessionUser, name, Authorizer::canSet);
-        session.settings().setCurrentUser(current().name());
+        refresh();
     }
 
     private UserDef assume(UserDef from, String name, BiPredicate<Authorizer, Long> allowed) {
-        if (name.equals(from.name())) {
+        if (name.equals(latest(from).name())) {
             return from;
         }
         UserDef user = catalog().access().user(name);
@@ -122,11 +151,11 @@ final class SessionIdentity {
         UserDef outer = definer;
         definer = user;
         try {
-            session.settings().setCurrentUser(user.name());
+            refresh();
             return action.get();
         } finally {
             definer = outer;
-            session.settings().setCurrentUser(current().name());
+            refresh();
         }
     }
 

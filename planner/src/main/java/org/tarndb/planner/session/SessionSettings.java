@@ -41,6 +41,7 @@ import org.tarndb.planner.function.Variables;
 import org.tarndb.planner.function.search.Configuration;
 import org.tarndb.planner.session.StoredSettings.Definition;
 import org.tarndb.storage.catalog.DatabaseProperty;
+import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.env.Waits;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -115,8 +116,13 @@ final class SessionSettings {
     /** The read-only parameters that {@link #value} computes. */
     private static final List<String> COMPUTED = List.of("is_superuser", "in_hot_standby", "fsync", "archive_mode");
 
-    /** The state of a parameter, and whether SET rather than a default has determined it. */
-    record Saved(String value, boolean assigned) {}
+    /**
+     * The state of a parameter.
+     *
+     * @param assigned whether SET rather than a default has determined the value
+     * @param user the user that the value names, who may be renamed later, or null
+     */
+    record Saved(String value, boolean assigned, @Nullable UserDef user) {}
 
     /** The value that RESET restores, as SHOW prints it, and its source as {@code pg_settings} names it. */
     private record Reset(String value, String source) {}
@@ -186,8 +192,8 @@ final class SessionSettings {
         }
     }
 
-    void setCurrentUser(String name) {
-        info = info.withUser(name);
+    void setCurrentUser(UserDef user) {
+        info = info.withUser(user);
     }
 
     /** Returns the value of a defined parameter as SHOW prints it. */
@@ -528,7 +534,8 @@ final class SessionSettings {
     }
 
     private Saved save(String name) {
-        return new Saved(state(name), assigned.contains(name));
+        return new Saved(
+                state(name), assigned.contains(name), session.identity().userOf(name));
     }
 
     /** Executes SET, SET LOCAL or RESET. A rollback undoes the change, except for {@code autocommit} and durability. */
@@ -559,6 +566,9 @@ final class SessionSettings {
         remember(name, before, local || name.equals(DEFERRABLE));
         if (name.equals("session_authorization")) {
             remember("role", role, local);
+            if (value == null) {
+                assign("role", null);
+            }
         }
     }
 
@@ -759,7 +769,11 @@ final class SessionSettings {
             try {
                 Saved saved = Objects.requireNonNull(values.get(name));
                 require(name);
-                apply(name, saved.value);
+                if (saved.user == null) {
+                    apply(name, saved.value);
+                } else {
+                    session.identity().restore(name, saved.user);
+                }
                 if (saved.assigned) {
                     assigned.add(name);
                 } else {

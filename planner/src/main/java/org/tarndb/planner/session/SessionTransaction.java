@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -120,6 +121,8 @@ final class SessionTransaction {
     private boolean autoCommit = true;
     private ReadConsistency consistency = ReadConsistency.LINEARIZABLE;
     private long lockTimeoutNanos;
+
+    private boolean waitsForDdl = true;
     private IsolationLevel sessionIsolation = IsolationLevel.READ_COMMITTED;
     private boolean sessionReadOnly;
     private Durability sessionDurability = Durability.DEFAULT;
@@ -443,12 +446,34 @@ final class SessionTransaction {
         return true;
     }
 
+    /** The signal that an action of {@link #withoutDdlWaits} needs a table that is being altered. */
+    static final class DdlPendingException extends RuntimeException {
+        final TableDef table;
+
+        DdlPendingException(TableDef table) {
+            super(null, null, false, false);
+            this.table = table;
+        }
+    }
+
+    /** Runs an action in which {@link #awaitDdl} throws {@link DdlPendingException} instead of waiting for a lock. */
+    <T> T withoutDdlWaits(Supplier<T> action) {
+        waitsForDdl = false;
+        try {
+            return action.get();
+        } finally {
+            waitsForDdl = true;
+        }
+    }
+
     /** Waits for any transaction that is altering a table, and returns whether the table has changed. */
     boolean awaitDdl(TableDef table, Cancellation cancellation) {
         int before = locks.transactionLockCount();
         try {
-            lock(table.id(), LockMode.ACCESS_SHARE, lockWait(), cancellation);
+            lock(table.id(), LockMode.ACCESS_SHARE, waitsForDdl ? lockWait() : LockWait.NOWAIT, cancellation);
             locks.awaitPreparedDdl(table.id(), lockWait(), cancellation);
+        } catch (TarnException e) {
+            throw !waitsForDdl && e.code() == ErrorCode.LOCK_NOT_AVAILABLE ? new DdlPendingException(table) : e;
         } finally {
             locks.releaseTransactionLocksAfter(before);
         }

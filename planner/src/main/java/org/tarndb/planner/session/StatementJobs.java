@@ -81,7 +81,7 @@ final class StatementJobs {
                     " ",
                     session.settings().changedValues().toString(),
                     session.zone().toString(),
-                    session.identity().current().name(),
+                    session.searchPath().user(),
                     session.identity().sessionUser().name(),
                     session.definition().name()));
             session.transaction().begin(IsolationLevel.READ_COMMITTED, false);

@@ -171,7 +171,7 @@ record StatementPlanner(
             StatementPlan plan = stored != null
                     ? planner.context().inStoredSql(stored, () -> QueryPlanners.planQuery(query, planner))
                     : QueryPlanners.planQuery(query, planner);
-            needed.result().check(running.session().services().authorizer());
+            needed.result().check(running.session().services().authorizer(), stored == null);
             Collection<SchemaObject> sources =
                     needed.result().relationsIn(scope.view().catalog());
             sources.forEach(relation -> scope.lockSource(relation, path));

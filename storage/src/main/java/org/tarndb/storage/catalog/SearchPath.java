@@ -12,9 +12,10 @@ import org.tarndb.storage.error.TarnException;
  *
  * @param schemas the entries of {@code search_path}, which need not exist
  * @param temporarySchema the session's temporary schema, or null if the session has never created one
- * @param user the name of the current user
+ * @param user the name of the current user, which replaces {@link #USER_ALIAS}
+ * @param userId the ID of the current user, which determines the privileges
  */
-public record SearchPath(List<String> schemas, @Nullable String temporarySchema, String user) {
+public record SearchPath(List<String> schemas, @Nullable String temporarySchema, String user, long userId) {
     /** The entry that stands for the schema named after the user. */
     public static final String USER_ALIAS = "$user";
     /** The name by which a session refers to its own temporary schema. */
@@ -28,19 +29,19 @@ public record SearchPath(List<String> schemas, @Nullable String temporarySchema,
 
     /** Creates a path for the built-in administrator. */
     public SearchPath(List<String> schemas, @Nullable String temporarySchema) {
-        this(schemas, temporarySchema, UserDef.BUILT_IN.name());
+        this(schemas, temporarySchema, UserDef.BUILT_IN.name(), UserDef.BUILT_IN.id());
     }
 
     public SearchPath withSchemas(List<String> changed) {
-        return new SearchPath(changed, temporarySchema, user);
+        return new SearchPath(changed, temporarySchema, user, userId);
     }
 
     public SearchPath withTemporarySchema(@Nullable String changed) {
-        return new SearchPath(schemas, changed, user);
+        return new SearchPath(schemas, changed, user, userId);
     }
 
-    public SearchPath withUser(String changed) {
-        return new SearchPath(schemas, temporarySchema, changed);
+    public SearchPath withUser(UserDef changed) {
+        return new SearchPath(schemas, temporarySchema, changed.name(), changed.id());
     }
 
     /** Returns the path for stored SQL, in which no temporary object hides another and no privilege is needed. */
@@ -99,8 +100,12 @@ public record SearchPath(List<String> schemas, @Nullable String temporarySchema,
 
     /** Returns whether the user has the USAGE privilege on a schema. */
     public boolean hasUsage(String schema, Catalog catalog) {
-        UserDef current = catalog.access().user(user);
-        return current == null || new Authorizer(catalog, current.id()).hasOnSchema(schema, Privilege.USAGE);
+        return authorizer(catalog).hasOnSchema(schema, Privilege.USAGE);
+    }
+
+    /** Returns the privileges of the user, or those of PUBLIC if the catalog does not have the user. */
+    public Authorizer authorizer(Catalog catalog) {
+        return new Authorizer(catalog, catalog.access().user(userId) == null ? UserDef.PUBLIC_ID : userId);
     }
 
     /** Throws INSUFFICIENT_PRIVILEGE if a name is qualified with an existing schema that the user may not use. */

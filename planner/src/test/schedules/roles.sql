@@ -1,0 +1,40 @@
+-- A session follows its role through a rename, even if another role takes the name.
+a: CREATE ROLE first_name; CREATE SCHEMA closed; CREATE FUNCTION closed.f() RETURNS int RETURN 1; CREATE SCHEMA open; GRANT ALL ON SCHEMA open TO public
+a: CREATE TABLE open.t (o text); INSERT INTO open.t VALUES ('first_name'), ('second_name'); ALTER TABLE open.t ENABLE ROW LEVEL SECURITY; CREATE POLICY p ON open.t USING (o = current_user); GRANT ALL ON open.t TO public
+b: SET ROLE first_name; SELECT o FROM open.t
+--> b: [[first_name]]
+c: SET SESSION AUTHORIZATION first_name
+a: ALTER ROLE first_name RENAME TO second_name
+b: SELECT closed.f()
+--> b: error 42501
+b: BEGIN; SET ROLE NONE; ROLLBACK; SELECT current_user
+--> b: [[second_name]]
+a: CREATE ROLE first_name SUPERUSER
+b: SELECT o FROM open.t
+--> b: [[second_name]]
+c: SELECT closed.f()
+--> c: error 42501
+c: BEGIN; SET LOCAL SESSION AUTHORIZATION DEFAULT; COMMIT; SELECT session_user, current_user
+--> c: [[second_name, second_name]]
+a: DROP ROLE first_name, second_name; DROP SCHEMA open, closed CASCADE
+
+-- A role that is newer than the read snapshot needs USAGE too.
+a: CREATE SCHEMA closed; CREATE FUNCTION closed.f() RETURNS int RETURN 1
+b: BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT closed.f()
+--> b: [[1]]
+a: CREATE ROLE newcomer
+b: SELECT count(*) > 0 FROM pg_roles; SET LOCAL ROLE newcomer
+b: SELECT closed.f()
+--> b: error 42501
+b: ROLLBACK
+a: DROP ROLE newcomer; DROP SCHEMA closed CASCADE
+
+-- Creating a materialized view needs USAGE on the schemas of its tables, but refreshing it does not.
+a: CREATE ROLE refresher; CREATE SCHEMA closed; CREATE TABLE closed.t (a int); GRANT SELECT ON closed.t TO public; CREATE SCHEMA open; GRANT ALL ON SCHEMA open TO public
+a: CREATE MATERIALIZED VIEW open.m AS TABLE closed.t; ALTER MATERIALIZED VIEW open.m OWNER TO refresher
+b: SET ROLE refresher; REFRESH MATERIALIZED VIEW open.m
+b: CREATE MATERIALIZED VIEW open.n AS TABLE closed.t
+--> b: error 42501
+b: CREATE MATERIALIZED VIEW open.n AS TABLE closed.t WITH NO DATA
+--> b: error 42501
+a: DROP SCHEMA open, closed CASCADE; DROP ROLE refresher
