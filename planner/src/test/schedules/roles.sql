@@ -27,7 +27,13 @@ b: SELECT count(*) > 0 FROM pg_roles; SET LOCAL ROLE newcomer
 b: SELECT closed.f()
 --> b: error 42501
 b: ROLLBACK
-a: DROP ROLE newcomer; DROP SCHEMA closed CASCADE
+b: BEGIN ISOLATION LEVEL REPEATABLE READ; SET LOCAL search_path = closed; SELECT f()
+--> b: [[1]]
+a: CREATE ROLE reader IN ROLE pg_read_all_data
+b: SELECT count(*) > 0 FROM pg_roles; SET LOCAL ROLE reader; SELECT f()
+--> b: [[1]]
+b: ROLLBACK
+a: DROP ROLE newcomer, reader; DROP SCHEMA closed CASCADE
 
 -- Creating a materialized view needs USAGE on the schemas of its tables, but refreshing it does not.
 a: CREATE ROLE refresher; CREATE SCHEMA closed; CREATE TABLE closed.t (a int); GRANT SELECT ON closed.t TO public; CREATE SCHEMA open; GRANT ALL ON SCHEMA open TO public

@@ -95,6 +95,14 @@ class CsvImportTest {
         assertEquals("name,a_b_c\nTee,3\n", csv(importOf("Name;a, b, c\r\nTee;3\r\n") + "TABLE t"));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"10:00:00 Jan 2 2020", "10:00 2020-01-02", "10:00 AM 02-Jan-2020", "2020-01-02 10:00 AM"})
+    void acceptsTimestampWithoutZone(String value) throws IOException {
+        assertEquals(
+                "v\n2020-01-02 10:00:00\n",
+                csv("CREATE TABLE t (v timestamp);\n" + importOf("v\n" + value + "\n") + "TABLE t"));
+    }
+
     @Test
     void rejectsQuoteInUnquotedField() throws IOException {
         assertFails(importOf("a,b\n1,5\" pipe\n2,6\" pipe\n"), "contains a quote", 2);

@@ -36,6 +36,7 @@ class ParameterRetypingTest {
         timestamp   | timestamptz | UPDATE retyped SET c = ?                 | 2020-01-02 03:04:05+00
         timestamptz | timestamp   | INSERT INTO retyped VALUES (?)           | 2020-01-02 12:04:05
         date        | timestamptz | INSERT INTO retyped VALUES (?)           | 2020-01-02 03:04:05+00
+        date        | timestamp   | UPDATE retyped SET c = ? ONLINE          | 2020-01-02 12:04:05
         numeric     | int         | UPDATE retyped SET c = 7 WHERE c = ?     | 6
         int         | numeric     | UPDATE retyped SET c = ?                 | 5.5
         numeric     | int         | UPDATE retyped SET c = (c - c + 2) * ?   | 11
@@ -48,7 +49,8 @@ class ParameterRetypingTest {
                     Connection admin = DriverManager.getConnection(url)) {
                 run(writer, "SET TIME ZONE 'UTC'");
                 run(admin, "CREATE TABLE retyped AS SELECT " + (isNumber ? "6::" : "NULL::") + before + " AS c");
-                PreparedStatement statement = writer.prepareStatement(sql);
+                PreparedStatement statement =
+                        writer.prepareStatement(ExternalPrograms.ENABLED ? sql.replace("ONLINE", "") : sql);
                 if (isNumber) {
                     statement.setBigDecimal(1, new BigDecimal("5.5"));
                 } else {

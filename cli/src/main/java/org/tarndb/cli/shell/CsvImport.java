@@ -54,7 +54,8 @@ final class CsvImport {
     private static final Pattern DECIMAL = Pattern.compile(" *[+-]?(\\d+\\.?\\d*|\\.\\d+)([eE][+-]?\\d{1,4})? *");
 
     /** An offset or a zone name after a time of day. */
-    private static final String ZONE = "(?i)(:\\d\\d|T\\d{4}).*?([+-]\\d|(?<![a-z])(?!([ap]m|bc|ad)\\b)[a-z])";
+    private static final String ZONE =
+            "(?i)(:\\d\\d|T\\d{4,6})(\\.\\d+)? *([ap]m *)?([+-]\\d|(?!([ap]m|bc|ad)\\b)[a-z][\\w/+-]* *$)";
 
     private final Client client;
     private final Output output;

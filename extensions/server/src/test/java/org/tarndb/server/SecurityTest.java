@@ -77,6 +77,9 @@ class SecurityTest {
                 assertEquals("other", run(app, "TABLE t"));
                 server.run("REVOKE other FROM app");
                 assertEquals("app", run(app, "TABLE t"));
+                server.run("ALTER ROLE other RENAME TO renamed; GRANT renamed TO app");
+                run(app, "DISCARD ALL");
+                assertEquals("renamed", run(app, "SELECT current_user"));
             }
         }
     }

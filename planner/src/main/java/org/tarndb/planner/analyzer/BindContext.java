@@ -37,6 +37,7 @@ import org.tarndb.planner.function.Routine;
 import org.tarndb.planner.function.Variables;
 import org.tarndb.planner.function.builtin.BuiltinFunctions;
 import org.tarndb.planner.optimizer.statistics.PlanGuards;
+import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ExtensionDef;
@@ -427,10 +428,9 @@ public final class BindContext {
     /** Binds the body of a function in a context of its own. Returns null if the function must be called instead. */
     @Nullable
     Expr inline(RoutineDef routine, Function<BindContext, @Nullable Expr> binder) {
-
         if (inlining.contains(routine.id())
                 || ++root.inlinedBodies > MAX_INLINED_BODIES
-                || !sessionPath.authorizer(names.catalog()).has(routine, Privilege.EXECUTE)) {
+                || !new Authorizer(names.catalog(), sessionPath.userId()).has(routine, Privilege.EXECUTE)) {
             return null;
         }
         BindContext inner = new BindContext(new NameResolver(names.catalog(), pathOf(routine)), null, cancellation);

@@ -32,7 +32,6 @@ import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TypeDef;
-import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.catalog.ViewDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -82,12 +81,6 @@ public record NameResolver(Catalog catalog, SearchPath path) {
             catalog = catalog.withSchema(object.name().schema()).withObject(object);
         }
         return catalog;
-    }
-
-    /** Returns the resolver for AS OF. A newer user searches every listed schema, and execution checks the USAGE. */
-    public NameResolver forRelationsOf(Catalog earlier) {
-        long user = earlier.access().user(path.userId()) == null ? UserDef.BUILT_IN.id() : path.userId();
-        return new NameResolver(earlier, new SearchPath(path.schemas(), path.temporarySchema(), path.user(), user));
     }
 
     /** Returns the resolver for stored SQL, whose names need no USAGE on their schemas. */

@@ -56,7 +56,7 @@ public interface RemoteSession extends AutoCloseable {
     /** Prepares at most one statement. A parameter type is inferred if its OID is 0 or missing. */
     NamedStatement parse(String name, String sql, int[] parameterOids);
 
-    /** Prepares a statement under a concurrency limit. It leaves the limit to wait for a lock, and then starts again. */
+    /** Prepares a statement under a concurrency limit. Releases its permit to wait for a lock, and then retries. */
     NamedStatement parse(String name, String sql, int[] parameterOids, Admission admission);
 
     /** A limit on the statements that are prepared at the same time. */

@@ -208,7 +208,7 @@ public record StatementRules(Authorizer user, NameResolver names, Database datab
                     && names.catalog().publications().values().stream()
                             .anyMatch(publication -> publication.isParent()
                                     && publication.tableIds().contains(table.id()))) {
-                user.requireAdministrator("rename a table whose name is a directory of a publication");
+                user.requireAdministrator("rename a table in a publication of several tables");
             }
         }
     }

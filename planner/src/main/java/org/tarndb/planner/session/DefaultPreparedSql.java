@@ -66,7 +66,7 @@ final class DefaultPreparedSql implements PreparedSql {
     /** The parameters if a client relies on the parameter and result types of the first plan, and otherwise null. */
     private @Nullable FixedParameters fixed;
     /** Whether the next execution must start from the SQL text, as after DISCARD PLANS. */
-    private boolean discarded;
+    private boolean needsReparse;
     /** The arguments of a generic plan, or null if the plan was created for this statement's own text. */
     private @Nullable Parameters literals;
 
@@ -186,7 +186,7 @@ final class DefaultPreparedSql implements PreparedSql {
     void shareLiterals(DefaultPreparedSql source, Cancellation cancellation) {
         source.forgetLiteralsIfChanged(session.catalog());
         if (source.parsed.literals().keepsValues()
-                && !source.discarded
+                && !source.needsReparse
                 && source.parsed.path().equals(parsed.path())) {
             fixLiterals(source.parsed.literals(), cancellation);
         }
@@ -200,7 +200,7 @@ final class DefaultPreparedSql implements PreparedSql {
 
     /** Makes the next execution read the fixed literals again. */
     void discardLiterals() {
-        discarded |= parsed.literals().keepsValues();
+        needsReparse |= parsed.literals().keepsValues();
     }
 
     /** Returns the statement for one cursor, which returns {@link CursorKeys} if its query can have any. */
@@ -274,6 +274,12 @@ final class DefaultPreparedSql implements PreparedSql {
      * converts the values instead.
      */
     DefaultPreparedSql forValues(Parameters values, Cancellation cancellation) {
+        if (bind(values)) {
+            return this;
+        }
+        if (hasStaleTypes(session.preparer().planningView(parsed).catalog())) {
+            replan(cancellation);
+        }
         return bind(values)
                 ? this
                 : variantFor(values, typed -> session.preparer().prepare(typed, cancellation).planned);
@@ -286,7 +292,7 @@ final class DefaultPreparedSql implements PreparedSql {
                 && fixed == null
                 && parsed.variables() == null
                 && !parsed.isCursor()
-                && (origin.discarded || origin.parsed.parameterTypes().isEmpty());
+                && (origin.needsReparse || origin.parsed.parameterTypes().isEmpty());
     }
 
     /** Switches a running statement to the plan that a newly prepared one would use for the values. */
@@ -300,7 +306,7 @@ final class DefaultPreparedSql implements PreparedSql {
         origin.setPlanned(source, inferred.planned);
         origin.retypedFor = List.of();
         setPlanned(chosen.parsed, chosen.planned);
-        discarded = chosen != inferred;
+        needsReparse = chosen != inferred;
     }
 
     private DefaultPreparedSql variantFor(Parameters values, Function<ParsedStatement, PlannedStatement> planner) {
@@ -341,7 +347,7 @@ final class DefaultPreparedSql implements PreparedSql {
 
     /** Resolves the statement's names again if the session's search path has changed. */
     void followSearchPath(Cancellation cancellation) {
-        if (discarded || !session.searchPath().equals(parsed.path())) {
+        if (needsReparse || !session.searchPath().equals(parsed.path())) {
             replan(cancellation);
         }
     }
@@ -354,7 +360,7 @@ final class DefaultPreparedSql implements PreparedSql {
 
     void replan(Cancellation cancellation) {
         boolean keepsLiterals = parsed.literals().keepsValues();
-        if (keepsLiterals && !discarded && session.searchPath().equals(parsed.path())) {
+        if (keepsLiterals && !needsReparse && session.searchPath().equals(parsed.path())) {
             forgetLiteralsIfChanged(session.preparer().planningView(parsed).catalog());
             setPlanned(parsed, session.preparer().prepare(parsed, cancellation).planned);
             return;
@@ -370,7 +376,7 @@ final class DefaultPreparedSql implements PreparedSql {
         }
         setPlanned(fresh.parsed, fresh.planned);
         retyped = null;
-        discarded = false;
+        needsReparse = false;
     }
 
     /** Returns false if the statement cannot be planned without the types of its parameter values. */
@@ -501,7 +507,7 @@ final class DefaultPreparedSql implements PreparedSql {
         if (literals != null) {
             return null; // The arguments of the generic plan would replace the whole batch.
         }
-        return !discarded
+        return !needsReparse
                         && planned.plan() instanceof TableModify modify
                         && modify.insertsIndependentRow()
                         && acceptsAll(batch)

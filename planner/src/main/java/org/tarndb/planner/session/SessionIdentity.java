@@ -253,6 +253,12 @@ final class SessionIdentity {
         if (!current().isBuiltIn() || privileges.usesViews()) {
             Authorizer user = authorizer();
             privileges.check(user);
+            if (bound.access().user(user.userId()) == null) {
+                // The user is newer than the read snapshot, so binding could not check the schemas of the routines.
+                privileges.requirements().stream()
+                        .filter(required -> required.privilege() == Privilege.EXECUTE)
+                        .forEach(required -> user.requireUsage(required.object()));
+            }
             if (privileges.usesViewChangedIn(user.catalog())) {
                 // A later grant or owner is meant for the new query, and the earlier one may show more.
                 privileges.check(new Authorizer(bound, user.userId()));

@@ -167,6 +167,9 @@ final class SessionSettings {
     private int version;
     private long reservedBytes;
     private SessionInfo info;
+
+    /** The role that RESET restores, or null. */
+    private @Nullable UserDef defaultRole;
     /** The name of a time zone that was set as an offset. */
     private @Nullable String offsetName;
     /** The search path as it was written. */
@@ -393,6 +396,9 @@ final class SessionSettings {
         set(name, value);
         assigned.remove(name);
         resets.put(name, new Reset(value(name), source));
+        if (name.equals("role")) {
+            defaultRole = session.identity().userOf(name);
+        }
         // A partial DateStyle such as "ISO" would keep the current field order at RESET.
         String complete =
                 name.equals("datestyle") ? dateStyle() : name.equals(APPLICATION_NAME) ? applicationName : value;
@@ -510,7 +516,11 @@ final class SessionSettings {
 
     private void assign(String name, @Nullable String value) {
         if (value == null) {
-            apply(name, defaultOf(name));
+            if (name.equals("role") && defaultRole != null) {
+                session.identity().restore(name, defaultRole);
+            } else {
+                apply(name, defaultOf(name));
+            }
             assigned.remove(name);
         } else {
             if (restricted.contains(name)) {
@@ -763,7 +773,7 @@ final class SessionSettings {
 
     /** Keeps a current value if the earlier one has become invalid. An error would misreport a successful commit. */
     void restore(Map<String, Saved> values) {
-        // This order restores session_authorization, which resets the role, before role.
+        // This order restores the users before most of the parameters that need privileges.
         for (String name :
                 values.keySet().stream().sorted(Comparator.reverseOrder()).toList()) {
             try {

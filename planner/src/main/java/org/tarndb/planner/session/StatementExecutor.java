@@ -594,6 +594,13 @@ final class StatementExecutor {
             plan = (CommandPlan) preparer.currentPlan(prepared, preparer.planningView(prepared.parsed()), context);
         }
         StatementJob job = transaction.job();
+        if (job == null
+                && plan instanceof OnlineDmlPlan starting
+                && !plan.parameterTypes().isEmpty()
+                && transaction.awaitDdl(starting.dml().table(), context.cancellation())
+                && prepared.isStale()) {
+            return command(prepared, context); // The job stores its arguments with the types of the plan.
+        }
         if (job != null && plan instanceof OnlineDmlPlan online && context.isOutermost()) {
             backfills().runJob(job, online, prepared, context);
             return Result.ofCount(0);

@@ -171,6 +171,7 @@ record StatementPlanner(
             StatementPlan plan = stored != null
                     ? planner.context().inStoredSql(stored, () -> QueryPlanners.planQuery(query, planner))
                     : QueryPlanners.planQuery(query, planner);
+            running.parameters().resolve(plan.parameterTypes());
             needed.result().check(running.session().services().authorizer(), stored == null);
             Collection<SchemaObject> sources =
                     needed.result().relationsIn(scope.view().catalog());

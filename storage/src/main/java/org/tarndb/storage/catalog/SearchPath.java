@@ -98,14 +98,13 @@ public record SearchPath(List<String> schemas, @Nullable String temporarySchema,
                 && hasUsage(schema, catalog);
     }
 
-    /** Returns whether the user has the USAGE privilege on a schema. */
+    /**
+     * Returns whether the user has the USAGE privilege on a schema. If the catalog does not have the user, the result
+     * is true, and each execution must check the privilege instead.
+     */
     public boolean hasUsage(String schema, Catalog catalog) {
-        return authorizer(catalog).hasOnSchema(schema, Privilege.USAGE);
-    }
-
-    /** Returns the privileges of the user, or those of PUBLIC if the catalog does not have the user. */
-    public Authorizer authorizer(Catalog catalog) {
-        return new Authorizer(catalog, catalog.access().user(userId) == null ? UserDef.PUBLIC_ID : userId);
+        return catalog.access().user(userId) == null
+                || new Authorizer(catalog, userId).hasOnSchema(schema, Privilege.USAGE);
     }
 
     /** Throws INSUFFICIENT_PRIVILEGE if a name is qualified with an existing schema that the user may not use. */

@@ -153,9 +153,8 @@ record FromAnalyzer(Environment environment, Environment lateral, Environment ou
                 && current.find(node.name()) instanceof TableDef table) {
             return earlierVersion(table, node, version);
         }
-        NameResolver names = version == null
-                ? current
-                : current.forRelationsOf(version.view().catalog());
+        NameResolver names =
+                version == null ? current : new NameResolver(version.view().catalog(), current.path());
         ObjectName name = names.resolve(node.name());
         environment.context().tree().addRelation(node.name(), name);
         VirtualTable system = compilation.sources().findSystemView(name);
