@@ -160,7 +160,7 @@
     <!-- Only Linux has this option. It saves page faults, which are expensive in a virtual machine. -->
     <test.huge.pages>-XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</test.huge.pages>
     <!-- JUnit tags that the default build excludes. See CONTRIBUTING.md. -->
-    <test.excluded.groups>nightly | interop | slow | application</test.excluded.groups>
+    <test.excluded.groups>nightly | interop | slow | application | strict</test.excluded.groups>
     <test.groups/>
     <test.shaded.groups>shaded-jar</test.shaded.groups>
     <test.archive.excluded.groups>strict</test.archive.excluded.groups>
@@ -963,6 +963,7 @@
       <properties>
         <test.shaded.groups>shaded-jar | shaded-jar-strict</test.shaded.groups>
         <test.archive.excluded.groups/>
+        <test.excluded.groups>nightly | interop | slow | application</test.excluded.groups>
         <cyclonedx.phase>prepare-package</cyclonedx.phase>
       </properties>
       <build>

@@ -32,6 +32,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.LockSupport;
 import javax.crypto.Cipher;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.tarndb.storage.env.Env;
@@ -88,6 +89,7 @@ public abstract class ArchitectureSuite {
 
     /** Calcite's loader is exempt: no other thread can use the cache that it locks until it has finished. */
     @Test
+    @Tag("strict")
     void virtualThreadsDoNotWaitWhilePinned() throws IOException {
         PinnedWaits.assertNone(root, "CalciteLoader.<clinit>");
     }

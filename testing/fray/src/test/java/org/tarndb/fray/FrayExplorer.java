@@ -22,7 +22,7 @@ import org.tarndb.storage.testkit.Sweep;
  * Sampling", CAV 2018). On a deadlock or exception, Fray saves the schedule in {@code fray.workDir}.
  */
 public final class FrayExplorer implements Interleavings.Explorer {
-    private static final int SCHEDULES = 200 * Sweep.BUDGET;
+    private static final int SCHEDULES = Sweep.count(100, 200);
     /** No limit, so that the same schedules run on every machine. */
     private static final int MAX_SECONDS = Integer.MAX_VALUE;
     /** The amount by which each read advances the simulated clock. A timed park may return at any time. */

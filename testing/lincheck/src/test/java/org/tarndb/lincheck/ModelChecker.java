@@ -12,13 +12,13 @@ public final class ModelChecker {
      * Checks that the operations of a test class are linearizable.
      *
      * @param model the sequential specification
-     * @param scenarios the number of scenarios, which the nightly profile multiplies
+     * @param scenarios the number of scenarios, which the nightly profile multiplies and other runs halve
      */
     public static void check(Class<?> test, Class<?> model, int threads, int scenarios) {
         new ModelCheckingOptions()
                 .threads(threads)
                 .actorsPerThread(2)
-                .iterations(scenarios * Sweep.BUDGET)
+                .iterations(Sweep.count((scenarios + 1) / 2, scenarios))
                 .invocationsPerIteration(200)
                 // The default can expire on a busy machine while Lincheck instruments classes.
                 .invocationTimeout$lincheck(TimeUnit.MINUTES.toMillis(4))

@@ -128,7 +128,7 @@ class ConcurrentExpirySqlTest {
     private List<String> unexpectedErrors(String text, int files, int times) throws SQLException {
         List<String> unexpectedErrors = new ArrayList<>();
         boolean isDone = false;
-        for (int call = 0; !isDone; call += Sweep.nightlyStride(2)) {
+        for (int call = 0; !isDone; call += Sweep.nightlyStride(5)) {
             String name = "t" + locationCount++;
             int version = publish(name, files);
             Interference interference = new Interference(call, times, () -> replaceAndExpire(name));

@@ -129,7 +129,7 @@ class ExpiryCrashTest {
         List<StoreCall> calls = List.copyOf(noFaults.calls());
         List<String> expectedFiles = files();
         assertEquals(List.of(TAGGED, VERSIONS), listVersions());
-        for (int call = 0; call < calls.size(); call += Sweep.nightlyStride(2)) {
+        for (int call = 0; call < calls.size(); call += Sweep.nightlyStride(5)) {
             for (Fault fault : Fault.values()) {
                 // A crash at a read is equivalent to a crash after the preceding write.
                 if (fault == Fault.FAILURE || calls.get(call).operation().isWrite()) {

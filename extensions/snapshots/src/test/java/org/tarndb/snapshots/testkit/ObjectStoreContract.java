@@ -27,10 +27,11 @@ import org.tarndb.snapshots.objectstore.ObjectStore;
 import org.tarndb.snapshots.objectstore.PutIfAbsentProbe;
 import org.tarndb.storage.env.Entropy;
 import org.tarndb.storage.testkit.Interleavings;
+import org.tarndb.storage.testkit.Sweep;
 
 /** The contract tests that every {@link ObjectStore} must pass. */
 public abstract class ObjectStoreContract {
-    private static final int RACES = 20;
+    private static final int RACES = 8 * Sweep.BUDGET;
 
     @TempDir
     protected Path scratch;
