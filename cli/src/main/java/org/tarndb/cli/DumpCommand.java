@@ -15,6 +15,7 @@ import java.nio.file.StandardOpenOption;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.SQLWarning;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
@@ -111,6 +112,11 @@ final class DumpCommand extends BaseCommand {
                 out.write("-- Tarn " + connection.getMetaData().getDatabaseProductVersion() + " database dump\n\n");
                 while (script.next()) {
                     writeStatement(connection, script.getString(1), out);
+                }
+                for (SQLWarning warning = statement.getWarnings();
+                        warning != null;
+                        warning = warning.getNextWarning()) {
+                    commandLine().getErr().println("Warning: " + warning.getMessage());
                 }
             }
         }

@@ -98,6 +98,72 @@ class DumpAndBackupTest {
         assertEquals(csv("TABLE t", path("db") + key), csv("TABLE t", path("plain")));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"DELETE FROM t", "ALTER TABLE t ALTER n TYPE bigint USING 0"})
+    void restorePausesJobAndDumpReportsIt(String mistake) {
+        csv(
+                "CREATE TABLE t AS SELECT generate_series(1, 1000) n;" + mistake
+                        + " ONLINE NOWAIT WITH (max_rows_per_second = 1)",
+                path("db"));
+        assertTrue(output(0, "dump", path("db"), "-o", path("db.sql")).contains("unfinished job"));
+        output(0, "backup", path("db"), path("backups"));
+        assertTrue(output(0, "restore", path("backups"), path("new")).contains("is paused"));
+        assertEquals("phase\nPAUSED\n", csv("SELECT phase FROM information_schema.tarn_jobs", path("new")));
+        csv("ALTER JOB t SET (max_rows_per_second = DEFAULT); ALTER JOB t RESUME; ALTER JOB t WAIT", path("new"));
+        assertEquals("n\n", csv("SELECT n FROM t WHERE n > 0", path("new")));
+    }
+
+    @Test
+    void restoresHistoryThatWasCurrentAtTargetTime() throws IOException {
+        csv(
+                "CREATE TABLE t (n int); SET DATABASE archive '" + path("backups") + "'; BACKUP TO '" + path("backups")
+                        + "'",
+                path("db"));
+        try (Stream<Path> files = Files.walk(directory.resolve("db"))) {
+            for (Path file : files.toList()) {
+                Files.copy(
+                        file,
+                        directory
+                                .resolve("volume")
+                                .resolve(directory.resolve("db").relativize(file)));
+            }
+        }
+        String time = csv("INSERT INTO t VALUES (1); SELECT clock_timestamp(); INSERT INTO t VALUES (2)", path("db"))
+                .lines()
+                .toList()
+                .get(1);
+        Files.move(directory.resolve("db"), directory.resolve("abandoned"));
+        Files.move(directory.resolve("volume"), directory.resolve("db"));
+        csv("INSERT INTO t VALUES (3)", path("db"));
+        output(0, "restore", path("backups"), path("then"), "--time", time);
+        assertEquals("n\n1\n", csv("TABLE t", path("then")));
+        output(0, "restore", path("backups"), path("latest"));
+        assertEquals("n\n3\n", csv("TABLE t", path("latest")));
+    }
+
+    @Test
+    void restoredDatabaseDoesNotPassToRoleWithSameId() throws SQLException {
+        String other = "/databases/"
+                + csv("CREATE DATABASE hr; SELECT oid FROM pg_database WHERE datname = 'hr'", path("db"))
+                        .lines()
+                        .toList()
+                        .get(1);
+        output(0, "backup", path("db"), path("main"));
+        String createRole = "CREATE ROLE %1$s; SELECT '%1$s'::regrole::oid AS id";
+        String id = csv(createRole.formatted("payroll"), path("db"));
+        csv("CREATE TABLE salary (n int); ALTER TABLE salary OWNER TO payroll", path("db" + other));
+        output(0, "backup", path("db" + other), path("hr"));
+        output(0, "restore", path("main"), path("new"));
+        output(0, "restore", path("hr"), path("new" + other));
+        assertEquals(
+                id,
+                ShellRun.of(createRole.formatted("intern"), "--format", "csv", path("new"))
+                        .out());
+        try (Connection server = DriverManager.getConnection("jdbc:tarn:" + path("new"))) {
+            assertTrue(String.valueOf(server.getWarnings()).contains("refers to role \"payroll\""));
+        }
+    }
+
     @Test
     void dumpIgnoresOutputSettingsOfDatabase() {
         csv("CREATE TABLE t AS SELECT 1234.5678::float8, date '2020-02-03', interval '-1 day -2 hours'", path("a"));

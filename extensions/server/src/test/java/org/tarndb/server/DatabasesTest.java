@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -275,6 +276,19 @@ class DatabasesTest {
         assertFalse(server.in("b", "CHECK TABLE t").isEmpty());
         assertEquals("b,tarn", server.in("tarn", NAMES));
         assertEquals(3, list(directory.resolve("databases")).size());
+    }
+
+    @Test
+    @Tag("slow")
+    void restoreReportsPostgresDatabaseOnceItExists() throws Exception {
+        Connector server = inProcess(directory.resolve("old") + ";allowed_locations=" + directory);
+        server.in("postgres", "CREATE TABLE t (n int)");
+        server.in("tarn", "BACKUP TO '" + directory + "/main'");
+        try (Connection admin = DriverManager.getConnection("jdbc:tarn:mem:;allowed_locations=" + directory);
+                Statement sql = admin.createStatement()) {
+            sql.execute("RESTORE FROM '" + directory + "/main' TO '" + directory + "/new'");
+            assertTrue(String.valueOf(sql.getWarnings()).contains("\"postgres\" is not included"));
+        }
     }
 
     @Test

@@ -61,6 +61,11 @@ public record DatabaseDef(
         return oid < MAIN.oid;
     }
 
+    /** Returns the property of the main database that records the creation on demand of this one. */
+    public String creationKey() {
+        return "created database " + oid;
+    }
+
     public ObjectAddress address() {
         return new ObjectAddress(ObjectKind.DATABASE, 0, oid, name);
     }

@@ -459,7 +459,9 @@ public final class DatabaseFiles implements AutoCloseable {
                 return Map.of();
             }
             Path path = directory.resolve(DATABASES_NAME).resolve(Long.toString(other.oid()));
-            if (!other.isMain() && !other.isCreatedOnDemand() && !files.exists(path)) {
+            if (!other.isMain()
+                    && (!other.isCreatedOnDemand() || catalog.properties().containsKey(other.creationKey()))
+                    && !files.exists(path)) {
                 missing.put(other.name(), path);
             }
         }

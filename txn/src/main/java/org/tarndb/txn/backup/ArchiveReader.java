@@ -38,6 +38,7 @@ final class ArchiveReader implements AutoCloseable {
 
     private final @Nullable CommitPoint end;
     private CommitPoint point;
+    private boolean isAtLimit;
     private @Nullable TarnException damage;
     private @Nullable ArchiveFile current;
     private @Nullable Path copy;
@@ -61,13 +62,19 @@ final class ArchiveReader implements AutoCloseable {
         return point;
     }
 
+    /** Returns whether the last call of {@link #next} has found only records after its limit. */
+    boolean isAtLimit() {
+        return isAtLimit;
+    }
+
     /**
-     * Returns the next record, which is valid until the next call, or null at the end of the archive.
+     * Returns the next record, which is valid until the next call, or null at the limit or the end of the archive.
      *
+     * @param limitMicros the latest commit time. Of several histories, the reader follows the newest at that time.
      * @throws TarnException RECOVERY_TARGET_UNREACHABLE if later records exist but cannot be reached
      */
     @Nullable
-    JournalRecord next() {
+    JournalRecord next(long limitMicros) {
         ArchiveFile branch = starts.get(point);
         if (current != null
                 && (current.last().equals(point)
@@ -82,10 +89,15 @@ final class ArchiveReader implements AutoCloseable {
         while (true) {
             try {
                 if (reader == null && !openNext()) {
-                    return requireEnd();
+                    return isAtLimit ? null : requireEnd();
                 }
                 ArchiveFile.Reader open = Objects.requireNonNull(reader);
                 JournalRecord record = open.next();
+                isAtLimit = open.point().micros() > limitMicros;
+                if (isAtLimit) {
+                    close();
+                    continue;
+                }
                 point = open.point();
                 damage = null;
                 return record;

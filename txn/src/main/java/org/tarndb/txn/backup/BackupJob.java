@@ -16,6 +16,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.JobDef;
+import org.tarndb.storage.catalog.StatementJobDef;
+import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.check.CheckResult;
 import org.tarndb.storage.checkpoint.Checkpoint;
 import org.tarndb.storage.checkpoint.CheckpointStore;
@@ -40,6 +44,8 @@ import org.tarndb.storage.store.StoreTransitions;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.NamedStore;
 import org.tarndb.txn.commit.ConfirmedState;
+import org.tarndb.txn.ddl.CatalogChange;
+import org.tarndb.txn.job.JobSettings;
 import org.tarndb.txn.recovery.Recovery;
 
 /** One backup, restore or check of a repository. Other threads may read its progress. */
@@ -196,7 +202,7 @@ final class BackupJob implements AutoCloseable {
                 checkpoints.write(checkpoint.version(), checkpoint.properties());
                 Recovery recovery = new Recovery(maintenance, sorts, false);
                 replay(backup.info(), target, recovery, maintenance, sorts);
-                recovery.checkpointCopy(recovery.version());
+                recovery.checkpointCopy(withPausedJobs(recovery.version(), warnings));
                 DatabaseFiles.missingDatabases(
                                 env.files(), directory, recovery.version().catalog())
                         .forEach((name, path) -> warnings.accept("database \"" + name
@@ -206,6 +212,26 @@ final class BackupJob implements AutoCloseable {
             }
         });
         return reached[0];
+    }
+
+    /** Pauses the jobs that change tables, because the purpose of the restore may be to undo one of them. */
+    private static DatabaseVersion withPausedJobs(DatabaseVersion version, Consumer<String> warnings) {
+        Catalog catalog = version.catalog();
+        for (TableDef table : version.catalog().tablesWithJobs()) {
+            for (JobDef job : table.jobs()) {
+                catalog = new CatalogChange.PutJob(table.id(), job.withOptions(JobSettings.pause(job.options())))
+                        .applyTo(catalog);
+            }
+            StatementJobDef job = table.statementJob();
+            if (job != null) {
+                catalog = new CatalogChange.SetStatementJob(
+                                table.id(), job.withOptions(JobSettings.pause(job.options())))
+                        .applyTo(catalog);
+            }
+            warnings.accept(
+                    "the unfinished job on " + table.describe() + " is paused; resume or cancel it with ALTER JOB");
+        }
+        return version.withCatalog(catalog);
     }
 
     private BackupInfo selectBackup(RecoveryTarget target) {
@@ -275,8 +301,11 @@ final class BackupJob implements AutoCloseable {
                 return;
             }
             while (!Objects.equals(target.csn(), archive.point().csn())) {
-                JournalRecord record = archive.next();
-                if (record == null && !createdAfterTarget && (micros != null || target.csn() != null)) {
+                JournalRecord record = archive.next(micros == null ? Long.MAX_VALUE : micros);
+                if (record == null
+                        && !archive.isAtLimit()
+                        && !createdAfterTarget
+                        && (micros != null || target.csn() != null)) {
                     throw ArchiveReader.unreachable("archive ends before the recovery target", archive.point());
                 }
                 if (record == null || !target.includes(archive.point())) {
@@ -350,7 +379,7 @@ final class BackupJob implements AutoCloseable {
             }
             try (ArchiveReader archive = new ArchiveReader(repository, temporary, start.point())) {
                 String status = statusOf(() -> {
-                    for (JournalRecord record; (record = archive.next()) != null; ) {
+                    for (JournalRecord record; (record = archive.next(Long.MAX_VALUE)) != null; ) {
                         pacer.run();
                         countRecord(record);
                     }

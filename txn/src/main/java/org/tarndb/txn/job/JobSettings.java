@@ -60,6 +60,11 @@ public record JobSettings(long maxRowsPerSecond, long memoryBytes, boolean pause
         return new JobSettings(maxRowsPerSecond, bytes, paused);
     }
 
+    /** Returns the stored options of a job after it has been paused. */
+    public static SortedMap<String, String> pause(Map<String, String> options) {
+        return of(options).withPaused(true).toOptions();
+    }
+
     public JobSettings withPaused(boolean isPaused) {
         return new JobSettings(maxRowsPerSecond, memoryBytes, isPaused);
     }

@@ -78,17 +78,26 @@ public final class DatabaseGroup {
                 }
                 AccessControl adopted = access.asDatabase(definition).withShared(newest);
                 for (UserDef user : access.users()) {
-                    if (adopted.user(user.id()) == null
-                            && !adopted.dependentsOf(user.id()).isEmpty()) {
+                    // A restored server can issue an ID again, so the name must match too.
+                    UserDef same = adopted.user(user.id());
+                    boolean matches =
+                            same != null && (same.name().equals(user.name()) || expected.containsKey(definition.oid()));
+                    if (!matches && !adopted.dependentsOf(user.id()).isEmpty()) {
                         throw new TarnException(
-                                ErrorCode.OBJECT_NOT_IN_STATE,
-                                "database \"" + definition.name() + "\" refers to role \"" + user
-                                        + "\", which does not exist");
+                                        ErrorCode.OBJECT_NOT_IN_STATE,
+                                        "database \"" + definition.name() + "\" refers to role \"" + user
+                                                + "\", which does not exist")
+                                .withHint(
+                                        "If the role was renamed, undo that until the database has opened. Otherwise, dump the database's directory and load the script.");
                     }
                 }
                 List<CatalogChange> changes = new ArrayList<>(List.of(new CatalogChange.BecomeDatabase(definition)));
                 changes.addAll(difference(access.asDatabase(definition).shared(), newest));
                 apply(database, changes, Durability.OFF);
+            }
+            if (definition.isCreatedOnDemand()
+                    && !main.pipeline.confirmed().catalog().properties().containsKey(definition.creationKey())) {
+                apply(main, List.of(new CatalogChange.SetProperty(definition.creationKey(), "")), Durability.OFF);
             }
             database.group = this;
             others.put(definition.oid(), database);

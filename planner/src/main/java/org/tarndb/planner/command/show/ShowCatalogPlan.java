@@ -58,15 +58,22 @@ public record ShowCatalogPlan(ShowCatalog node, SearchPath path, Database databa
             case SHOW_INDEXES -> indexes(catalog, ddl);
             case DESCRIBE -> describe(catalog, ddl);
             case SHOW_CREATE_TABLE, SHOW_CREATE_VIEW -> statements(DdlScript.ofRelation(ddl, relation(catalog)));
-            case SHOW_CREATE_DATABASE -> statements(dump(catalog, ddl));
+            case SHOW_CREATE_DATABASE -> statements(dump(catalog, ddl, context));
         };
         return new ListRows(columns(), rows);
     }
 
-    private List<String> dump(Catalog catalog, DdlGenerator ddl) {
+    private List<String> dump(Catalog catalog, DdlGenerator ddl, StatementContext context) {
         List<SchemaObject> selected = node.tables().stream()
                 .map(new NameResolver(catalog, path)::requireRelation)
                 .toList();
+        for (TableDef table : catalog.tablesWithJobs()) {
+            if (selected.isEmpty() || selected.contains(table)) {
+                context.session()
+                        .services()
+                        .warn("the dump does not include the unfinished job on " + table.describe());
+            }
+        }
         return selected.isEmpty()
                 ? DdlScript.ofDatabase(ddl, database.sequences())
                 : DdlScript.ofRelations(ddl, selected, database.sequences());
