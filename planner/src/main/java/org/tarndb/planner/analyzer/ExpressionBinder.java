@@ -34,6 +34,7 @@ import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.expr.ParameterRef;
+import org.tarndb.planner.expr.RowField;
 import org.tarndb.planner.function.ResolvedCall;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.DomainDef;
@@ -109,12 +110,23 @@ public final class ExpressionBinder {
                 known.put(node, value);
             }
             context.tree().record(node).value = value;
-            return value;
+            return context.variables() != null && value.type().baseType().kind() == TypeKind.OID_ALIAS
+                    ? withCurrentName(value)
+                    : value;
         } catch (TarnException e) {
             throw StatementErrors.locate(node, e);
         } finally {
             context.exit();
         }
+    }
+
+    /** Looks up the name of a {@code reg*} variable again, because the name or the search path may have changed. */
+    private Expr withCurrentName(Expr value) {
+        if (!(value instanceof ParameterRef || value instanceof RowField)) {
+            return value;
+        }
+        SqlType oids = value.type().kind() == TypeKind.ARRAY ? SqlType.array(SqlType.OID) : SqlType.OID;
+        return context.coercer().coerce(context.coercer().coerce(value, oids), value.type());
     }
 
     /** Binds each node only once during an action that needs an operand's type before it binds the expression. */

@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.analyzer.SessionLiterals;
 import org.tarndb.planner.command.SqlLanguage;
@@ -23,6 +24,8 @@ import org.tarndb.planner.function.RoutineLanguage.Body;
 import org.tarndb.planner.function.RoutineLanguage.Invocation;
 import org.tarndb.planner.function.RoutineLanguage.PendingRows;
 import org.tarndb.planner.function.RoutineLanguage.TriggerData;
+import org.tarndb.planner.function.SessionInfo;
+import org.tarndb.planner.function.builtin.OidCasts;
 import org.tarndb.storage.catalog.AccessControl;
 import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Catalog;
@@ -36,6 +39,8 @@ import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Casts;
+import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
 import org.tarndb.txn.statement.StackDepth;
 
 /**
@@ -188,6 +193,9 @@ final class RoutineCalls {
                 result = invoke(routine, new Invocation(arguments, caller, rows, trigger), onDemand);
             } else {
                 UserDef owner = attributes.securityDefiner() ? ownerOf(definition, caller) : null;
+                UnaryOperator<@Nullable Object> rename =
+                        renamerForCaller(routine.result().type());
+                Consumer<@Nullable Object> renamedRows = rows == null ? null : row -> rows.accept(rename.apply(row));
                 result = runAs(
                         owner,
                         attributes.settings(),
@@ -196,7 +204,10 @@ final class RoutineCalls {
                                         caller,
                                         caller.cancellation(),
                                         own -> invoke(
-                                                routine, new Invocation(arguments, own, rows, trigger), onDemand)));
+                                                routine,
+                                                new Invocation(arguments, own, renamedRows, trigger),
+                                                onDemand)));
+                result = rename.apply(result);
             }
             session.transaction().afterCall(definition, null);
             return result;
@@ -209,6 +220,20 @@ final class RoutineCalls {
             running.pop();
             atomicDepth -= atomic;
         }
+    }
+
+    /** Returns a function that names the {@code reg*} values in a result according to the current search path. */
+    private UnaryOperator<@Nullable Object> renamerForCaller(SqlType type) {
+        if (type.withNestedTypes().noneMatch(nested -> nested.kind() == TypeKind.OID_ALIAS)) {
+            return value -> value;
+        }
+        SessionInfo caller = session.settings().info();
+        return value -> OidCasts.rename(
+                value,
+                type,
+                caller.names(session.engine()
+                        .systemViews()
+                        .describe(session.transaction().latestCatalog())));
     }
 
     /** Runs an action as another user, unless that is null, and with some settings. It cannot end the transaction. */
@@ -294,7 +319,7 @@ final class RoutineCalls {
     }
 
     private Compiled compile(Routine routine, Invocation call) {
-        Catalog catalog = session.transaction().latestCatalog();
+        Catalog catalog = session.transaction().bindingCatalog();
         if (catalog != cachedFor || Math.max(byIdentity.size(), byValue.size()) >= MAX_CACHED) {
             byValue.clear();
             byIdentity.clear();

@@ -406,8 +406,10 @@ final class SessionBackfills {
 
     /** Runs the statement of a job as a stage, whatever the size of its table, and cuts over. */
     void runJob(StatementJob job, OnlineDmlPlan plan, DefaultPreparedSql prepared, StatementContext context) {
-        if (plan.dml().table().id() != job.tableId()) {
-            throw new TarnException(ErrorCode.UNDEFINED_TABLE, "the name of the job's table now denotes another table");
+        if (plan.dml().table().id() != job.tableId()
+                || !StatementJobs.namedIds(prepared).containsAll(job.request().namedIds())) {
+            throw new TarnException(
+                    ErrorCode.UNDEFINED_TABLE, "a name in the job's statement now denotes another table");
         }
         context.setStatementTime(DateTimes.toInstant(job.request().nowMicros()));
         try {

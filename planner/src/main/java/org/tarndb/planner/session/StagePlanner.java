@@ -297,8 +297,9 @@ final class StagePlanner {
                         sql,
                         executor.currentContext().cancellation(),
                         parameters,
-                        scope -> count =
-                                plan.run(scope, executor.currentContext()).updateCount());
+                        scope -> count = transaction
+                                .withStageCatalog(planned.catalog(), () -> plan.run(scope, executor.currentContext()))
+                                .updateCount());
                 return count;
             };
             return mustNotDraw

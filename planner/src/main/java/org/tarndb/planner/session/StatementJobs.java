@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.statement.OnlineDml;
 import org.tarndb.parser.ast.statement.TransactionModes.IsolationLevel;
 import org.tarndb.planner.analyzer.ParameterTypes;
+import org.tarndb.planner.analyzer.RequiredPrivileges.Requirement;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.command.ddl.OnlineDmlPlan;
 import org.tarndb.planner.exec.statement.StatementContext;
@@ -64,7 +65,17 @@ final class StatementJobs {
                 session.settings().changedValues(),
                 DateTimes.toMicros(context.statementTime()),
                 indexName != null,
-                Objects.requireNonNullElse(indexName, ""));
+                Objects.requireNonNullElse(indexName, ""),
+                namedIds(prepared));
+    }
+
+    /** Returns the IDs of the relations that a statement names. */
+    static List<Long> namedIds(DefaultPreparedSql prepared) {
+        return prepared.privileges().requirements().stream()
+                .filter(Requirement::isNamed)
+                .map(required -> required.object().id())
+                .distinct()
+                .toList();
     }
 
     /** Executes and commits a job's statement in a new session. */

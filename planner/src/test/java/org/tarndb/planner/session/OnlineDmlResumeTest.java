@@ -156,6 +156,35 @@ class OnlineDmlResumeTest {
         restarted.expect("[[1, 49]]", "SELECT n, count(*) FROM t GROUP BY n");
     }
 
+    @Test
+    void failsIfSourceIsReplacedAfterRestart() {
+        Node node = create(TABLE);
+        node.run("CREATE TABLE c AS SELECT id FROM t");
+        Node restarted = restartDuring(node, "DELETE FROM t WHERE NOT EXISTS (SELECT FROM c WHERE c.id = t.id)");
+        restarted.run("ALTER TABLE c RENAME TO old", "CREATE TABLE c (id int)", "ALTER JOB t RESUME");
+        restarted.pass(10_000);
+        restarted.expect("[[FAILED, 50]]", "SELECT phase, (SELECT count(*) FROM t) FROM information_schema.tarn_jobs");
+    }
+
+    @Test
+    void namesKeepTheirMeaningWhileJobRuns() {
+        Node node = create(TABLE);
+        node.run(
+                "CREATE SCHEMA first",
+                "SET search_path = first, public",
+                "CREATE TYPE e AS ENUM ('a')",
+                "CREATE FUNCTION f(int) RETURNS text STABLE LANGUAGE plpgsql AS 'BEGIN RETURN enum_range(NULL::e); END'",
+                "UPDATE t SET v = f(id), u = nextval('calls')" + SLOWLY);
+        node.pass(1500);
+        node.run(
+                "ALTER JOB t PAUSE",
+                "ALTER TYPE e ADD VALUE 'b'",
+                "CREATE SEQUENCE first.calls",
+                "INSERT INTO t VALUES (1)");
+        finish(node);
+        node.expect("[[1, 51]]", "SELECT count(DISTINCT v), count(DISTINCT u) FROM t");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"statement_timestamp()", "now()", "txid_current()", "pg_backend_pid()"})
     void stableFunctionHasOneValue(String call) {

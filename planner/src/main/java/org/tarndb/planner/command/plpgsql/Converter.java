@@ -126,7 +126,7 @@ final class Converter {
                 ? from.equals(type)
                 : Casts.isIdentity(from, type) && type.kind() != TypeKind.CHAR;
         hasCast = Coercions.isAllowed(from, type, Coercions.Context.ASSIGNMENT);
-        lookup = hasCast && type.kind() == TypeKind.OID_ALIAS
+        lookup = (hasCast || from.kind().isCharacter()) && type.baseType().kind() == TypeKind.OID_ALIAS
                 ? new RowExpr(binding().coercer().coerce(new ColumnRef(0, from, true), type))
                 : null;
         source = from;

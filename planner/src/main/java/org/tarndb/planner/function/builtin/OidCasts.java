@@ -30,6 +30,7 @@ import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.NamedOid;
 import org.tarndb.storage.type.OidAlias;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
 import org.tarndb.storage.type.TypeOids;
 
 /** The conversions of names and OIDs to the OID alias types. */
@@ -79,6 +80,26 @@ public record OidCasts(OidAlias alias, PgNames names) {
     /** Returns the text that denotes the same object under another search path. Fails for an unknown name. */
     public String translate(String text, PgNames reader) {
         return new OidCasts(alias, reader).require(require(text).oid()).name();
+    }
+
+    /** Returns a value of any type in which the OID aliases have the names that a reader sees. */
+    public static @Nullable Object rename(@Nullable Object value, SqlType type, PgNames reader) {
+        if (type.kind() == TypeKind.OID_ALIAS && value instanceof NamedOid named) {
+            return new OidCasts(OidAlias.of(type), reader).require(named.oid());
+        }
+        boolean isArray = type.kind() == TypeKind.ARRAY;
+        if (!(value instanceof List<?> parts)
+                || !(isArray || (type.kind() == TypeKind.ROW && type.fields().size() == parts.size()))) {
+            return value;
+        }
+        List<@Nullable Object> renamed = new ArrayList<>();
+        for (Object part : parts) {
+            renamed.add(rename(
+                    part,
+                    isArray ? type.element() : type.fields().get(renamed.size()).type(),
+                    reader));
+        }
+        return isArray ? ArrayShape.of(parts).apply(renamed) : renamed;
     }
 
     /** Applies a function to each name in the text of an array. */
