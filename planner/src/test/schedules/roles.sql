@@ -18,22 +18,15 @@ c: BEGIN; SET LOCAL SESSION AUTHORIZATION DEFAULT; COMMIT; SELECT session_user, 
 --> c: [[second_name, second_name]]
 a: DROP ROLE first_name, second_name; DROP SCHEMA open, closed CASCADE
 
--- A role that is newer than the read snapshot needs USAGE too.
+-- A role that is newer than the read snapshot has its privileges.
 a: CREATE SCHEMA closed; CREATE FUNCTION closed.f() RETURNS int RETURN 1
-b: BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT closed.f()
---> b: [[1]]
-a: CREATE ROLE newcomer
-b: SELECT count(*) > 0 FROM pg_roles; SET LOCAL ROLE newcomer
-b: SELECT closed.f()
---> b: error 42501
-b: ROLLBACK
 b: BEGIN ISOLATION LEVEL REPEATABLE READ; SET LOCAL search_path = closed; SELECT f()
 --> b: [[1]]
 a: CREATE ROLE reader IN ROLE pg_read_all_data
 b: SELECT count(*) > 0 FROM pg_roles; SET LOCAL ROLE reader; SELECT f()
 --> b: [[1]]
 b: ROLLBACK
-a: DROP ROLE newcomer, reader; DROP SCHEMA closed CASCADE
+a: DROP ROLE reader; DROP SCHEMA closed CASCADE
 
 -- Creating a materialized view needs USAGE on the schemas of its tables, but refreshing it does not.
 a: CREATE ROLE refresher; CREATE SCHEMA closed; CREATE TABLE closed.t (a int); GRANT SELECT ON closed.t TO public; CREATE SCHEMA open; GRANT ALL ON SCHEMA open TO public

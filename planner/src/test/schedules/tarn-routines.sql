@@ -198,3 +198,12 @@ a: COMMIT
 a: SELECT pg_advisory_unlock(1)
 --> a: [[true]]
 --> b: [[1]]
+
+-- A role that is newer than the read snapshot cannot bypass USAGE. PostgreSQL reports 42501.
+a: CREATE SCHEMA closed; CREATE FUNCTION closed.f() RETURNS int RETURN 1
+b: BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT closed.f()
+--> b: [[1]]
+a: CREATE ROLE newcomer
+b: SET ROLE newcomer; CREATE TEMP VIEW v AS SELECT closed.f()
+--> b: error 40001
+b: ROLLBACK

@@ -48,6 +48,7 @@ class ParameterRetypingTest {
             try (Connection writer = DriverManager.getConnection(url);
                     Connection admin = DriverManager.getConnection(url)) {
                 run(writer, "SET TIME ZONE 'UTC'");
+                run(admin, "DROP TABLE IF EXISTS retyped");
                 run(admin, "CREATE TABLE retyped AS SELECT " + (isNumber ? "6::" : "NULL::") + before + " AS c");
                 PreparedStatement statement =
                         writer.prepareStatement(ExternalPrograms.ENABLED ? sql.replace("ONLINE", "") : sql);

@@ -110,8 +110,8 @@ public final class ExpressionBinder {
                 known.put(node, value);
             }
             context.tree().record(node).value = value;
-            return context.variables() != null && value.type().baseType().kind() == TypeKind.OID_ALIAS
-                    ? withCurrentName(value)
+            return context.variables() != null && value.type().kind() == TypeKind.OID_ALIAS
+                    ? withCurrentName(node, value)
                     : value;
         } catch (TarnException e) {
             throw StatementErrors.locate(node, e);
@@ -121,12 +121,10 @@ public final class ExpressionBinder {
     }
 
     /** Looks up the name of a {@code reg*} variable again, because the name or the search path may have changed. */
-    private Expr withCurrentName(Expr value) {
-        if (!(value instanceof ParameterRef || value instanceof RowField)) {
-            return value;
-        }
-        SqlType oids = value.type().kind() == TypeKind.ARRAY ? SqlType.array(SqlType.OID) : SqlType.OID;
-        return context.coercer().coerce(context.coercer().coerce(value, oids), value.type());
+    private Expr withCurrentName(Expression node, Expr value) {
+        return value instanceof ParameterRef || value instanceof RowField || node instanceof Subscript
+                ? context.coercer().coerce(context.coercer().coerce(value, SqlType.OID), value.type())
+                : value;
     }
 
     /** Binds each node only once during an action that needs an operand's type before it binds the expression. */

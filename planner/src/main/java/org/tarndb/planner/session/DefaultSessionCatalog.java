@@ -160,7 +160,7 @@ final class DefaultSessionCatalog implements SessionCatalog {
     }
 
     private NameResolver names() {
-        Catalog catalog = session.transaction().bindingCatalog();
+        Catalog catalog = catalog();
         NameResolver names = resolver;
         if (names == null
                 || names.catalog() != catalog
@@ -169,19 +169,14 @@ final class DefaultSessionCatalog implements SessionCatalog {
             names = new NameResolver(catalog, session.searchPath());
             resolver = names;
             sequencesByName.clear();
-            currentValues.keySet().removeIf(id -> catalog().object(id) == null);
+            currentValues.keySet().removeIf(id -> catalog.object(id) == null);
         }
         return names;
     }
 
     private SequenceDef sequence(String name) {
         NameResolver names = names();
-        SequenceDef named =
-                sequencesByName.computeIfAbsent(name, text -> names.requireSequence(NameResolver.parse(text)));
-        if (catalog().object(named.id()) instanceof SequenceDef current) {
-            return current;
-        }
-        throw names.undefined(NameResolver.parse(name), named.kind());
+        return sequencesByName.computeIfAbsent(name, text -> names.requireSequence(NameResolver.parse(text)));
     }
 
     private Sequences counters() {

@@ -14,6 +14,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.analyzer.SessionLiterals;
+import org.tarndb.planner.catalog.PgNames;
 import org.tarndb.planner.command.SqlLanguage;
 import org.tarndb.planner.command.plpgsql.PlPgSql;
 import org.tarndb.planner.exec.statement.StatementContext;
@@ -24,7 +25,6 @@ import org.tarndb.planner.function.RoutineLanguage.Body;
 import org.tarndb.planner.function.RoutineLanguage.Invocation;
 import org.tarndb.planner.function.RoutineLanguage.PendingRows;
 import org.tarndb.planner.function.RoutineLanguage.TriggerData;
-import org.tarndb.planner.function.SessionInfo;
 import org.tarndb.planner.function.builtin.OidCasts;
 import org.tarndb.storage.catalog.AccessControl;
 import org.tarndb.storage.catalog.Authorizer;
@@ -194,7 +194,7 @@ final class RoutineCalls {
             } else {
                 UserDef owner = attributes.securityDefiner() ? ownerOf(definition, caller) : null;
                 UnaryOperator<@Nullable Object> rename =
-                        renamerForCaller(routine.result().type());
+                        renamer(routine.result().type());
                 Consumer<@Nullable Object> renamedRows = rows == null ? null : row -> rows.accept(rename.apply(row));
                 result = runAs(
                         owner,
@@ -222,18 +222,21 @@ final class RoutineCalls {
         }
     }
 
-    /** Returns a function that names the {@code reg*} values in a result according to the current search path. */
-    private UnaryOperator<@Nullable Object> renamerForCaller(SqlType type) {
+    /** Returns a function that names the {@code reg*} values of a type according to the current search path. */
+    private UnaryOperator<@Nullable Object> renamer(SqlType type) {
         if (type.withNestedTypes().noneMatch(nested -> nested.kind() == TypeKind.OID_ALIAS)) {
             return value -> value;
         }
-        SessionInfo caller = session.settings().info();
+        SearchPath path = session.searchPath();
         return value -> OidCasts.rename(
                 value,
                 type,
-                caller.names(session.engine()
-                        .systemViews()
-                        .describe(session.transaction().latestCatalog())));
+                new PgNames(
+                        session.engine()
+                                .systemViews()
+                                .describe(session.transaction().latestCatalog()),
+                        path.withTemporarySchema(session.searchPath().temporarySchema()),
+                        session.style().quotesAll()));
     }
 
     /** Runs an action as another user, unless that is null, and with some settings. It cannot end the transaction. */
@@ -282,6 +285,9 @@ final class RoutineCalls {
         Compiled compiled = compile(routine, call);
         for (int i = 0; i < compiled.inputs.size(); i++) {
             ColumnDef input = compiled.inputs.get(i);
+            if (routine.definition().attributes().changesSession()) {
+                call.arguments()[i] = renamer(input.type()).apply(call.arguments()[i]);
+            }
             if (input.domain() != null) {
                 call.arguments()[i] =
                         Casts.assign(call.arguments()[i], input.type().unconstrained(), input.type(), input.name());
@@ -319,7 +325,7 @@ final class RoutineCalls {
     }
 
     private Compiled compile(Routine routine, Invocation call) {
-        Catalog catalog = session.transaction().bindingCatalog();
+        Catalog catalog = session.transaction().latestCatalog();
         if (catalog != cachedFor || Math.max(byIdentity.size(), byValue.size()) >= MAX_CACHED) {
             byValue.clear();
             byIdentity.clear();

@@ -409,7 +409,7 @@ final class SessionBackfills {
         if (plan.dml().table().id() != job.tableId()
                 || !StatementJobs.namedIds(prepared).containsAll(job.request().namedIds())) {
             throw new TarnException(
-                    ErrorCode.UNDEFINED_TABLE, "a name in the job's statement now denotes another table");
+                    ErrorCode.UNDEFINED_TABLE, "a name in the job's statement now refers to another table");
         }
         context.setStatementTime(DateTimes.toInstant(job.request().nowMicros()));
         try {

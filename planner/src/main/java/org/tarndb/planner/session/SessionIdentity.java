@@ -253,11 +253,14 @@ final class SessionIdentity {
         if (!current().isBuiltIn() || privileges.usesViews()) {
             Authorizer user = authorizer();
             privileges.check(user);
-            if (bound.access().user(user.userId()) == null) {
-                // The user is newer than the read snapshot, so binding could not check the schemas of the routines.
-                privileges.requirements().stream()
-                        .filter(required -> required.privilege() == Privilege.EXECUTE)
-                        .forEach(required -> user.requireUsage(required.object()));
+            if (bound.access().user(user.userId()) == null
+                    && user.catalog().access().user(user.userId()) != null
+                    && !bound.schemas().stream().allMatch(schema -> user.hasOnSchema(schema, Privilege.USAGE))) {
+                // Binding has assumed that a user who is newer than the read snapshot may use every schema.
+                throw new TarnException(
+                                ErrorCode.SCHEMA_CHANGED,
+                                "role \"" + current() + "\" was created after the transaction started")
+                        .withHint("Retry the transaction.");
             }
             if (privileges.usesViewChangedIn(user.catalog())) {
                 // A later grant or owner is meant for the new query, and the earlier one may show more.

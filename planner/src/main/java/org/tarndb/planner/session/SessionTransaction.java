@@ -98,9 +98,6 @@ final class SessionTransaction {
     /** See {@link #withJobObjects}. The job's transaction, and not this one, protects the routines that run meanwhile. */
     private @Nullable UnaryOperator<Catalog> jobObjects;
 
-    /** The catalog for which the running stage was planned, or null. */
-    private @Nullable Catalog stageCatalog;
-
     private Block block = Block.NONE;
     private CommitUnit unit = CommitUnit.STATEMENT;
     /** The cause of the state {@link Block#FAILED}. */
@@ -772,27 +769,8 @@ final class SessionTransaction {
         return open == null ? database.confirmed() : open.view();
     }
 
-    /** Returns the catalog in which routines and sequence functions look up names while they run. */
-    Catalog bindingCatalog() {
-        return stageCatalog == null || jobObjects != null ? latestCatalog() : stageCatalog;
-    }
-
-    /** Runs a round of a stage, in which every name keeps the meaning that it had when the stage was planned. */
-    <T> T withStageCatalog(Catalog catalog, Supplier<T> round) {
-        Catalog outer = stageCatalog;
-        stageCatalog = catalog;
-        try {
-            return round.get();
-        } finally {
-            stageCatalog = outer;
-        }
-    }
-
     /** Returns the view with which to plan a statement that reads another one. See {@link NewestDefinitions}. */
     ReadView forPlanning(ReadView view) {
-        if (stageCatalog != null && jobObjects == null) {
-            return new NewestDefinitions.View(view, stageCatalog);
-        }
         ReadView newest = open != null && usesSnapshot() ? newestDefinitions.addTo(view, open.catalog()) : view;
         return jobObjects == null ? newest : new NewestDefinitions.View(newest, jobObjects.apply(newest.catalog()));
     }

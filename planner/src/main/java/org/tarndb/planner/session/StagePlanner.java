@@ -212,11 +212,16 @@ final class StagePlanner {
             if (guards.hidesRows()) { // A repair would evaluate its conditions for all changed rows.
                 throw new BlockingRequiredException("Row-level security or a security barrier hides rows from it.");
             }
-            requireNoOtherEffects(plan, planned);
+            Set<RoutineDef> routines = requireNoOtherEffects(plan, planned);
             if (locksDefinitions) {
                 transaction.openDefinitions(planned, true, caller.cancellation());
             }
-            Body body = new Body(plan, planned, prepared.sql(), parameters);
+            Body body = new Body(
+                    plan,
+                    planned,
+                    prepared.sql(),
+                    parameters,
+                    new LateBoundNames(prepared.sql(), routines, committedCatalog()));
             TableLinks links = compilation.links();
             // The conditions may contain inlined routines, so pruning must use the plan whose definitions are locked.
             boolean isPruned = statement instanceof InPartition part
@@ -240,12 +245,17 @@ final class StagePlanner {
         }
     }
 
+    private Catalog committedCatalog() {
+        return session.engine().database().confirmedVersion().catalog();
+    }
+
     /** The execution of a stage's plan, in the first round and in each repair. */
     private final class Body implements DataStatement.Body {
         private final TableModify plan;
         private final PlannedStatement planned;
         private final String sql;
         private final Parameters parameters;
+        private final LateBoundNames names;
         private boolean hasUnits;
         private long count;
         /** Whether the values of a sequence would have to follow the order of rows that a repair does not see. */
@@ -255,7 +265,8 @@ final class StagePlanner {
         /** The results of {@code currval} after the latest run, or null. */
         private @Nullable Map<Long, Long> drawn;
 
-        Body(TableModify plan, PlannedStatement planned, String sql, Parameters parameters) {
+        Body(TableModify plan, PlannedStatement planned, String sql, Parameters parameters, LateBoundNames names) {
+            this.names = names;
             this.plan = plan;
             this.planned = planned;
             this.sql = sql;
@@ -286,6 +297,7 @@ final class StagePlanner {
                     drawn = sequences.repeat(drawn, again);
                 }
             }
+            names.requireUnchanged(committedCatalog());
             draws = latest.size() > draws.size() ? latest : draws;
             return new DataStatement.Counts(
                     count, Math.max(0, transaction.rowsRead() - readBefore - BackfillPlanner.SMALL_ROWS));
@@ -297,9 +309,8 @@ final class StagePlanner {
                         sql,
                         executor.currentContext().cancellation(),
                         parameters,
-                        scope -> count = transaction
-                                .withStageCatalog(planned.catalog(), () -> plan.run(scope, executor.currentContext()))
-                                .updateCount());
+                        scope -> count =
+                                plan.run(scope, executor.currentContext()).updateCount());
                 return count;
             };
             return mustNotDraw
@@ -308,8 +319,12 @@ final class StagePlanner {
         }
     }
 
-    /** Predicts what the sandbox of a stage would reject, possibly only when a repair meets a row that causes it. */
-    private void requireNoOtherEffects(TableModify plan, PlannedStatement planned) {
+    /**
+     * Predicts what the sandbox of a stage would reject, possibly only when a repair meets a row that causes it.
+     *
+     * @return the routines that the statement may call
+     */
+    private Set<RoutineDef> requireNoOtherEffects(TableModify plan, PlannedStatement planned) {
         if (!plan.returning().isEmpty()) {
             throw new BlockingRequiredException("It returns rows. Remove RETURNING.");
         }
@@ -352,6 +367,7 @@ final class StagePlanner {
                         + ", which uses a table. Write the function's query as a subquery.");
             }
         }
+        return seen;
     }
 
     /** Returns whether an object is a routine whose text suggests that it uses a table or has another effect. */

@@ -956,7 +956,7 @@ final class StatementExecutor {
 
         @Override
         public Catalog catalog() {
-            return transaction.bindingCatalog();
+            return transaction.latestCatalog();
         }
 
         @Override

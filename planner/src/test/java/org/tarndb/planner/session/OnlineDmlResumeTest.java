@@ -166,21 +166,18 @@ class OnlineDmlResumeTest {
         restarted.expect("[[FAILED, 50]]", "SELECT phase, (SELECT count(*) FROM t) FROM information_schema.tarn_jobs");
     }
 
-    @Test
-    void namesKeepTheirMeaningWhileJobRuns() {
+    @ParameterizedTest
+    @ValueSource(strings = {"ALTER TYPE e ADD VALUE 'b'", "CREATE SEQUENCE first.calls"})
+    void doesNotMixTwoMeaningsOfName(String ddl) {
         Node node = create(TABLE);
         node.run(
                 "CREATE SCHEMA first",
                 "SET search_path = first, public",
                 "CREATE TYPE e AS ENUM ('a')",
                 "CREATE FUNCTION f(int) RETURNS text STABLE LANGUAGE plpgsql AS 'BEGIN RETURN enum_range(NULL::e); END'",
-                "UPDATE t SET v = f(id), u = nextval('calls')" + SLOWLY);
+                "UPDATE t SET v = f(id), u = " + (ddl.contains("calls") ? "nextval('calls')" : "id") + SLOWLY);
         node.pass(1500);
-        node.run(
-                "ALTER JOB t PAUSE",
-                "ALTER TYPE e ADD VALUE 'b'",
-                "CREATE SEQUENCE first.calls",
-                "INSERT INTO t VALUES (1)");
+        node.run("ALTER JOB t PAUSE", ddl, "INSERT INTO t VALUES (1)");
         finish(node);
         node.expect("[[1, 51]]", "SELECT count(DISTINCT v), count(DISTINCT u) FROM t");
     }

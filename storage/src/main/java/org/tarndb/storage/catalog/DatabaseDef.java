@@ -61,7 +61,7 @@ public record DatabaseDef(
         return oid < MAIN.oid;
     }
 
-    /** Returns the property of the main database that records the creation on demand of this one. */
+    /** Returns the main database's property that records that this database has been created. */
     public String creationKey() {
         return "created database " + oid;
     }

@@ -89,7 +89,7 @@ final class ArchiveReader implements AutoCloseable {
         while (true) {
             try {
                 if (reader == null && !openNext()) {
-                    return isAtLimit ? null : requireEnd();
+                    return isAtLimit && damage == null ? null : requireEnd();
                 }
                 ArchiveFile.Reader open = Objects.requireNonNull(reader);
                 JournalRecord record = open.next();

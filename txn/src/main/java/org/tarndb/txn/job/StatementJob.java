@@ -223,7 +223,7 @@ public final class StatementJob {
     private String definitionsIn(Catalog catalog) {
         String text = catalog.objects().stream()
                 .filter(object -> !object.name().isTemporary())
-                .map(object -> object instanceof TableDef table ? rowTypeOf(table) : digest(object))
+                .map(StatementJob::definitionOf)
                 .collect(Collectors.joining("\n", settings, ""));
         return UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8)).toString();
     }
@@ -233,6 +233,11 @@ public final class StatementJob {
         return table.columns().stream()
                 .map(column -> column.name() + " " + column.type())
                 .collect(Collectors.joining(",", table.name() + "(", ")"));
+    }
+
+    /** Returns a text that changes whenever the meaning of an object in an expression does. */
+    public static String definitionOf(SchemaObject object) {
+        return object instanceof TableDef table ? rowTypeOf(table) : digest(object);
     }
 
     private static String digest(SchemaObject object) {

@@ -76,12 +76,12 @@ public final class DatabaseGroup {
                     throw new TarnException(
                             ErrorCode.UNDEFINED_DATABASE, "database \"" + definition.name() + "\" does not exist");
                 }
+                boolean isTemplateCopy = expected.containsKey(definition.oid());
                 AccessControl adopted = access.asDatabase(definition).withShared(newest);
                 for (UserDef user : access.users()) {
                     // A restored server can issue an ID again, so the name must match too.
                     UserDef same = adopted.user(user.id());
-                    boolean matches =
-                            same != null && (same.name().equals(user.name()) || expected.containsKey(definition.oid()));
+                    boolean matches = same != null && (same.name().equals(user.name()) || isTemplateCopy);
                     if (!matches && !adopted.dependentsOf(user.id()).isEmpty()) {
                         throw new TarnException(
                                         ErrorCode.OBJECT_NOT_IN_STATE,
