@@ -215,6 +215,7 @@ class OnlineAlterTest {
             try (Connection copy = connect(name, engine)) {
                 if (target.getKey().contains("csn")) {
                     speedUp(copy);
+                    run(copy, "ALTER JOB t RESUME");
                 } else {
                     assertEquals(
                             lastValues,

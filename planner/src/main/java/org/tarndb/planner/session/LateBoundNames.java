@@ -38,7 +38,7 @@ final class LateBoundNames {
         }
     }
 
-    /** Throws MIGRATION_CONFLICT if another transaction has created, changed or dropped an object with one of the names. */
+    /** Throws MIGRATION_CONFLICT if another transaction has changed the meaning of one of the names. */
     void requireUnchanged(Catalog committed) {
         if (committed == checked) {
             return;

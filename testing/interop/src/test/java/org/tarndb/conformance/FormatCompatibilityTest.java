@@ -108,6 +108,11 @@ class FormatCompatibilityTest {
                 query(connection, "RESTORE FROM '" + files.resolve("backups") + "' TO '" + files.resolve("new") + "'");
             }
             try (Connection connection = DriverManager.getConnection("jdbc:tarn:" + files.resolve("new"))) {
+                // A restore pauses the jobs that change rows.
+                for (String job :
+                        query(connection, "SELECT name FROM information_schema.tarn_jobs WHERE phase = 'PAUSED'")) {
+                    query(connection, "ALTER JOB " + job + " RESUME");
+                }
                 check(connection);
             }
         }

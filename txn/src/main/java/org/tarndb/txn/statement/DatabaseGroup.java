@@ -87,8 +87,8 @@ public final class DatabaseGroup {
                                         ErrorCode.OBJECT_NOT_IN_STATE,
                                         "database \"" + definition.name() + "\" refers to role \"" + user
                                                 + "\", which does not exist")
-                                .withHint(
-                                        "If the role was renamed, undo that until the database has opened. Otherwise, dump the database's directory and load the script.");
+                                .withHint("If the role was renamed, undo that until the database has opened."
+                                        + " Otherwise, dump the database's directory and load the script.");
                     }
                 }
                 List<CatalogChange> changes = new ArrayList<>(List.of(new CatalogChange.BecomeDatabase(definition)));
