@@ -3,6 +3,7 @@ package org.tarndb.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertIterableEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.tarndb.cli.ShellRun.csv;
@@ -132,6 +133,10 @@ class DumpAndBackupTest {
                 .lines()
                 .toList()
                 .get(1);
+        List<Path> earlier;
+        try (Stream<Path> files = Files.list(directory.resolve("backups/archive"))) {
+            earlier = files.toList();
+        }
         Files.move(directory.resolve("db"), directory.resolve("abandoned"));
         Files.move(directory.resolve("volume"), directory.resolve("db"));
         csv("INSERT INTO t VALUES (3)", path("db"));
@@ -139,6 +144,11 @@ class DumpAndBackupTest {
         assertEquals("n\n1\n", csv("TABLE t", path("then")));
         output(0, "restore", path("backups"), path("latest"));
         assertEquals("n\n3\n", csv("TABLE t", path("latest")));
+
+        for (Path file : earlier) {
+            Files.write(file, new byte[1]);
+        }
+        assertNotEquals(0, tarn("restore", path("backups"), path("damaged"), "--time", time));
     }
 
     @Test

@@ -66,6 +66,15 @@ class SecurityTest {
     }
 
     @Test
+    void defaultRoleDoesNotLiftConnectionLimit() throws Exception {
+        try (TestServer server = new TestServer()) {
+            server.run("CREATE ROLE boss SUPERUSER; CREATE USER app PASSWORD 'x' IN ROLE boss");
+            server.run("ALTER ROLE app SET role boss; ALTER DATABASE tarn CONNECTION LIMIT 0");
+            assertState("53300", () -> DriverManager.getConnection(server.url(""), "app", "x"));
+        }
+    }
+
+    @Test
     void policiesFollowRevokedRole() throws Exception {
         try (TestServer server = new TestServer()) {
             server.run("CREATE USER app PASSWORD 'x'; CREATE ROLE other; GRANT other TO app");

@@ -59,7 +59,7 @@ class JournalCrashTest {
         long changes = runWorkload(newFiles(), new Model());
         assertTrue(changes > 60, "the schedule makes " + changes + " changes");
         for (long crashPoint = 0; crashPoint < changes; crashPoint++) {
-            for (long seed = 0; seed < Sweep.count(1, 4); seed++) {
+            for (long seed = 0; seed < Sweep.count(1, 8); seed += Sweep.nightlyStride(2)) {
                 SimulatedFileSystem files = newFiles();
                 files.cutPowerAt(crashPoint + files.changes());
                 Model model = new Model();
@@ -137,7 +137,7 @@ class JournalCrashTest {
     @Test
     @Tag("both-tiers")
     void recoversFromRandomCrashes() throws InterruptedException {
-        for (long seed = 0; seed < Sweep.count(15, 75); seed++) {
+        for (long seed = 0; seed < Sweep.count(30, 150); seed += Sweep.nightlyStride(2)) {
             Random random = new Random(seed);
             SimulatedFileSystem files = newFiles();
             Model model = new Model();
