@@ -15,6 +15,7 @@ import javax.sql.DataSource;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.DisposableBean;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.ApplicationContext;
 
 /**
@@ -24,9 +25,14 @@ import org.springframework.context.ApplicationContext;
 final class SpringDatabase implements DisposableBean {
     private static final boolean HAS_HIKARI = OpenDatabase.isPresent("com.zaxxer.hikari.HikariDataSource");
 
+    /** Spring Boot sets this attribute on the beans that initialize a database. */
+    private static final String INITIALIZER_ATTRIBUTE =
+            "org.springframework.boot.sql.init.dependency.DatabaseInitializerDetector";
+
     /** The template for each list of setup steps. The empty list maps to the state after the application's startup. */
     private final Map<List<Class<? extends DatabaseSetup>>, OpenDatabase> templates = new HashMap<>();
 
+    private final Map<Class<?>, SavedState> classStates = new HashMap<>();
     private final List<DataSource> pools = new ArrayList<>();
     private OpenDatabase current = OpenDatabase.create();
     private List<Class<? extends DatabaseSetup>> currentSteps = List.of();
@@ -36,8 +42,8 @@ final class SpringDatabase implements DisposableBean {
         return current;
     }
 
-    /** Finds the data sources that connect to this database, and fails if there are none. */
-    void findPools(ApplicationContext context) {
+    /** Completes the startup, and finds the data sources that connect to this database. Fails if there are none. */
+    void start(ApplicationContext context) {
         if (!pools.isEmpty()) {
             return;
         }
@@ -56,6 +62,34 @@ final class SpringDatabase implements DisposableBean {
         }
         if (pools.isEmpty()) {
             throw failure;
+        }
+        // With lazy initialization, the migrations would run in the first test, and be undone after it.
+        if (context.getAutowireCapableBeanFactory() instanceof ConfigurableListableBeanFactory beans) {
+            for (String name : beans.getBeanDefinitionNames()) {
+                if (beans.getBeanDefinition(name).hasAttribute(INITIALIZER_ATTRIBUTE)) {
+                    beans.getBean(name);
+                }
+            }
+        }
+    }
+
+    /** Saves the state before a test class and applies its settings, unless that has been done. */
+    void enterClass(Class<?> testClass, TarnDatabase settings) throws SQLException {
+        if (!classStates.containsKey(testClass)) {
+            classStates.put(testClass, save());
+            try {
+                select(settings);
+            } catch (SQLException | RuntimeException e) {
+                leaveClass(testClass);
+                throw e;
+            }
+        }
+    }
+
+    void leaveClass(Class<?> testClass) throws SQLException {
+        SavedState state = classStates.remove(testClass);
+        if (state != null) {
+            state.restore();
         }
     }
 
@@ -143,6 +177,9 @@ final class SpringDatabase implements DisposableBean {
     @Override
     public void destroy() throws SQLException {
         destroyed = true;
+        for (SavedState state : classStates.values()) {
+            state.restore();
+        }
         current.close();
         for (OpenDatabase template : templates.values()) {
             template.close();
@@ -155,10 +192,15 @@ final class SpringDatabase implements DisposableBean {
         private final List<Class<? extends DatabaseSetup>> steps = currentSteps;
 
         void restore() throws SQLException {
+            boolean interrupted = Thread.interrupted(); // A pool lends no connection to an interrupted thread.
             try (fork) {
                 if (!destroyed) {
                     replaceWithForkOf(fork);
                     currentSteps = steps;
+                }
+            } finally {
+                if (interrupted) {
+                    Thread.currentThread().interrupt();
                 }
             }
         }

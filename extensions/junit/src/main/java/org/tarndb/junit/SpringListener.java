@@ -1,6 +1,7 @@
 package org.tarndb.junit;
 
 import java.sql.SQLException;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -14,7 +15,7 @@ import org.springframework.test.context.support.AbstractTestExecutionListener;
 
 /** The service that undoes the changes of each {@link TarnDatabase} test, and of each test class, in Spring. */
 final class SpringListener extends AbstractTestExecutionListener {
-    private static final String CLASS_STATE = SpringListener.class.getName() + ".class";
+
     private static final String METHOD_STATE = SpringListener.class.getName() + ".method";
 
     static boolean isAutowired(ParameterContext parameter, ExtensionContext context) {
@@ -39,46 +40,58 @@ final class SpringListener extends AbstractTestExecutionListener {
 
     @Override
     public void beforeTestClass(TestContext test) throws SQLException {
-        enter(test, CLASS_STATE, classSettings(test));
+        enterClass(test.getTestClass(), test::getApplicationContext);
+    }
+
+    /** A constructor can run before {@link #beforeTestClass}, or in a context that has replaced the first one. */
+    static void beforeConstructor(ExtensionContext context) throws SQLException {
+        enterClass(context.getRequiredTestClass(), () -> SpringExtension.getApplicationContext(context));
+    }
+
+    private static void enterClass(Class<?> testClass, Supplier<ApplicationContext> context) throws SQLException {
+        TarnDatabase settings = classSettings(testClass);
+        if (settings != null) {
+            start(context.get()).enterClass(testClass, settings);
+        }
     }
 
     @Override
     public void beforeTestMethod(TestContext test) throws SQLException {
-        TarnDatabase inherited = classSettings(test);
+        TarnDatabase inherited = classSettings(test.getTestClass());
         TarnDatabase own = AnnotatedElementUtils.findMergedAnnotation(test.getTestMethod(), TarnDatabase.class);
         if (own != null && inherited != null && own.driver() != inherited.driver()) {
             throw new ExtensionConfigurationException(
                     "a method of a Spring test must use the driver of its class, " + inherited.driver());
         }
-        enter(test, METHOD_STATE, own == null ? inherited : own);
-    }
-
-    @Override
-    public void afterTestMethod(TestContext test) throws SQLException {
-        leave(test, METHOD_STATE);
-    }
-
-    @Override
-    public void afterTestClass(TestContext test) throws SQLException {
-        leave(test, CLASS_STATE);
-    }
-
-    private static @Nullable TarnDatabase classSettings(TestContext test) {
-        return TestContextAnnotationUtils.findMergedAnnotation(test.getTestClass(), TarnDatabase.class);
-    }
-
-    private static void enter(TestContext test, String key, @Nullable TarnDatabase settings) throws SQLException {
+        TarnDatabase settings = own == null ? inherited : own;
         if (settings != null) {
-            SpringDatabase database = databaseOf(test.getApplicationContext());
-            database.findPools(test.getApplicationContext());
-            test.setAttribute(key, database.save());
+            SpringDatabase database = start(test.getApplicationContext());
+            test.setAttribute(METHOD_STATE, database.save());
             database.select(settings);
         }
     }
 
-    private static void leave(TestContext test, String key) throws SQLException {
-        if (test.removeAttribute(key) instanceof SpringDatabase.SavedState state) {
+    @Override
+    public void afterTestMethod(TestContext test) throws SQLException {
+        if (test.removeAttribute(METHOD_STATE) instanceof SpringDatabase.SavedState state) {
             state.restore();
         }
+    }
+
+    @Override
+    public void afterTestClass(TestContext test) throws SQLException {
+        if (classSettings(test.getTestClass()) != null && test.hasApplicationContext()) {
+            databaseOf(test.getApplicationContext()).leaveClass(test.getTestClass());
+        }
+    }
+
+    private static @Nullable TarnDatabase classSettings(Class<?> testClass) {
+        return TestContextAnnotationUtils.findMergedAnnotation(testClass, TarnDatabase.class);
+    }
+
+    private static SpringDatabase start(ApplicationContext context) {
+        SpringDatabase database = databaseOf(context);
+        database.start(context);
+        return database;
     }
 }

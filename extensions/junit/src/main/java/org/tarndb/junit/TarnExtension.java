@@ -7,23 +7,40 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolutionException;
 import org.junit.jupiter.api.extension.ParameterResolver;
+import org.junit.jupiter.api.extension.TestInstanceFactoryContext;
+import org.junit.jupiter.api.extension.TestInstancePreConstructCallback;
 import org.junit.platform.commons.support.AnnotationSupport;
 import org.tarndb.jdbc.TarnDataSource;
 import org.tarndb.junit.TarnDatabase.Driver;
 
 /** The implementation of {@link TarnDatabase}. JUnit's stores create each database once and close it. Thread-safe. */
 @SuppressWarnings("deprecation") // JUnit 5 lacks the replacement of getOrComputeIfAbsent.
-final class TarnExtension implements ParameterResolver {
+final class TarnExtension implements ParameterResolver, TestInstancePreConstructCallback {
     private static final ExtensionContext.Namespace NAMESPACE = ExtensionContext.Namespace.create(TarnExtension.class);
     private static final Set<Class<?>> TYPES = Set.of(DataSource.class, TarnDataSource.class, Connection.class);
 
     @Override
     public ExtensionContextScope getTestInstantiationExtensionContextScope(ExtensionContext root) {
         return ExtensionContextScope.TEST_METHOD;
+    }
+
+    @Override
+    public void preConstructTestInstance(TestInstanceFactoryContext instance, ExtensionContext context)
+            throws SQLException {
+        if (isSpringTest(context)) {
+            SpringListener.beforeConstructor(context);
+        } else if (instance.getOuterInstance()
+                .filter(outer -> SpringTests.includes(outer.getClass()))
+                .isPresent()) {
+            throw new ExtensionConfigurationException(
+                    "the class that declares " + instance.getTestClass().getName()
+                            + " needs @TarnDatabase and the Spring annotations of its subclass");
+        }
     }
 
     @Override

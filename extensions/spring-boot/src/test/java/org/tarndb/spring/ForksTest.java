@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -120,6 +121,29 @@ class ForksTest {
         @Test
         void keepsMigratedRows(@Autowired JdbcTemplate jdbc) {
             assertEquals(1, jdbc.update("DELETE FROM ticket"));
+        }
+    }
+
+    @Nested
+    @JdbcTest(properties = {PRODUCTION_URL, FLYWAY, "spring.main.lazy-initialization=true"})
+    @TarnDatabase(Seed.class)
+    @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+    class Lazy {
+        Lazy(@Autowired JdbcTemplate jdbc) {
+            assertEquals(2, jdbc.update("DELETE FROM ticket"));
+        }
+
+        @RepeatedTest(2)
+        void keepsChangesOfConstructorAfterInterrupt(@Autowired JdbcTemplate jdbc) {
+            assertEquals(0, jdbc.update("DELETE FROM ticket"));
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    @Nested
+    class AlsoLazy extends Lazy {
+        AlsoLazy(@Autowired JdbcTemplate jdbc) {
+            super(jdbc);
         }
     }
 
