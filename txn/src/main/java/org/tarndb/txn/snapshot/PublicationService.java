@@ -23,6 +23,7 @@ public interface PublicationService extends AutoCloseable {
      *
      * @param access the policy for publications that run in the background
      * @param stateFile a file in the database directory for the service's own use, or null for an in-memory database
+     *     or a cluster node
      * @param recoveredCsn the highest recovered CSN; saved state that refers to a later CSN is invalid
      * @param confirmed supplies the latest confirmed version
      * @param tipCsn supplies the CSN of the latest prepared version

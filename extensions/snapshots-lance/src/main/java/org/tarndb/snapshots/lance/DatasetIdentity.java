@@ -20,12 +20,13 @@ final class DatasetIdentity {
     DatasetIdentity(TableExport export, FileSchema schema) {
         this.export = export;
         this.schema = schema;
-        this.owner = new TableOwner(export.databaseId(), export.version().catalog(), export.table());
+        this.owner = new TableOwner(export.database(), export.version().catalog(), export.table());
     }
 
     /** Returns the metadata of the version that follows one with the metadata {@code published}. */
     Map<String, String> metadata(Map<String, String> published) {
-        Map<String, String> metadata = new HashMap<>(owner.properties());
+        Map<String, String> metadata =
+                new HashMap<>(owner.properties(export.takeoverId() == null ? published : Map.of()));
         metadata.put(SnapshotProperties.ROW_KEY, rowKey());
         metadata.put(SnapshotProperties.CSN, String.valueOf(export.version().csn()));
         metadata.put(SnapshotProperties.PUBLICATION, export.publicationId().toString());

@@ -98,6 +98,7 @@ final class LanceExport {
     /** Attempts the commit. Returns null if another writer committed first. */
     private @Nullable PublishedTable attempt() {
         if (export.manifests().getLatestManifestLocation(export.target()).isEmpty()) {
+            export.target().requireNoOtherFormat();
             return commit(new CommitBuilder(place.uri(), allocator), 0, Map.of());
         }
         try (Dataset base = Dataset.open()

@@ -31,6 +31,7 @@ import org.tarndb.snapshots.manifest.ObjectStoreOnlyLog;
 import org.tarndb.snapshots.manifeststore.DirectoryManifestStore;
 import org.tarndb.snapshots.objectstore.LocalObjectStore;
 import org.tarndb.snapshots.publication.PublishListener;
+import org.tarndb.snapshots.publication.SourceDatabase;
 import org.tarndb.snapshots.testkit.FaultyManifestStore;
 import org.tarndb.snapshots.testkit.SampleDatabase;
 import org.tarndb.snapshots.testkit.SampleTables;
@@ -92,7 +93,7 @@ class LanceFormatTest {
                     : new ObjectStoreOnlyLog((target, number, step, cause) -> {});
             return format.publish(new TableExport(
                     new SnapshotCall(env, ExternalAccess.allowing("*"), warning -> {}, cancellation),
-                    "db",
+                    new SourceDatabase("db", "", false),
                     null,
                     new UUID(1, 2),
                     1,

@@ -108,6 +108,14 @@ class LancePublishSqlTest {
     }
 
     @Test
+    void rejectsSecondFormatInLocation() throws SQLException {
+        String iceberg = "PUBLISH TABLE t TO '" + directory;
+        sql.run("PUBLISH TABLE t" + to("a") + ")", iceberg + "/b'");
+        sql.fails("55000", iceberg + "/a'");
+        sql.fails("55000", "PUBLISH TABLE t" + to("b") + ")");
+    }
+
+    @Test
     void tablesPublishedTogetherShareMetadata() throws SQLException, IOException {
         sql.run("CREATE TABLE u AS SELECT id FROM t");
         assertEquals(2, sql.query("PUBLISH TABLE t, u" + to("both") + ")").size());

@@ -5,6 +5,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.snapshots.manifest.ManifestLog;
 import org.tarndb.snapshots.manifest.ManifestTable;
 import org.tarndb.snapshots.publication.PublishListener;
+import org.tarndb.snapshots.publication.SourceDatabase;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.snapshot.SnapshotCall;
@@ -22,7 +23,7 @@ import org.tarndb.txn.snapshot.SnapshotCall;
  */
 public record TableExport(
         SnapshotCall call,
-        String databaseId,
+        SourceDatabase database,
         @Nullable String takeoverId,
         UUID publicationId,
         int publicationTables,

@@ -145,6 +145,13 @@ public final class ProtocolMetadataLog implements MetadataLog {
     }
 
     private Outcome putDrafts(List<ManifestDraft> drafts) {
+        try {
+            drafts.stream()
+                    .filter(draft -> draft.predecessor() == null)
+                    .forEach(draft -> draft.table().requireNoOtherFormat());
+        } catch (TarnException e) {
+            return new Outcome.Failed(e);
+        }
         PutResult result;
         try {
             result = log.put(drafts, Cancellation.never());

@@ -1,6 +1,8 @@
 package org.tarndb.snapshots.manifest;
 
 import org.tarndb.snapshots.objectstore.ObjectStore;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
 
 /**
  * The location of one table's manifests.
@@ -13,6 +15,19 @@ public record ManifestTable(String base, ObjectStore objects, String prefix, Man
     public ManifestTable {
         if (!prefix.isEmpty() && !prefix.endsWith("/")) {
             throw new IllegalArgumentException("prefix \"" + prefix + "\" must end with a slash");
+        }
+    }
+
+    /** Throws OBJECT_NOT_IN_STATE if the location has versions in another format. A new table must check this. */
+    public void requireNoOtherFormat() {
+        ManifestNaming other =
+                naming == ManifestNaming.ICEBERG_PATHS ? ManifestNaming.LANCE_V2 : ManifestNaming.ICEBERG_PATHS;
+        if (ManifestObjects.latest(new ManifestTable(base, objects, prefix, other))
+                .isPresent()) {
+            throw new TarnException(
+                            ErrorCode.OBJECT_NOT_IN_STATE,
+                            "location \"" + base + "\" contains a table in another format")
+                    .withHint("Specify that format, or publish the table to another location.");
         }
     }
 

@@ -92,7 +92,7 @@ public final class DefaultSnapshotProvider implements SnapshotProvider, Publicat
                     new PublishJob.Target(table.id(), tableLocations.get(i).prefix(), options.layoutOf(nameOf(table))));
         }
         UUID id = request.call().env().entropy().nextUuid();
-        PublishJob job = new PublishJob(id, request.databaseId(), request.version(), targets, request.takeoverId());
+        PublishJob job = new PublishJob(id, request.database(), request.version(), targets, request.takeoverId());
         try (TableHandle target =
                 TableHandle.openForWrite(request.call(), tableLocations.get(0), stores(request.call()))) {
             PublishOptions publishOptions = PublishOptions.in(request.temporaryDirectory());
@@ -377,7 +377,7 @@ public final class DefaultSnapshotProvider implements SnapshotProvider, Publicat
             for (int i = 0; i < locations.size(); i++) {
                 published.add(format.publish(new TableExport(
                         call,
-                        request.databaseId(),
+                        request.database(),
                         request.takeoverId(),
                         id,
                         locations.size(),

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.apache.iceberg.ManifestFile;
 import org.apache.iceberg.MetadataUpdate;
 import org.apache.iceberg.PartitionSpec;
@@ -125,10 +126,12 @@ final class SnapshotExpiry {
                 .collect(Collectors.toSet());
         Duration age = policy.age();
         Instant cutoff = age == null ? Instant.MAX : call.env().clock().now().minus(age);
-        return entries.subList(0, Math.max(0, entries.size() - policy.versions())).stream()
+        // A version ages from its replacement, so that the table stays readable as of any time in the interval.
+        return IntStream.range(0, entries.size() - policy.versions())
+                .filter(i -> Instant.ofEpochMilli(entries.get(i + 1).snapshot().timestampMillis())
+                        .isBefore(cutoff))
+                .mapToObj(entries::get)
                 .filter(entry -> !tagged.contains(entry.snapshot().snapshotId()))
-                .filter(entry ->
-                        Instant.ofEpochMilli(entry.snapshot().timestampMillis()).isBefore(cutoff))
                 .toList();
     }
 

@@ -89,12 +89,26 @@ final class TableHistory {
 
     /** Returns the selected version. Throws SNAPSHOT_NOT_FOUND if it does not exist. */
     Entry choose(VersionSelector selector) {
-        return find(selector)
+        Entry entry = find(selector)
                 .orElseThrow(() -> new TarnException(
                                 ErrorCode.SNAPSHOT_NOT_FOUND,
                                 "table at \"" + table.uri() + "\" has no " + text(selector))
                         .withDetail(describeAvailable(selector))
                         .withHint("Use SHOW SNAPSHOTS to list the versions."));
+        if (selector instanceof VersionSelector.At at && at.time().isAfter(publishedAt(entry)) && precedesGap(entry)) {
+            throw new TarnException(
+                            ErrorCode.SNAPSHOT_NOT_FOUND,
+                            "history of table at \"" + table.uri() + "\" has expired for " + at.time())
+                    .withHint("Select an earlier version by its number or tag.");
+        }
+        return entry;
+    }
+
+    /** Returns whether the successor of a version has expired, so that the end of its validity is unknown. */
+    private boolean precedesGap(Entry entry) {
+        Long id = entry.snapshot().snapshotId();
+        return !entry.equals(entries.get(entries.size() - 1))
+                && metadata.snapshots().stream().noneMatch(next -> id.equals(next.parentId()));
     }
 
     private String describeAvailable(VersionSelector selector) {

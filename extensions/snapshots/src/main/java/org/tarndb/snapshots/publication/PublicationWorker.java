@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -44,7 +43,7 @@ import org.tarndb.txn.snapshot.SnapshotProvider;
 final class PublicationWorker {
     private static final long COLLECTION_INTERVAL_NANOS = TimeUnit.DAYS.toNanos(1);
 
-    private final String databaseId;
+    private final SourceDatabase database;
     private final Env env;
     private final ExternalAccess access;
     private final Supplier<DatabaseVersion> confirmed;
@@ -73,9 +72,12 @@ final class PublicationWorker {
     private final StatusTracker tracker;
 
     /** The last published version. This field and the following ones are confined to the worker thread. */
-    private @Nullable DatabaseVersion published;
+    private Publisher.@Nullable Published published;
 
-    private Map<String, String> publishedOptions = Map.of();
+    private @Nullable PublicationDef publishedDefinition;
+
+    /** The start time of the last successful run that visited the location. */
+    private long lastVisitNanos;
     /** The start time of the last successful run. */
     private long lastStartNanos;
 
@@ -90,7 +92,7 @@ final class PublicationWorker {
             Publisher publisher,
             PublicationDef definition,
             List<TableDef> tables) {
-        this.databaseId = source.id().get().toString();
+        this.database = SourceDatabase.of(source, true);
         this.env = source.env();
         this.access = source.access();
         this.confirmed = source.confirmed();
@@ -243,17 +245,34 @@ final class PublicationWorker {
     private void publish(Task task) {
         PublicationDef publication = task.definition();
         long nowNanos = env.clock().nanoTime();
-        boolean isPublished =
-                publication.options().equals(publishedOptions) && isUnchanged(publication, published, confirmed.get());
-        if (!isPublished) {
+        if (!isPublished(publication)) {
+            published = null;
+        }
+        if (published == null || !publication.equals(publishedDefinition) || isExpiryDue(publication, nowNanos)) {
             tracker.update(publication, State.PUBLISHING, Waits.NO_DEADLINE);
             if (!publishLatest(task)) {
+                published = null;
                 return;
             }
-            publishedOptions = publication.options();
+            publishedDefinition = publication;
+            lastVisitNanos = nowNanos;
         }
         lastStartNanos = nowNanos;
         hasRun = true;
+    }
+
+    private boolean isPublished(PublicationDef publication) {
+        return published != null
+                && publishedDefinition != null
+                && !hasNewDestination(publishedDefinition, publication)
+                && publishedDefinition.tableIds().equals(publication.tableIds())
+                && isUnchanged(publication, published.version(), confirmed.get());
+    }
+
+    /** Returns whether to visit the location of unchanged tables, whose versions and orphans still age. */
+    private boolean isExpiryDue(PublicationDef publication, long nowNanos) {
+        long ageNanos = TimeUnit.MILLISECONDS.toNanos(publication.keepMillis());
+        return nowNanos - nextCollectionNanos >= 0 || (ageNanos > 0 && nowNanos - lastVisitNanos >= ageNanos / 10);
     }
 
     /** Runs the publication. Returns false if the run failed or was canceled. */
@@ -275,7 +294,7 @@ final class PublicationWorker {
     }
 
     /**
-     * Publishes the latest confirmed version and expires versions outside the retention policy.
+     * Publishes the latest confirmed version, unless it is unchanged, and expires versions outside the retention policy.
      *
      * @param orphansOlderThan the minimum age of orphan files to delete, or null to keep them
      * @throws TarnException if publishing fails, or if expiry fails after the version was published
@@ -284,8 +303,11 @@ final class PublicationWorker {
         SnapshotLocation location = SnapshotLocation.of(publication);
         long warnings = tracker.status().warnings();
         Instant time = call.env().clock().now();
-        Publisher.Published result = publisher.publishLatest(
-                publication.name(), catalog -> tables(publication, catalog), location, null, call);
+        Publisher.Published unchanged = published;
+        Publisher.Published result = unchanged != null
+                ? unchanged
+                : publisher.publishLatest(
+                        publication.name(), catalog -> tables(publication, catalog), location, null, call);
         long files = 0;
         long rows = 0;
         long bytes = 0;
@@ -299,13 +321,20 @@ final class PublicationWorker {
             expire(
                     publication,
                     table,
-                    new TableOwner(databaseId, publishedCatalog, sources.get(i)),
+                    new TableOwner(
+                            database,
+                            unchanged == null
+                                    ? publishedCatalog
+                                    : confirmed.get().catalog(),
+                            sources.get(i)),
                     call,
                     orphansOlderThan);
         }
         // A warning means that a step is incomplete, so the next run must visit the location even without changes.
-        published = tracker.status().warnings() == warnings ? result.version() : null;
-        tracker.recordSuccess(new LastRun(time, result.version().csn(), files, rows, bytes));
+        published = tracker.status().warnings() == warnings ? result : null;
+        if (unchanged == null) {
+            tracker.recordSuccess(new LastRun(time, result.version().csn(), files, rows, bytes));
+        }
     }
 
     private void expire(
@@ -339,11 +368,7 @@ final class PublicationWorker {
      * Returns whether the published tables are identical in both versions. Comparing references is sufficient because
      * versions share unmodified state.
      */
-    private static boolean isUnchanged(
-            PublicationDef publication, @Nullable DatabaseVersion previous, DatabaseVersion current) {
-        if (previous == null) {
-            return false;
-        }
+    private static boolean isUnchanged(PublicationDef publication, DatabaseVersion previous, DatabaseVersion current) {
         for (TableDef table : tables(publication, current.catalog()).stream()
                 .flatMap(named -> current.catalog().withPartitions(named).stream())
                 .toList()) {

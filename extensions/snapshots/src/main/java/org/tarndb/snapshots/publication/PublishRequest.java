@@ -23,7 +23,7 @@ import org.tarndb.txn.snapshot.SnapshotLocation;
  */
 public record PublishRequest(
         SnapshotCall call,
-        String databaseId,
+        SourceDatabase database,
         Path temporaryDirectory,
         DatabaseVersion version,
         List<TableDef> tables,

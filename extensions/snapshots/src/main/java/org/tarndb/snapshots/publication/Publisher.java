@@ -86,7 +86,7 @@ final class Publisher {
                     List<TableDef> current = tables.apply(version.catalog());
                     PublishRequest request = new PublishRequest(
                             call,
-                            source.id().get().toString(),
+                            SourceDatabase.of(source, publication != null),
                             source.temporaryDirectory(),
                             PartitionedRows.collect(version, current, source.stores(), call.cancellation()),
                             current,

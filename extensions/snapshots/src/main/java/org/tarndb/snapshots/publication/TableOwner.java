@@ -10,11 +10,12 @@ import org.tarndb.storage.error.TarnException;
  * A source table in its role as the only publisher of a location.
  *
  * <p>The table owns a location whose properties contain its database ID and table ID. After a takeover, the catalog
- * must also contain the takeover's ID, because copies of a database directory have the same database ID.
+ * must also contain the takeover's ID, because copies of a database directory have the same database ID. A publication
+ * starts in any copy that is opened, so it also requires the recorded directory.
  *
  * @param catalog the catalog of the database version being published
  */
-public record TableOwner(String databaseId, Catalog catalog, TableDef table) {
+public record TableOwner(SourceDatabase database, Catalog catalog, TableDef table) {
     /** Table property: the ID of the source database. */
     public static final String DATABASE = "tarn.database-id";
 
@@ -27,11 +28,16 @@ public record TableOwner(String databaseId, Catalog catalog, TableDef table) {
     /** Table property, also copied to each snapshot: the ID of the latest takeover, if any. */
     public static final String TAKEOVER = "tarn.takeover-id";
 
-    /** Returns the properties that identify the table. */
-    public Map<String, String> properties() {
+    /** Table property: the directory of the database that created or took over the location. */
+    public static final String DIRECTORY = "tarn.database-directory";
+
+    /** Returns the properties that identify the table. {@code published} is empty for a new owner. */
+    public Map<String, String> properties(Map<String, String> published) {
         return Map.of(
+                DIRECTORY,
+                database.directory().isEmpty() ? "" : published.getOrDefault(DIRECTORY, database.directory()),
                 DATABASE,
-                databaseId,
+                database.id(),
                 TABLE,
                 String.valueOf(table.id()),
                 NAME,
@@ -43,13 +49,18 @@ public record TableOwner(String databaseId, Catalog catalog, TableDef table) {
         requireTarnTable(location, published);
         String takeoverId = published.get(TAKEOVER);
         String detail;
-        if (!databaseId.equals(published.get(DATABASE))) {
-            detail = "It belongs to database " + published.get(DATABASE) + ", and this is database " + databaseId + ".";
+        if (!database.id().equals(published.get(DATABASE))) {
+            detail = "It belongs to database " + published.get(DATABASE) + ", and this is database " + database.id()
+                    + ".";
         } else if (takeoverId != null && !catalog.properties().containsKey(Catalog.takeoverKey(takeoverId))) {
             detail = "It was taken over by another copy of this database, or after this run started.";
         } else if (!String.valueOf(table.id()).equals(published.get(TABLE))) {
             detail = "It belongs to table \"" + published.get(NAME) + "\" with ID " + published.get(TABLE)
                     + ", and this table has ID " + table.id() + ".";
+        } else if (database.scheduled()
+                && !database.directory().equals(properties(published).get(DIRECTORY))) {
+            detail = "The database was copied or moved to \"" + database.directory()
+                    + "\" after it had published there.";
         } else {
             return;
         }

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.snapshots.layout.LayoutOptions;
+import org.tarndb.snapshots.publication.SourceDatabase;
 import org.tarndb.storage.version.DatabaseVersion;
 
 /**
@@ -15,13 +16,13 @@ import org.tarndb.storage.version.DatabaseVersion;
  */
 public record PublishJob(
         UUID id,
-        String databaseId,
+        SourceDatabase database,
         DatabaseVersion version,
         List<Target> targets,
         @Nullable String takeoverId) {
-    /** Creates a job without a takeover. */
+    /** Creates a job without a takeover for an in-memory database. */
     public PublishJob(UUID id, String databaseId, DatabaseVersion version, List<Target> targets) {
-        this(id, databaseId, version, targets, null);
+        this(id, new SourceDatabase(databaseId, "", false), version, targets, null);
     }
 
     /**

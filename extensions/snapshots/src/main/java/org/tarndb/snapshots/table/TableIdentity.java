@@ -53,8 +53,8 @@ final class TableIdentity {
         return text == null ? FieldIds.INITIAL : FieldIds.parse(text);
     }
 
-    private Map<String, String> properties() {
-        Map<String, String> properties = new HashMap<>(owner.properties());
+    private Map<String, String> properties(Map<String, String> published) {
+        Map<String, String> properties = new HashMap<>(owner.properties(published));
         properties.put(SnapshotProperties.ROW_KEY, rowKey());
         properties.put(SnapshotProperties.TEXT_FORMS, textForms());
         properties.put(TableProperties.METADATA_PREVIOUS_VERSIONS_MAX, PREVIOUS_VERSIONS);
@@ -104,7 +104,7 @@ final class TableIdentity {
                 .setCurrentSchema(iceberg, schema.lastFieldId())
                 .setDefaultPartitionSpec(PartitionSpec.unpartitioned())
                 .setDefaultSortOrder(SortOrder.unsorted())
-                .setProperties(properties())
+                .setProperties(properties(Map.of()))
                 .build();
     }
 
@@ -112,9 +112,10 @@ final class TableIdentity {
     TableMetadata adapt(TableMetadata base) {
         Schema iceberg = IcebergSchemas.of(schema);
         TableMetadata changed = base.schema().sameSchema(iceberg) ? base : withSchema(base, iceberg);
-        return changed.properties().entrySet().containsAll(properties().entrySet())
+        Map<String, String> properties = properties(base.properties());
+        return changed.properties().entrySet().containsAll(properties.entrySet())
                 ? changed
-                : TableMetadata.buildFrom(changed).setProperties(properties()).build();
+                : TableMetadata.buildFrom(changed).setProperties(properties).build();
     }
 
     /**
@@ -135,7 +136,7 @@ final class TableIdentity {
      * @param version the metadata version that the result will have
      */
     TableMetadata takeOver(PublishedTableOperations operations, @Nullable TableMetadata base, String id, long version) {
-        Map<String, String> properties = new HashMap<>(owner.properties());
+        Map<String, String> properties = new HashMap<>(owner.properties(Map.of()));
         properties.put(TableOwner.TAKEOVER, id);
         properties.put(SnapshotProperties.TAKEOVER_VERSION, String.valueOf(version));
         if (base != null) {

@@ -63,7 +63,7 @@ final class TableUpdate {
                 new RowConverter(table, TableIdentity.fieldIds(base)));
         this.schema = source.converter().schema();
         this.identity =
-                new TableIdentity(new TableOwner(job.databaseId(), job.version().catalog(), table), schema);
+                new TableIdentity(new TableOwner(job.database(), job.version().catalog(), table), schema);
         this.layout = FileLayout.of(target.layout(), table, schema);
         this.files = new SnapshotFiles(context.store(), operations.io());
         this.output = new DataFileWriter(context, operations);

@@ -27,6 +27,7 @@ import org.tarndb.snapshots.manifeststore.ManifestStores;
 import org.tarndb.snapshots.publication.PublishListener;
 import org.tarndb.snapshots.publication.PublishRequest;
 import org.tarndb.snapshots.publication.PublishedVersionCache;
+import org.tarndb.snapshots.publication.SourceDatabase;
 import org.tarndb.snapshots.table.SnapshotProperties;
 import org.tarndb.snapshots.testkit.Rows;
 import org.tarndb.snapshots.testkit.SampleDatabase;
@@ -107,6 +108,38 @@ class DefaultSnapshotProviderTest {
         }
     }
 
+    @Test
+    void retainsEveryVersionThatWasCurrentWithinInterval() {
+        for (long id = 0; id < 3; id++) {
+            database.put(1, id, "changed");
+            publish(at("t"), 1);
+        }
+        Instant replaced = snapshots.list(call, at("t")).get(2).published();
+        Clock weekLater = new Clock() {
+            @Override
+            public long nanoTime() {
+                return System.nanoTime();
+            }
+
+            @Override
+            public Instant now() {
+                return replaced.plus(Duration.ofDays(7));
+            }
+        };
+        Env later = new Env(env.files(), weekLater, env.waits(), env.threads(), env.entropy());
+        snapshots.expire(
+                new SnapshotCall(later, access, warnings::add, Cancellation.never()),
+                at("t"),
+                new RetentionPolicy(1, Duration.ofDays(7)),
+                null,
+                null);
+        assertEquals(
+                List.of(2L, 3L),
+                snapshots.list(call, at("t")).stream()
+                        .map(SnapshotInfo::version)
+                        .toList());
+    }
+
     private static TableDef table(long id, String name) {
         return new TableDef(
                 id,
@@ -134,7 +167,7 @@ class DefaultSnapshotProviderTest {
         }
         return snapshots.publish(new PublishRequest(
                 call,
-                "db",
+                new SourceDatabase("db", "", false),
                 directory.resolve("tmp"),
                 database.version(),
                 tables,

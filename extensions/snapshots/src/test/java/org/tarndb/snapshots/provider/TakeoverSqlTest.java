@@ -115,6 +115,31 @@ class TakeoverSqlTest {
         old.fails("55000", publish);
     }
 
+    @Test
+    void publicationOfCopiedDirectoryRequiresTakeover() throws Exception {
+        String originalUrl = "jdbc:tarn:" + directory.resolve("backup");
+        try (SqlClient original = new SqlClient(originalUrl)) {
+            original.run(
+                    "CREATE TABLE t AS SELECT 1 AS id",
+                    "CREATE PUBLICATION p FOR TABLE t TO " + location + " RETAIN 1 VERSIONS");
+            original.awaitPublished(1);
+        }
+        String status = "SELECT error FROM information_schema.tarn_publications";
+        try (SqlClient copy = new SqlClient(restore("copy"))) {
+            copy.await("the error", () -> copy.query(status).toString().contains("does not belong"));
+            try (SqlClient original = new SqlClient(originalUrl)) {
+                original.awaitPublished(1);
+            }
+            copy.run(
+                    "INSERT INTO t VALUES (2)",
+                    publish + TAKEOVER,
+                    "ALTER PUBLICATION p PAUSE",
+                    "ALTER PUBLICATION p RESUME");
+            copy.awaitPublished(2);
+        }
+        assertEquals(List.of("1", "2"), published(""));
+    }
+
     /** The two restored databases have the same database ID, and each is behind the location. */
     @Test
     void restoredBackupFencesOriginalAndEarlierRestore() throws Exception {

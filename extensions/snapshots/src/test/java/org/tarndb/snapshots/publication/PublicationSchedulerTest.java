@@ -206,6 +206,20 @@ class PublicationSchedulerTest {
     }
 
     @Test
+    void expiresVersionsOfUnchangedTables() {
+        define(everyMinute(false));
+        define(new PublicationDef(
+                2, "p", List.of(1L), "file:///t", false, new TreeMap<>(), 60_000, 1, 1_200_000, false));
+        for (int minute = 0; minute < 6; minute++) {
+            advance(MINUTE);
+        }
+        assertEquals(1, backend.published.size());
+        assertEquals(
+                List.of(3, 1, 1, 1),
+                backend.policies.stream().map(RetentionPolicy::versions).toList());
+    }
+
+    @Test
     void retriesWithExponentialBackoff() {
         backend.failure = new TarnException(ErrorCode.OBJECT_STORE_FAILED, "no response");
         define(everyMinute(false));

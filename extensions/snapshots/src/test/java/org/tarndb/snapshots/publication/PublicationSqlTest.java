@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -78,6 +79,24 @@ class PublicationSqlTest {
                         + " last_rows, failures, error",
                 "p|t|" + uri + "|300000|3|604800000|WAITING|2|0|null");
         assertEquals(List.of("1"), sql.column("version", "SHOW SNAPSHOTS FROM '" + uri + "'"));
+    }
+
+    @Test
+    void storesAbsoluteLocation() throws Exception {
+        uri = Path.of("").toAbsolutePath().relativize(directory.resolve("t")).toString();
+        createPublication("");
+        awaitStatus("location, last_rows", directory.resolve("t") + "|2");
+    }
+
+    @Test
+    void rejectsTimeWhoseVersionHasExpired() throws Exception {
+        String publish = "PUBLISH TABLE t TO '" + uri + "'";
+        sql.run(publish, "CREATE TAG first ON '" + uri + "'", "DELETE FROM t WHERE id = 1", publish);
+        String read = "SELECT id FROM snapshot('" + uri + "', TIMESTAMPTZ '" + Instant.now() + "')";
+        sql.run("SELECT pg_sleep(0.002)", "DELETE FROM t", publish);
+        assertEquals(List.of("2"), sql.query(read));
+        sql.run("EXPIRE SNAPSHOTS FROM '" + uri + "' RETAIN 1 VERSIONS");
+        sql.fails("42704", read);
     }
 
     @Test

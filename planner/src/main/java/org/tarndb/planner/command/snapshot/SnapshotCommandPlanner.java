@@ -37,6 +37,7 @@ import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.PublicationDef;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.env.UserPath;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.DateTimes;
@@ -281,7 +282,13 @@ public final class SnapshotCommandPlanner {
                         .create(new PublicationSpec(
                                 name,
                                 published,
-                                location.uri(),
+                                // The database may be reopened from another working directory.
+                                UserPath.hasScheme(location.uri())
+                                        ? location.uri()
+                                        : UserPath.of(location.uri())
+                                                .toAbsolutePath()
+                                                .normalize()
+                                                .toString(),
                                 new TreeMap<>(location.options()),
                                 everyMillis,
                                 keepVersions,
