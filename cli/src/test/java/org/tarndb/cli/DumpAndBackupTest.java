@@ -15,6 +15,7 @@ import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -30,6 +31,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -97,6 +100,19 @@ class DumpAndBackupTest {
         assertExits(0, "Backup 1", "1", "backup", path("db"), path("backups"));
         assertExits(0, "Restored", "1", "restore", "--encryption", "remove", path("backups"), path("plain"));
         assertEquals(csv("TABLE t", path("db") + key), csv("TABLE t", path("plain")));
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void createsPrivateDirectories() throws IOException {
+        csv("BACKUP TO '" + path("backups") + "'", path("db"));
+        output(0, "restore", path("backups"), path("restored"));
+        for (String name : List.of("db", "backups", "restored")) {
+            assertEquals(
+                    "rwx------",
+                    PosixFilePermissions.toString(Files.getPosixFilePermissions(directory.resolve(name))),
+                    name);
+        }
     }
 
     @ParameterizedTest

@@ -231,8 +231,9 @@ public final class DatabaseRegistry implements SessionFactory {
             throw new TarnException(ErrorCode.CANNOT_CONNECT, "\"" + path + "\" is not a directory");
         }
         try {
-            return Files.createDirectories(path).toRealPath();
-        } catch (IOException e) {
+            FileSystem.local().createPrivateRoot(path);
+            return path.toRealPath();
+        } catch (IOException | TarnException e) {
             throw new TarnException(ErrorCode.CANNOT_CONNECT, "could not create directory \"" + path + "\": " + e, e);
         }
     }

@@ -100,7 +100,7 @@ public final class DatabaseFiles implements AutoCloseable {
 
     static FileLease lockUsable(FileSystem files, Path directory) {
         requireUsable(files, directory);
-        files.createDirectories(directory);
+        files.createPrivateRoot(directory);
         return files.lock(directory.resolve(LOCK_NAME), ProcessIdentity.describe());
     }
 
@@ -176,7 +176,7 @@ public final class DatabaseFiles implements AutoCloseable {
         FileSystem files = env.files();
         Path directory = path.toAbsolutePath().normalize();
         requireEmpty(files, directory);
-        files.createDirectories(directory);
+        files.createPrivateRoot(directory);
         try (FileLease lease = files.lock(directory.resolve(LOCK_NAME), ProcessIdentity.describe())) {
             requireEmpty(files, directory);
             markUnfinished(files, directory);

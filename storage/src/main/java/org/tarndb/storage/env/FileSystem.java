@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.error.TarnException;
 
 /**
  * The file operations that Tarn uses. Crash safety relies only on the following guarantees:
@@ -76,6 +77,22 @@ public interface FileSystem {
      * @throws org.tarndb.storage.error.TarnException IO_ERROR if the path exists or its parent does not
      */
     void createPrivateDirectory(Path directory);
+
+    /** Behaves like {@link #createDirectories}, but gives the last directory owner-only permissions if it is new. */
+    default void createPrivateRoot(Path directory) {
+        Path parent = directory.toAbsolutePath().getParent();
+        if (parent != null && !isDirectory(directory)) {
+            createDirectories(parent);
+            try {
+                createPrivateDirectory(directory);
+            } catch (TarnException e) {
+                if (!isDirectory(directory)) {
+                    throw e;
+                }
+            }
+            syncDirectory(parent);
+        }
+    }
 
     /** Deletes an empty directory. Does not sync the parent. */
     void deleteDirectory(Path directory);

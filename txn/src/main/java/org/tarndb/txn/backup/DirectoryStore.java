@@ -65,6 +65,7 @@ final class DirectoryStore implements BackupStore {
         Path target = root.resolve(key);
         Path folder = Objects.requireNonNull(target.getParent());
         Path temporary = root.resolve(key + "." + env.entropy().nextUuid() + TEMPORARY_SUFFIX);
+        files.createPrivateRoot(root);
         files.createDirectories(folder);
         if (!synced) {
             // A killed process may have left names that are visible but not durable.
