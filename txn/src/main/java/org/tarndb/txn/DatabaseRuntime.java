@@ -277,6 +277,11 @@ final class DatabaseRuntime {
     /** Starts a recovered database as a follower. On success the runtime owns the log and the directory lock. */
     static DatabaseRuntime startReplica(
             RecoveredDatabase stored, Env env, DatabaseOptions options, JobOptions jobOptions, ReplicatedLog log) {
+        ConfirmedState state = stored.recovered().state();
+        if (state.position() == null) {
+            Databases.requireOnlyMain(
+                    env.files(), stored.files().directory(), state.version().catalog());
+        }
         stored.checkpoints().removeLeftovers();
         DatabaseRuntime runtime = new DatabaseRuntime(
                 stored.files().directory().toString(),

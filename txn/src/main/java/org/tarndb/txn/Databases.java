@@ -66,6 +66,18 @@ public final class Databases implements AutoCloseable {
                         .toList();
     }
 
+    /** Throws FEATURE_NOT_SUPPORTED if founding a cluster would make another database of the server unavailable. */
+    static void requireOnlyMain(FileSystem files, Path mainDirectory, Catalog catalog) {
+        for (DatabaseDef other : catalog.access().shared().databases().values()) {
+            if (files.exists(mainDirectory.resolve(DIRECTORY).resolve(Long.toString(other.oid())))) {
+                throw new TarnException(
+                                ErrorCode.FEATURE_NOT_SUPPORTED,
+                                "cannot replicate a server that has the database \"" + other.name() + "\"")
+                        .withHint("A cluster has only one database. Dump the others, and drop them.");
+            }
+        }
+    }
+
     /** Opens the stored databases, and returns warnings about those that are damaged or missing. */
     public List<String> recover() {
         lock.lock();
@@ -87,6 +99,17 @@ public final class Databases implements AutoCloseable {
                             warnings.add("database \"" + database.name() + "\" is unavailable: " + e.primaryMessage());
                         }
                     }
+                }
+            }
+            Set<String> missing = DatabaseFiles.missingDatabases(
+                            files,
+                            Objects.requireNonNull(root.getParent()),
+                            main.confirmedVersion().catalog())
+                    .keySet();
+            for (DatabaseDef database : listed().values()) {
+                if (isEmpty(database) && missing.contains(database.name())) {
+                    warnings.add("database \"" + database.name() + "\" is empty because \"" + directory(database.oid())
+                            + "\" is missing");
                 }
             }
             for (Path path : files.list(root)) {

@@ -222,6 +222,12 @@ public final class Transaction {
         state.setLockTimeoutNanos(nanos);
     }
 
+    /** Returns the read snapshot with this transaction's catalog changes, or null if none has been taken. */
+    public @Nullable DatabaseVersion snapshot() {
+        DatabaseVersion snapshot = state.snapshot();
+        return snapshot == null ? null : snapshot.withCatalog(state.viewCatalog(snapshot));
+    }
+
     /** Returns the newest committed catalog with this transaction's changes, regardless of the read snapshot. */
     public Catalog catalog() {
         return state.viewCatalog(state.newestToRead());

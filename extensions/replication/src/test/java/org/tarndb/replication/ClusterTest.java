@@ -146,6 +146,14 @@ class ClusterTest {
     }
 
     @Test
+    void rejectsFounderWithOtherDatabases() throws Exception {
+        once(cluster.url("a"), "CREATE DATABASE shop");
+        assertFails("0A000", "shop", () -> cluster.start("a", "a", ""));
+        once(cluster.url("a"), "DROP DATABASE shop");
+        cluster.startAll("a", "");
+    }
+
+    @Test
     @Tag("slow")
     void replicatesDomainArrayIndexAndReadOnlyReindex() throws Exception {
         String leader = cluster.startAll("abc", PATIENT);

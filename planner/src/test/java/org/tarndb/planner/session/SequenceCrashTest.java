@@ -108,6 +108,19 @@ class SequenceCrashTest {
     }
 
     @Test
+    void crashSkipsFewValuesOfSmallSequence() {
+        withDatabase(
+                runAndCrash(
+                        new SimulatedFileSystem(),
+                        "CREATE TABLE t (id smallserial, n int)",
+                        "INSERT INTO t (n) SELECT generate_series(1, 16400)"),
+                client -> {
+                    long next = number(client, "SELECT nextval('t_id_seq')");
+                    assertTrue(next > 16_400 && next <= 16_433, "next value " + next);
+                });
+    }
+
+    @Test
     @Tag("slow")
     void keepsEffectsOfRoutinesAndTriggersAtomicAfterPowerFailure() {
         SimulatedFileSystem initial = runAndCrash(

@@ -188,7 +188,8 @@ public final class ExternalAccess {
 
     private static TarnException notAllowed(Object location) {
         return denied("location \"" + location + "\"")
-                .withHint("Add its directory or URI prefix to connection property \"allowed_locations\".");
+                .withHint(
+                        "Add its directory or URI prefix to connection property \"allowed_locations\", and connect as a superuser.");
     }
 
     private static TarnException denied(String object) {

@@ -148,8 +148,13 @@ final class ArchiveReader implements AutoCloseable {
         if (damage == null && (end == null || end.compareTo(point) <= 0)) {
             return null;
         }
-        throw unreachable(damage == null ? "archive has a gap" : "archive is damaged", point)
-                .withDetail(damage == null ? "The archive ends with " + end + "." : damage.primaryMessage());
+        if (damage != null) {
+            throw unreachable("archive is damaged", point).withDetail(damage.primaryMessage());
+        }
+        throw unreachable("archive has a gap", point)
+                .withDetail("The archive ends with " + end + ".")
+                .withHint("If the database lost commits and continued, as after a cluster recovery, restore from an"
+                        + " earlier backup. A restore to that CSN omits all later work.");
     }
 
     static TarnException unreachable(String problem, CommitPoint last) {

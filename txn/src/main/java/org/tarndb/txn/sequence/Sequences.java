@@ -90,7 +90,8 @@ public final class Sequences {
                 .flatMap(job -> job.conversion().sequences().stream());
     }
 
-    private static SequencePosition storedPosition(DatabaseVersion version, SequenceDef sequence) {
+    /** Returns the position that a version has journaled, which follows all values that its rows use. */
+    public static SequencePosition storedPosition(DatabaseVersion version, SequenceDef sequence) {
         return Objects.requireNonNullElse(version.sequencePosition(sequence.counterId()), initialPosition(sequence));
     }
 
@@ -285,7 +286,9 @@ public final class Sequences {
             SequenceOptions options = sequence.options();
             if (reservation == null && (remaining == 0 || !options.equals(blockOptions))) {
                 long first = nextValue(sequence);
-                long steps = options.stepsAfter(first, blockSize - 1);
+                // A crash skips the rest of a block, which must not exhaust a small sequence.
+                long share = options.stepsAfter(first, Long.MAX_VALUE) / 1024;
+                long steps = options.stepsAfter(first, Math.min(blockSize, Math.max(MIN_BLOCK_SIZE, share)) - 1);
                 reservation = commit(new SequencePosition(first + steps * options.increment(), true));
                 remaining = steps + 1;
                 blockOptions = options;
