@@ -19,6 +19,7 @@ import org.tarndb.planner.function.NestedStatements;
 import org.tarndb.planner.function.SessionInfo;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.IndexFill;
 import org.tarndb.storage.catalog.IndexState;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.env.Entropy;
@@ -190,9 +191,17 @@ public final class ExecutionContext implements PooledContext {
     private static boolean hasIndexes(TableDef table, List<IndexDef> planned) {
         List<IndexDef> stored = table.indexes();
         return stored.size() == planned.size()
-                && IntStream.range(0, stored.size())
-                        .allMatch(i -> planned.get(i).equals(stored.get(i))
-                                || planned.get(i).equals(stored.get(i).withState(IndexState.BUILDING)));
+                && IntStream.range(0, stored.size()).allMatch(i -> hasEntries(stored.get(i), planned.get(i)));
+    }
+
+    /** A fill determines the entries, even if the plan has newer names for the routines and types of the index. */
+    private static boolean hasEntries(IndexDef stored, IndexDef planned) {
+        IndexFill fill = stored.shape().fill();
+        IndexFill plannedFill = planned.shape().fill();
+        IndexDef comparable = fill != null && plannedFill != null && fill.id() == plannedFill.id()
+                ? stored.withShape(planned.shape())
+                : stored;
+        return planned.equals(comparable) || planned.equals(comparable.withState(IndexState.BUILDING));
     }
 
     @Override

@@ -15,6 +15,12 @@ public interface SessionCatalog {
     /** Returns the newest catalog, including the changes of the session's transaction. */
     Catalog catalog();
 
+    /**
+     * Returns the catalog in which functions describe objects. A read-only transaction with a read snapshot uses that
+     * snapshot, so that the definitions in a dump match its rows. Privileges always come from {@link #catalog}.
+     */
+    Catalog describedCatalog();
+
     /** Returns the objects of a catalog as {@code pg_catalog} presents them. */
     PgObjects describe(Catalog catalog);
 

@@ -43,7 +43,9 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
+import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.SequencePosition;
+import org.tarndb.txn.Transaction;
 import org.tarndb.txn.ddl.BlockingRequiredException;
 import org.tarndb.txn.schema.OnlineDdl;
 import org.tarndb.txn.sequence.Sequences;
@@ -84,6 +86,17 @@ final class DefaultSessionCatalog implements SessionCatalog {
     @Override
     public Catalog catalog() {
         return session.transaction().latestCatalog();
+    }
+
+    @Override
+    public Catalog describedCatalog() {
+        DatabaseVersion snapshot = readOnlySnapshot();
+        return snapshot == null ? catalog() : snapshot.catalog();
+    }
+
+    private @Nullable DatabaseVersion readOnlySnapshot() {
+        Transaction transaction = session.transaction().writing();
+        return transaction != null && session.transaction().readOnly() ? transaction.snapshot() : null;
     }
 
     /** Returns the results of {@code currval}, by sequence ID. */
@@ -334,6 +347,12 @@ final class DefaultSessionCatalog implements SessionCatalog {
     }
 
     private SequencePosition position(SequenceDef sequence) {
+        DatabaseVersion snapshot = readOnlySnapshot();
+        if (snapshot != null
+                && snapshot.catalog().object(sequence.id()) instanceof SequenceDef old
+                && old.counterId() != sequence.counterId()) {
+            return Sequences.storedPosition(snapshot, old); // The visible rows predate a restart of the sequence.
+        }
         Cancellation cancellation = session.executor().currentContext().cancellation();
         return counters().position(session.transaction().open(sequence, false, cancellation));
     }

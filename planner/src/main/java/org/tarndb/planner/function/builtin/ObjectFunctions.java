@@ -88,7 +88,7 @@ final class ObjectFunctions implements FunctionLibrary {
                 d,
                 "pg_get_userbyid(oid) -> name",
                 "Name of a user.",
-                a -> Optional.ofNullable(objects(a).user(a.integer(0)))
+                a -> Optional.ofNullable(latestObjects(a).user(a.integer(0)))
                         .map(UserDef::name)
                         .or(() -> Optional.of("unknown (OID=" + a.integer(0) + ")")));
         d.scalar("pg_trigger_depth() -> integer", "Number of triggers that are running.", a ->
@@ -128,7 +128,7 @@ final class ObjectFunctions implements FunctionLibrary {
                         "_pg_catalog_xmin() -> xid",
                         "Implements the column `xmin` of the catalogs.",
                         a -> Long.toString(FIRST_NORMAL_XID
-                                + System.identityHashCode(objects(a).catalog())))
+                                + System.identityHashCode(latestObjects(a).catalog())))
                 .stable();
         d.scalar("_pg_name_bytes(name) -> \"char\"[]", "Implements subscripts of a `name`.", a -> {
             List<Object> bytes = new ArrayList<>();
@@ -185,30 +185,30 @@ final class ObjectFunctions implements FunctionLibrary {
         d.scalar(
                         "$relation(text) -> regclass; $relation(text[]) -> regclass[]",
                         "Implements the cast from `text`, which does not accept an OID.",
-                        a -> cast(a, new OidCasts(OidAlias.REGCLASS, names(a))::requireName))
+                        a -> cast(a, new OidCasts(OidAlias.REGCLASS, latestNames(a))::requireName))
                 .stable();
         for (OidAlias alias : OidAlias.values()) {
             String type = alias.type().shortName();
             d.scalar(
                             type + "(T) -> " + type + " for text, oid",
                             "Implements `::" + type + "`.",
-                            a -> cast(a, new OidCasts(alias, names(a))::require))
+                            a -> cast(a, new OidCasts(alias, latestNames(a))::require))
                     .stable();
             d.scalar(
                             "_" + type + "(T) -> " + type + "[] for text[], oid[]",
                             "Implements `::" + type + "[]`.",
-                            a -> cast(a, new OidCasts(alias, names(a))::require))
+                            a -> cast(a, new OidCasts(alias, latestNames(a))::require))
                     .stable();
             d.scalar(
                             "$" + type + "(text) -> " + type + "; $_" + type + "(text[]) -> " + type + "[]",
                             "Implements a literal in stored SQL.",
-                            a -> cast(a, new OidCasts(alias, names(a).unchecked())::requireStored))
+                            a -> cast(a, new OidCasts(alias, latestNames(a).unchecked())::requireStored))
                     .stable();
             lookup(
                     d,
                     "to_" + type + "(text) -> " + type,
                     "Like the cast, but null for an unknown name.",
-                    a -> new OidCasts(alias, names(a)).tryFind(a.value(0)));
+                    a -> new OidCasts(alias, latestNames(a)).tryFind(a.value(0)));
         }
     }
 
@@ -490,7 +490,7 @@ final class ObjectFunctions implements FunctionLibrary {
                     if (!a.print(0).matches("pg_default|pg_global|166[34]")) {
                         throw OidCasts.undefined(ErrorCode.UNDEFINED_OBJECT, "tablespace", a.value(0));
                     }
-                    return Optional.of(objects(a).catalog().access().shared().databases().values().stream()
+                    return Optional.of(latestObjects(a).catalog().access().shared().databases().values().stream()
                             .mapToLong(database -> a.print(0).matches("pg_default|1663") ? size(a, database) : 0)
                             .sum());
                 });
@@ -654,7 +654,30 @@ final class ObjectFunctions implements FunctionLibrary {
 
     static PgObjects objects(Arguments a) {
         SessionCatalog session = SystemFunctions.services(a).catalog();
+        PgObjects latest = latestObjects(a);
+        Catalog catalog = session.describedCatalog();
+        if (catalog == latest.catalog()) {
+            return latest;
+        }
+        PgObjects described = session.describe(catalog);
+        Object subject = a.count() == 0 ? null : a.get(0);
+        Object oid = subject instanceof NamedOid named ? named.oid() : subject;
+        // A name can resolve to an object that is newer than the read snapshot.
+        return oid instanceof Long id && !contains(described, id) && contains(latest, id) ? latest : described;
+    }
+
+    private static boolean contains(PgObjects objects, long oid) {
+        return objects.relation(oid) != null || objects.type(oid) != null || objects.routine(oid) != null;
+    }
+
+    /** Returns the newest objects, which resolve names and determine privileges. */
+    static PgObjects latestObjects(Arguments a) {
+        SessionCatalog session = SystemFunctions.services(a).catalog();
         return session.describe(session.catalog());
+    }
+
+    static PgNames latestNames(Arguments a) {
+        return a.context().session().names(latestObjects(a));
     }
 
     private static Definitions definitions(Arguments a) {
@@ -666,8 +689,12 @@ final class ObjectFunctions implements FunctionLibrary {
     }
 
     static Optional<PgRelation> relation(Arguments a, int index) {
+        return relation(objects(a), a, index);
+    }
+
+    static Optional<PgRelation> relation(PgObjects objects, Arguments a, int index) {
         return Optional.ofNullable(
-                objects(a).relation(a.value(index) instanceof NamedOid named ? named.oid() : a.integer(index)));
+                objects.relation(a.value(index) instanceof NamedOid named ? named.oid() : a.integer(index)));
     }
 
     static Optional<PgType> type(Arguments a) {

@@ -1,7 +1,7 @@
 package org.tarndb.planner.function.builtin;
 
+import static org.tarndb.planner.function.builtin.ObjectFunctions.latestObjects;
 import static org.tarndb.planner.function.builtin.ObjectFunctions.lookup;
-import static org.tarndb.planner.function.builtin.ObjectFunctions.objects;
 
 import java.util.EnumSet;
 import java.util.List;
@@ -67,12 +67,12 @@ final class PrivilegeFunctions implements FunctionLibrary {
                 d,
                 signatures("has_any_column_privilege", "regclass"),
                 "The same for a table or view, or for any of its columns.",
-                a -> ObjectFunctions.relation(a, a.count() - 2)
+                a -> ObjectFunctions.relation(latestObjects(a), a, a.count() - 2)
                         .map(relation -> has(a, user(a), Privilege.ON_COLUMNS, relation, column -> true)));
         d.scalar(
                         "row_security_active(regclass) -> boolean",
                         "Whether the policies of a table apply to the current user.",
-                        a -> ObjectFunctions.relation(a, 0)
+                        a -> ObjectFunctions.relation(latestObjects(a), a, 0)
                                 .filter(relation -> relation.isStored()
                                         && SystemFunctions.services(a)
                                                         .authorizer()
@@ -119,7 +119,7 @@ final class PrivilegeFunctions implements FunctionLibrary {
                                 .iterator())
                 .stable();
         lookup(d, signatures("has_type_privilege", "text, oid"), "True: every user may use types.", a -> {
-            OidCasts types = new OidCasts(OidAlias.REGTYPE, ObjectFunctions.names(a));
+            OidCasts types = new OidCasts(OidAlias.REGTYPE, ObjectFunctions.latestNames(a));
             boolean exists = types.nameOf(types.require(object(a)).oid()).isPresent();
             return user(a).isAdministrator() || exists ? Optional.of(true) : Optional.empty();
         });
@@ -175,8 +175,8 @@ final class PrivilegeFunctions implements FunctionLibrary {
     }
 
     private static String aclName(Arguments a, int index) {
-        UserDef user = objects(a).user(a.integer(index));
-        return user == null ? Long.toString(a.integer(index)) : objects(a).aclName(user.id());
+        UserDef user = latestObjects(a).user(a.integer(index));
+        return user == null ? Long.toString(a.integer(index)) : latestObjects(a).aclName(user.id());
     }
 
     private static String makeItem(Arguments a) {
@@ -213,14 +213,14 @@ final class PrivilegeFunctions implements FunctionLibrary {
     private static long roleOid(Arguments a, String name) {
         return name.isEmpty()
                 ? 0
-                : new OidCasts(OidAlias.REGROLE, ObjectFunctions.names(a))
+                : new OidCasts(OidAlias.REGROLE, ObjectFunctions.latestNames(a))
                         .require(name.matches("\\d+|\".*") ? name : '"' + name + '"')
                         .oid();
     }
 
     private static Optional<Boolean> onColumn(Arguments a) {
         Object column = object(a);
-        return ObjectFunctions.relation(a, a.count() - 3)
+        return ObjectFunctions.relation(latestObjects(a), a, a.count() - 3)
                 .filter(relation -> {
                     boolean exists = IntStream.range(0, relation.columns().size())
                             .anyMatch(
@@ -237,7 +237,7 @@ final class PrivilegeFunctions implements FunctionLibrary {
                         Privilege.ON_COLUMNS,
                         relation,
                         own -> column.equals(own.part())
-                                || column.equals(objects(a).catalog().nameOf(own))));
+                                || column.equals(latestObjects(a).catalog().nameOf(own))));
     }
 
     private static String signatures(String names, String objectTypes) {
@@ -258,7 +258,7 @@ final class PrivilegeFunctions implements FunctionLibrary {
         if (id == null && a.value(0) instanceof String) {
             throw OidCasts.undefined(ErrorCode.UNDEFINED_OBJECT, "role", a.value(0));
         }
-        return new Authorizer(objects(a).catalog(), id == null ? UserDef.PUBLIC_ID : id);
+        return new Authorizer(latestObjects(a).catalog(), id == null ? UserDef.PUBLIC_ID : id);
     }
 
     private static @Nullable Long userId(Arguments a, Object nameOrOid) {
@@ -266,15 +266,15 @@ final class PrivilegeFunctions implements FunctionLibrary {
             return UserDef.PUBLIC_ID;
         }
         UserDef user = nameOrOid instanceof Long oid
-                ? objects(a).user(oid)
-                : objects(a).catalog().access().user((String) nameOrOid);
+                ? latestObjects(a).user(oid)
+                : latestObjects(a).catalog().access().user((String) nameOrOid);
         return user == null ? null : user.id();
     }
 
     private static boolean hasRole(Arguments a) {
         for (int i = 0; i < a.count() - 1; i++) {
             if (a.value(i) instanceof String name
-                    && objects(a).catalog().access().user(name) == null) {
+                    && latestObjects(a).catalog().access().user(name) == null) {
                 throw OidCasts.undefined(ErrorCode.UNDEFINED_OBJECT, "role", name);
             }
         }
@@ -301,28 +301,28 @@ final class PrivilegeFunctions implements FunctionLibrary {
 
     private static Optional<String> schema(Arguments a) {
         if (object(a) instanceof Long oid) {
-            return Optional.ofNullable(objects(a).schema(oid));
+            return Optional.ofNullable(latestObjects(a).schema(oid));
         }
         String name = (String) object(a);
-        if (!objects(a).schemas().containsKey(name)) {
+        if (!latestObjects(a).schemas().containsKey(name)) {
             throw OidCasts.undefined(ErrorCode.UNDEFINED_SCHEMA, "schema", name);
         }
         return Optional.of(name);
     }
 
     private static Optional<Boolean> onRoutine(Arguments a) {
-        PgNames names = ObjectFunctions.names(a);
+        PgNames names = ObjectFunctions.latestNames(a);
         long oid = object(a) instanceof Long number
                 ? number
                 : new OidCasts(OidAlias.REGPROCEDURE, names).require(object(a)).oid();
-        RoutineDef routine = objects(a).routine(oid);
+        RoutineDef routine = latestObjects(a).routine(oid);
         return routine == null
                 ? new OidCasts(OidAlias.REGPROC, names).nameOf(oid).map(name -> true)
                 : Optional.of(has(a, routine.kind(), ObjectAddress.of(routine)));
     }
 
     private static Optional<Boolean> onRelation(Arguments a, ObjectKind kind) {
-        return ObjectFunctions.relation(a, a.count() - 2).map(relation -> {
+        return ObjectFunctions.relation(latestObjects(a), a, a.count() - 2).map(relation -> {
             if (kind == ObjectKind.SEQUENCE && relation.kind() != 'S') {
                 throw new TarnException(
                         ErrorCode.WRONG_OBJECT_TYPE, "\"" + relation.name().name() + "\" is not a sequence");
