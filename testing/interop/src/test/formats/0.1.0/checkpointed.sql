@@ -146,5 +146,7 @@ CREATE TABLE referencing AS SELECT i AS id, 100 AS customer_id FROM generate_ser
 /*tarn ALTER TABLE keyed ADD PRIMARY KEY (id), ADD FOREIGN KEY (parent_id) REFERENCES parent, ADD UNIQUE (parent_id, id)
     ONLINE NOWAIT WITH (max_rows_per_second = 2) */;
 /*tarn CREATE UNIQUE INDEX indexed_code ON indexed (code) ONLINE NOWAIT WITH (max_rows_per_second = 2, memory = '1MB') */;
+/*tarn SET datestyle = 'ISO, DMY' */;
 /*tarn ALTER TABLE rewritten ALTER id TYPE bigint USING -id, ALTER document TYPE bytea USING convert_to(document, 'UTF8')
     ONLINE NOWAIT WITH (max_rows_per_second = 2) */;
+/*tarn RESET datestyle */;
