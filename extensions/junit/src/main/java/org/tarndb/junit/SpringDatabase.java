@@ -77,12 +77,7 @@ final class SpringDatabase implements DisposableBean {
     void enterClass(Class<?> testClass, TarnDatabase settings) throws SQLException {
         if (!classStates.containsKey(testClass)) {
             classStates.put(testClass, save());
-            try {
-                select(settings);
-            } catch (SQLException | RuntimeException e) {
-                leaveClass(testClass);
-                throw e;
-            }
+            select(settings);
         }
     }
 

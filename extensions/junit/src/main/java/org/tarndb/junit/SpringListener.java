@@ -45,7 +45,28 @@ final class SpringListener extends AbstractTestExecutionListener {
 
     /** A constructor can run before {@link #beforeTestClass}, or in a context that has replaced the first one. */
     static void beforeConstructor(ExtensionContext context) throws SQLException {
-        enterClass(context.getRequiredTestClass(), () -> SpringExtension.getApplicationContext(context));
+        Class<?> testClass = context.getRequiredTestClass();
+        TarnDatabase settings = classSettings(testClass);
+        if (settings != null) {
+            SpringDatabase database = start(SpringExtension.getApplicationContext(context));
+            ExtensionContext owner = context;
+            while (owner.getTestMethod().isPresent()) {
+                owner = owner.getParent().orElseThrow();
+            }
+            ClassScope scope = new ClassScope(database, testClass);
+            owner.getStore(ExtensionContext.Namespace.create(SpringListener.class))
+                    .put(scope, scope);
+            database.enterClass(testClass, settings);
+        }
+    }
+
+    /** Undoes the changes of a class even if its construction fails, or if Spring has closed a child context. */
+    private record ClassScope(SpringDatabase database, Class<?> testClass)
+            implements AutoCloseable, ExtensionContext.Store.CloseableResource {
+        @Override
+        public void close() throws SQLException {
+            database.leaveClass(testClass);
+        }
     }
 
     private static void enterClass(Class<?> testClass, Supplier<ApplicationContext> context) throws SQLException {
@@ -66,6 +87,7 @@ final class SpringListener extends AbstractTestExecutionListener {
         TarnDatabase settings = own == null ? inherited : own;
         if (settings != null) {
             SpringDatabase database = start(test.getApplicationContext());
+            enterClass(test.getTestClass(), test::getApplicationContext);
             test.setAttribute(METHOD_STATE, database.save());
             database.select(settings);
         }
