@@ -11,6 +11,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.sql.Timestamp;
+import java.sql.Types;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
@@ -82,6 +83,28 @@ class DateConversionTest {
         Date date = new Date(Instant.parse("2024-06-30T15:00:00Z").toEpochMilli());
         assertEquals("2024-07-01", text("?::date", s -> s.setDate(1, date, calendar("Asia/Tokyo"))));
         assertEquals("2024-06-30 17:00:00+02", text("?::timestamptz", s -> s.setDate(1, date, calendar("Asia/Tokyo"))));
+    }
+
+    @Test
+    void readsOffsetFromText() throws SQLException {
+        Timestamp noon = Timestamp.from(Instant.parse("2024-06-01T12:00:00Z"));
+        try (Statement statement = connection.createStatement()) {
+            ResultSet rows = statement.executeQuery("SELECT text '2024-06-01 09:00:00-03'");
+            rows.next();
+            assertEquals(noon, rows.getTimestamp(1, calendar("Asia/Tokyo")));
+        }
+    }
+
+    @Test
+    void convertsExplicitlyTypedValuesThroughTheirText() throws SQLException {
+        assertEquals(
+                "{12345.67}",
+                text("?", s -> s.setArray(1, connection.createArrayOf("numeric", new Float[] {12345.67f}))));
+        assertEquals(
+                "{\"1970-01-01 00:00:00\"}",
+                text("?", s -> s.setArray(1, connection.createArrayOf("timestamp", new Object[] {Instant.EPOCH}))));
+        assertEquals("1970-01-01 00:00:00", text("?::timestamp", s -> s.setObject(1, Instant.EPOCH, Types.OTHER)));
+        assertEquals("1970-01-01T00:00:00Z", text("?", s -> s.setObject(1, Instant.EPOCH, Types.VARCHAR)));
     }
 
     @Test

@@ -415,13 +415,13 @@ public final class ColumnReader {
     // The java.sql date classes. A TIMESTAMP WITH TIME ZONE has the fields and the offset of the session time zone.
 
     public Date readSqlDate(Rows rows, int column, @Nullable Calendar calendar) throws SQLException {
-        return kind == TypeKind.TIMESTAMP_WITH_TIME_ZONE
+        return isInstant(rows, column)
                 ? LegacyDates.truncate(readSqlTimestamp(rows, column, calendar), LegacyDates.zoneOf(calendar))
                 : LegacyDates.toDate(readDate(rows, column), calendar);
     }
 
     public Time readSqlTime(Rows rows, int column, @Nullable Calendar calendar) throws SQLException {
-        return switch (kind) {
+        return switch (isInstant(rows, column) ? TypeKind.TIMESTAMP_WITH_TIME_ZONE : kind) {
             case TIME_WITH_TIME_ZONE ->
                 new Time(readSqlTimestamp(rows, column, calendar).getTime());
             case TIMESTAMP_WITH_TIME_ZONE -> LegacyDates.toTime(readInSessionZone(rows, column));
@@ -437,13 +437,22 @@ public final class ColumnReader {
         if (kind == TypeKind.TIME_WITH_TIME_ZONE) {
             return Timestamp.from(readOffsetDateTime(rows, column).toInstant());
         }
-        return kind == TypeKind.TIMESTAMP_WITH_TIME_ZONE
+        return isInstant(rows, column)
                 ? LegacyDates.toTimestamp(readInSessionZone(rows, column))
                 : LegacyDates.toTimestamp(readTimestamp(rows, column), calendar);
     }
 
-    private OffsetDateTime readInSessionZone(Rows rows, int column) {
-        return readOffsetDateTime(rows, column, zone());
+    /** Returns whether a value is a timestamp with an offset, or the text of one. */
+    private boolean isInstant(Rows rows, int column) {
+        if (!kind.isCharacter()) {
+            return kind == TypeKind.TIMESTAMP_WITH_TIME_ZONE;
+        }
+        String iso = toIso8601(readString(rows, column).strip());
+        return iso.indexOf('T') >= 0 && hasOffset(iso);
+    }
+
+    private OffsetDateTime readInSessionZone(Rows rows, int column) throws SQLException {
+        return kind.isCharacter() ? readOffsetDateTime(rows, column) : readOffsetDateTime(rows, column, zone());
     }
 
     private OffsetDateTime readOffsetDateTime(Rows rows, int column, ZoneId zone) {

@@ -30,6 +30,8 @@ import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.temporal.ChronoField;
 import java.time.temporal.ChronoUnit;
+import java.time.temporal.Temporal;
+import java.time.temporal.TemporalAmount;
 import java.util.ArrayList;
 import java.util.Calendar;
 import java.util.List;
@@ -368,6 +370,14 @@ public final class JavaValues {
         return type;
     }
 
+    /** Returns whether a cast would round or shift a value that PostgreSQL's driver sends as text. */
+    private static boolean isChangedByCast(Object value) {
+        return value instanceof Float
+                || value instanceof Double
+                || value instanceof Instant
+                || (value instanceof OffsetDateTime time && time.getYear() > 0 && time.getYear() < 10_000);
+    }
+
     private static boolean isSubArray(@Nullable Object item) {
         return item != null && item.getClass().isArray() && !(item instanceof byte[] || item instanceof char[]);
     }
@@ -388,6 +398,9 @@ public final class JavaValues {
             SqlValue value = isSubArray(item)
                     ? new SqlValue(SqlType.array(type), elements(item, type, zone, style, depth + 1))
                     : infer(item);
+            if (item != null && isChangedByCast(item) && value.type().kind() != type.kind()) {
+                value = infer(item.toString());
+            }
             boolean nested = value.type().kind() == TypeKind.ARRAY;
             subArrays += nested ? 1 : 0;
             items.add(Casts.cast(value.value(), value.type(), nested ? SqlType.array(type) : type, zone, style));
@@ -426,9 +439,13 @@ public final class JavaValues {
         if (value == null) {
             return new SqlValue(target, null);
         }
-        SqlValue source = of(value instanceof Boolean && target.kind().isCharacter() ? value.toString() : value);
+        boolean hasOwnText = value instanceof Boolean || value instanceof Temporal || value instanceof TemporalAmount;
+        SqlValue source = of(hasOwnText && target.kind().isCharacter() ? value.toString() : value);
         if (target.kind() == SqlType.UNKNOWN.kind()) {
-            return jdbcType == java.sql.Types.OTHER && value instanceof String ? new SqlValue(target, value) : source;
+            return jdbcType == java.sql.Types.OTHER
+                            && (value instanceof String || (value instanceof Temporal && isChangedByCast(value)))
+                    ? new SqlValue(target, value.toString())
+                    : source;
         }
         if (target.kind() == TypeKind.DECIMAL && source.value() instanceof Double real && !Double.isFinite(real)) {
             return new SqlValue(target, NonFinite.of(real));
