@@ -207,3 +207,33 @@ a: CREATE ROLE newcomer
 b: SET ROLE newcomer; CREATE TEMP VIEW v AS SELECT closed.f()
 --> b: error 40001
 b: ROLLBACK
+
+-- A statement that needs a newer schema than that of its read snapshot can be retried. PostgreSQL runs it.
+a: CREATE TABLE t (n int); CREATE FUNCTION f() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN NEW;END'
+a: CREATE TRIGGER f BEFORE INSERT ON t FOR EACH ROW EXECUTE FUNCTION f()
+b: BEGIN ISOLATION LEVEL REPEATABLE READ; TABLE t
+--> b: []
+c: BEGIN ISOLATION LEVEL REPEATABLE READ; TABLE t
+--> c: []
+a: CREATE TABLE audit (n int)
+a: CREATE OR REPLACE FUNCTION f() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN INSERT INTO audit VALUES (1);RETURN NEW;END'
+b: INSERT INTO t VALUES (1)
+--> b: error 40001
+b: ROLLBACK
+c: DROP TABLE t; TABLE t
+--> c: error 42P01
+c: ROLLBACK
+
+-- A replaced routine does not read the column that had its name in the read snapshot.
+a: CREATE TABLE t (a int, b int); CREATE FUNCTION f() RETURNS bigint STABLE LANGUAGE sql AS 'SELECT sum(a) FROM t'
+b: BEGIN ISOLATION LEVEL REPEATABLE READ; TABLE t
+--> b: []
+a: ALTER TABLE t DROP a; ALTER TABLE t RENAME b TO a
+b: SELECT f()
+--> b: [[null]]
+a: CREATE OR REPLACE FUNCTION f() RETURNS bigint STABLE LANGUAGE sql AS 'SELECT sum(a) / 10 FROM t'
+b: SELECT f()
+--> b: error 40001
+b: SELECT 1
+--> b: error 25P02
+b: ROLLBACK

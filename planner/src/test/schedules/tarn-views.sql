@@ -27,3 +27,17 @@ b: DROP INDEX CONCURRENTLY i
 --> b waits
 a: COMMIT
 --> b: error 2BP01
+
+-- An old reader can retry after a view was created again or restricted.
+a: CREATE USER u; CREATE TABLE t (n int); CREATE VIEW v AS TABLE t; CREATE VIEW w AS TABLE t; GRANT SELECT ON v, w TO u
+b: SET ROLE u; BEGIN ISOLATION LEVEL REPEATABLE READ; TABLE v
+--> b: []
+c: SET ROLE u; BEGIN ISOLATION LEVEL REPEATABLE READ; TABLE w
+--> c: []
+a: DROP VIEW v; CREATE VIEW v AS TABLE t; GRANT SELECT ON v TO u; ALTER VIEW w SET (security_invoker = true)
+b: TABLE v
+--> b: error 40001
+c: TABLE w
+--> c: error 40001
+b: ROLLBACK
+c: ROLLBACK

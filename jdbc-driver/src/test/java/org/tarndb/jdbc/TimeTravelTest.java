@@ -64,6 +64,21 @@ class TimeTravelTest {
     }
 
     @Test
+    void combinesTwoVersionsOfOneType() throws SQLException {
+        run(connection, "CREATE TYPE e AS ENUM ('a'); CREATE TYPE c AS (x int, y int)");
+        run(connection, "CREATE TABLE u AS SELECT 'a'::e, (1, 2)::c AS c");
+        String old = "u AS OF CSN " + csn();
+        run(connection, "ALTER TYPE e ADD VALUE 'b'; ALTER TYPE c DROP ATTRIBUTE x");
+        run(connection, "UPDATE u SET e = 'b'");
+        assertEquals(List.of("a", "b"), column(connection, "SELECT e FROM " + old + " UNION ALL SELECT e FROM u"));
+        assertEquals(
+                List.of("(a,\"(2)\")", "(b,\"(2)\")"),
+                column(connection, "SELECT u FROM " + old + " UNION ALL SELECT u FROM u"));
+        assertEquals(List.of(), column(connection, "SELECT c FROM " + old + " EXCEPT SELECT c FROM u"));
+        assertEquals(true, queryValue("SELECT o.c = u.c AND o.e < u.e FROM u, (SELECT * FROM " + old + ") o"));
+    }
+
+    @Test
     void viewFollowsRenamesAndCanBeRestored() throws SQLException {
         run(connection, "CREATE TABLE u (spare int, a int, b int)");
         run(connection, "INSERT INTO u VALUES (1, 2, 3)");

@@ -10,6 +10,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.Collation;
+import org.tarndb.storage.type.CompositeDef;
 import org.tarndb.storage.type.DataType;
 import org.tarndb.storage.type.ExtensionType;
 import org.tarndb.storage.type.OidAlias;
@@ -196,11 +197,34 @@ public final class Coercions {
         return types.stream().allMatch(type -> type.kind().isNamedOid()) ? SqlType.OID : null;
     }
 
+    /** Compares two versions of a composite type, which meet if a query reads a table with AS OF. */
+    private static boolean isLaterVersion(SqlType type, SqlType other) {
+        CompositeDef row = type.baseType().compositeDef();
+        CompositeDef otherRow = other.baseType().compositeDef();
+        if (row == null || otherRow == null || row == otherRow || row.id() != otherRow.id()) {
+            return false;
+        }
+        return fieldChanges(row) != fieldChanges(otherRow)
+                ? fieldChanges(row) > fieldChanges(otherRow)
+                : IntStream.range(
+                                0,
+                                Math.min(row.fields().size(), otherRow.fields().size()))
+                        .anyMatch(i -> isLaterVersion(
+                                row.fields().get(i).type(),
+                                otherRow.fields().get(i).type()));
+    }
+
+    /** Returns how often a field has been added or dropped. */
+    private static int fieldChanges(CompositeDef row) {
+        return row.fields().size() + 2 * row.droppedNumbers().size();
+    }
+
     private static SqlType commonCandidate(List<SqlType> types) {
         SqlType candidate = SqlType.UNKNOWN;
         for (SqlType type : types) {
             boolean addsName = type.baseType().compositeDef() != null && candidate.isPseudoType();
-            if (convertsWithinCategory(candidate, type) && (addsName || !convertsWithinCategory(type, candidate))) {
+            if (convertsWithinCategory(candidate, type)
+                    && (addsName || isLaterVersion(type, candidate) || !convertsWithinCategory(type, candidate))) {
                 candidate = type;
             }
         }

@@ -27,15 +27,18 @@ final class LateBoundNames {
 
     /** Collects the names. Later checks compare their meaning with that in the {@code committed} catalog. */
     LateBoundNames(String sql, Collection<RoutineDef> routines, Catalog committed) {
-        SEQUENCE.matcher(sql).results().forEach(call -> addWords(call.group(1)));
-        routines.forEach(routine -> addWords(routine.body().text()));
+        SEQUENCE.matcher(sql).results().forEach(call -> names.addAll(wordsOf(call.group(1))));
+        routines.forEach(routine -> names.addAll(wordsOf(routine.body().text())));
         checked = committed;
     }
 
-    private void addWords(String text) {
+    /** Returns the words of a text, folded like identifiers. */
+    static Set<String> wordsOf(String text) {
+        Set<String> words = new HashSet<>();
         for (Matcher word = WORD.matcher(text); word.find(); ) {
-            names.add(word.group(1) != null ? word.group(1) : word.group().toLowerCase(Locale.ROOT));
+            words.add(word.group(1) != null ? word.group(1) : word.group().toLowerCase(Locale.ROOT));
         }
+        return words;
     }
 
     /** Throws MIGRATION_CONFLICT if another transaction has changed the meaning of one of the names. */

@@ -1,6 +1,11 @@
 package org.tarndb.planner.session;
 
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.CheckDef;
@@ -49,6 +54,62 @@ final class NewestDefinitions {
     private record Merged(Catalog snapshot, Catalog newest, Catalog result) {}
 
     private @Nullable Merged last;
+
+    /** The routines that {@link #requireUsable} has accepted for {@link #checkedSnapshot}. */
+    private final Set<RoutineDef> usable = Collections.newSetFromMap(new IdentityHashMap<>());
+
+    private @Nullable Catalog checkedSnapshot;
+
+    static TarnException conflict(String detail) {
+        return new TarnException(
+                        ErrorCode.SCHEMA_CHANGED, "could not serialize access due to a concurrent schema change")
+                .withDetail(detail);
+    }
+
+    /** Throws SCHEMA_CHANGED if a quoted body is newer than the read snapshot, and names a table that differs. */
+    void requireUsable(RoutineDef routine, Catalog snapshot, Catalog newest) {
+        if (snapshot == newest
+                || routine.form() != RoutineDef.Form.STRING
+                || (snapshot.object(routine.id()) instanceof RoutineDef old
+                        && old.body().equals(routine.body()))) {
+            return;
+        }
+        if (snapshot != checkedSnapshot) {
+            usable.clear();
+            checkedSnapshot = snapshot;
+        }
+        if (!usable.contains(routine)) {
+            Set<String> words = LateBoundNames.wordsOf(routine.body().text());
+            for (SchemaObject used : newest.objects()) {
+                SchemaObject namesake = used.kind().hasRows()
+                                && !used.name().isTemporary()
+                                && words.contains(used.name().name())
+                        ? snapshot.object(used.name())
+                        : null;
+                if (namesake != null && !hasSameColumns(namesake, used)) {
+                    throw conflict("The newest " + routine.describe() + " names " + used.describe()
+                            + ", which had another definition in the read snapshot.");
+                }
+            }
+            usable.add(routine);
+        }
+    }
+
+    private static boolean hasSameColumns(SchemaObject old, SchemaObject newest) {
+        if (old instanceof TableDef before && newest instanceof TableDef after) {
+            return before.id() == after.id()
+                    && before.columns().size() == after.columns().size()
+                    && IntStream.range(0, before.columns().size())
+                            .allMatch(i -> before.columnNumber(i) == after.columnNumber(i)
+                                    && before.columns()
+                                            .get(i)
+                                            .name()
+                                            .equals(after.columns().get(i).name())
+                                    && before.columns().get(i).type().kind()
+                                            == after.columns().get(i).type().kind());
+        }
+        return Objects.equals(old.query(), newest.query());
+    }
 
     /** Returns a view whose catalog has the routines, domain constraints and added labels of a newer one. */
     ReadView addTo(ReadView view, Catalog newest) {
@@ -106,11 +167,8 @@ final class NewestDefinitions {
                     ? null
                     : snapshot.object(used.name());
             if (used != null && namesake != null && (namesake.id() != used.id() || reusesLabel(namesake, used))) {
-                throw new TarnException(
-                                ErrorCode.SCHEMA_CHANGED,
-                                "could not serialize access due to a concurrent schema change")
-                        .withDetail("The newest " + object.describe() + " uses " + used.describe()
-                                + ", whose name or labels had another meaning in the read snapshot.");
+                throw conflict("The newest " + object.describe() + " uses " + used.describe()
+                        + ", whose name or labels had another meaning in the read snapshot.");
             }
         }
     }

@@ -15,7 +15,9 @@ import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.Privilege;
+import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.UserDef;
+import org.tarndb.storage.catalog.ViewDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.view.ReadView;
@@ -252,7 +254,16 @@ final class SessionIdentity {
     void authorize(RequiredPrivileges privileges, Catalog bound) {
         if (!current().isBuiltIn() || privileges.usesViews()) {
             Authorizer user = authorizer();
-            privileges.check(user);
+            try {
+                privileges.check(user);
+            } catch (TarnException e) {
+                for (SchemaObject relation : privileges.relationsIn(bound)) {
+                    if (user.catalog().object(relation.id()) == null) { // It may have been created again.
+                        throw NewestDefinitions.conflict("The statement uses the dropped " + relation.describe() + ".");
+                    }
+                }
+                throw e;
+            }
             if (bound.access().user(user.userId()) == null
                     && user.catalog().access().user(user.userId()) != null
                     && !bound.schemas().stream().allMatch(schema -> user.hasOnSchema(schema, Privilege.USAGE))) {
@@ -263,6 +274,16 @@ final class SessionIdentity {
                         .withHint("Retry the transaction.");
             }
             if (privileges.usesViewChangedIn(user.catalog())) {
+                for (SchemaObject relation : privileges.relationsIn(bound)) {
+                    if (relation instanceof ViewDef old
+                            && user.catalog().object(old.id()) instanceof ViewDef view
+                            && !current().isBuiltIn()
+                            && (view.isSecurityInvoker() != old.isSecurityInvoker()
+                                    || view.isSecurityBarrier() != old.isSecurityBarrier())) {
+                        throw NewestDefinitions.conflict(
+                                "The security options of " + view.describe() + " have changed.");
+                    }
+                }
                 // A later grant or owner is meant for the new query, and the earlier one may show more.
                 privileges.check(new Authorizer(bound, user.userId()));
             }

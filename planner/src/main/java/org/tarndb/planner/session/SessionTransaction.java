@@ -37,6 +37,7 @@ import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.journal.Durability;
+import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.Savepoint;
 import org.tarndb.txn.SessionLocks;
@@ -216,6 +217,7 @@ final class SessionTransaction {
         // These errors can arise outside the transaction, from an explicit lock or planning, but must still end it.
         boolean fatal = error.code() == ErrorCode.DEADLOCK_DETECTED
                 || error.code() == ErrorCode.MIGRATION_CONFLICT
+                || (error.code() == ErrorCode.SCHEMA_CHANGED && transaction != null && usesSnapshot())
                 || (error.code() == ErrorCode.DEPENDENCY_ROLLED_BACK && transaction != null);
         if (!fatal && (transaction == null || transaction.isActive())) {
             return;
@@ -565,6 +567,10 @@ final class SessionTransaction {
         Transaction transaction = readingTransaction();
         if (transaction != null && transaction.isActive() && jobObjects == null) {
             transaction.openDefinition(object, isUsed, cancellation);
+            DatabaseVersion snapshot = isUsed ? transaction.snapshot() : null;
+            if (snapshot != null && object instanceof RoutineDef routine) {
+                newestDefinitions.requireUsable(routine, snapshot.catalog(), transaction.catalog());
+            }
         }
     }
 
@@ -767,6 +773,14 @@ final class SessionTransaction {
             return implicit != null && implicit.isActive() ? implicit.view() : database.confirmed();
         }
         return open == null ? database.confirmed() : open.view();
+    }
+
+    /** Returns a planning view with the newest catalog if that of the read snapshot differs, and otherwise null. */
+    @Nullable
+    ReadView newerDefinitions(ReadView view) {
+        return open != null && open.isActive() && usesSnapshot() && view.catalog() != latestCatalog()
+                ? new NewestDefinitions.View(database.confirmed(), latestCatalog())
+                : null;
     }
 
     /** Returns the view with which to plan a statement that reads another one. See {@link NewestDefinitions}. */

@@ -23,6 +23,7 @@ import org.tarndb.planner.exec.statement.StatementPlan;
 import org.tarndb.planner.function.ClientConnection;
 import org.tarndb.planner.function.Variables;
 import org.tarndb.planner.optimizer.statistics.PlanGuards;
+import org.tarndb.planner.prepare.ParameterTyping;
 import org.tarndb.planner.prepare.ParsedStatement;
 import org.tarndb.planner.prepare.PlanCache;
 import org.tarndb.planner.prepare.PlanVariants;
@@ -235,7 +236,17 @@ public final class SqlEngine implements AutoCloseable {
             planHits.increment();
             return planned;
         }
-        planned = planVariant(session, parsed, view, context, new PlanVariants());
+        try {
+            planned = planVariant(session, parsed, view, context, new PlanVariants());
+        } catch (TarnException e) {
+            ReadView newest = e.code().sqlState().matches("(22|42)...")
+                    ? session.transaction().newerDefinitions(view)
+                    : null;
+            // Clients retry a serialization failure, but not an error that only the read snapshot's schema causes.
+            throw newest != null && avoidsError(session, parsed, newest, context, e)
+                    ? NewestDefinitions.conflict("In the read snapshot, " + e.primaryMessage() + ".")
+                    : e;
+        }
         // A plan for a catalog with uncommitted changes is of no use to other sessions.
         if (!(parsed.statement() instanceof SessionStatement)
                 && planned.isBoundTo(database.confirmed().catalog())) {
@@ -261,6 +272,21 @@ public final class SqlEngine implements AutoCloseable {
 
     void setPreloader(Preloader loader) {
         preloader = loader;
+    }
+
+    private boolean avoidsError(
+            DefaultSession session,
+            ParsedStatement parsed,
+            ReadView view,
+            StatementContext context,
+            TarnException error) {
+        try {
+            planVariant(session, parsed, view, context, new PlanVariants());
+            return true;
+        } catch (TarnException e) {
+            // The values of parameters can still resolve a type error.
+            return ParameterTyping.isTypeError(e) && !ParameterTyping.isTypeError(error);
+        }
     }
 
     /** Plans a statement for the values of an execution. */

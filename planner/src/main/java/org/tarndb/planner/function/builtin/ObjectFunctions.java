@@ -335,7 +335,7 @@ final class ObjectFunctions implements FunctionLibrary {
                 d,
                 "pg_get_serial_sequence(regclass, column_name text) -> text",
                 "Name of the sequence that a column owns.",
-                a -> relation(a, 0).map(PgRelation::object).map(table -> serialSequence(a, table)));
+                a -> relation(latestObjects(a), a, 0).map(PgRelation::object).map(table -> serialSequence(a, table)));
         lookup(
                 d,
                 "pg_get_function_result(oid) -> text",
@@ -660,10 +660,13 @@ final class ObjectFunctions implements FunctionLibrary {
             return latest;
         }
         PgObjects described = session.describe(catalog);
-        Object subject = a.count() == 0 ? null : a.get(0);
-        Object oid = subject instanceof NamedOid named ? named.oid() : subject;
-        // A name can resolve to an object that is newer than the read snapshot.
-        return oid instanceof Long id && !contains(described, id) && contains(latest, id) ? latest : described;
+        for (int i = 0; i < a.count(); i++) {
+            Object oid = a.get(i) instanceof NamedOid named ? named.oid() : a.get(i);
+            if (oid instanceof Long id && !contains(described, id) && contains(latest, id)) {
+                return latest; // A name can resolve to an object that is newer than the read snapshot.
+            }
+        }
+        return described;
     }
 
     private static boolean contains(PgObjects objects, long oid) {
@@ -732,7 +735,7 @@ final class ObjectFunctions implements FunctionLibrary {
             throw OidCasts.undefined(
                     ErrorCode.UNDEFINED_COLUMN, "column \"" + a.text(1) + "\" of relation", table.name());
         }
-        SequenceDef sequence = objects(a).catalog().sequenceOf(table, a.text(1));
+        SequenceDef sequence = latestObjects(a).catalog().sequenceOf(table, a.text(1));
         return sequence == null ? null : names(a).qualified(sequence.name());
     }
 
