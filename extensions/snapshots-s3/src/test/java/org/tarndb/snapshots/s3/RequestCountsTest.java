@@ -82,7 +82,7 @@ class RequestCountsTest {
     void requestsWithoutManifestStore() throws Exception {
         try (RequestRecorder requests = new RequestRecorder(ManifestDatabase.OBJECT_STORE)) {
             assertEquals(
-                    "LIST, PUT data, PUT manifest, PUT list, LIST, PUT v1, PUT hint, LIST, GET hint",
+                    "LIST, PUT data, PUT manifest, PUT list, LIST, LIST, PUT v1, PUT hint, LIST, GET hint",
                     requests.forPublish());
             assertEquals("LIST, GET v1, GET hint", requests.forPublish());
             requests.sql.run("UPDATE t SET x = 1 WHERE id = 1");
@@ -106,8 +106,8 @@ class RequestCountsTest {
     void requestsWithManifestStore() throws Exception {
         try (RequestRecorder requests = new RequestRecorder(ManifestDatabase.H2)) {
             assertEquals(
-                    "LIST, PUT data, PUT manifest, PUT list, HEAD v1, PUT v1 staged, PUT v1, HEAD v1, DELETE v1 staged,"
-                            + " PUT hint, HEAD v1, GET hint",
+                    "LIST, PUT data, PUT manifest, PUT list, LIST, HEAD v1, PUT v1 staged, PUT v1, HEAD v1,"
+                            + " DELETE v1 staged, PUT hint, HEAD v1, GET hint",
                     requests.forPublish());
             assertEquals("HEAD v1, GET v1, GET hint", requests.forPublish());
             requests.sql.run("UPDATE t SET x = 1 WHERE id = 1");
