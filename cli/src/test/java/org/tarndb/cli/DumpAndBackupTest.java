@@ -103,7 +103,7 @@ class DumpAndBackupTest {
     }
 
     @Test
-    @DisabledOnOs(OS.WINDOWS)
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "requires POSIX permissions")
     void createsPrivateDirectories() throws IOException {
         csv("BACKUP TO '" + path("backups") + "'", path("db"));
         output(0, "restore", path("backups"), path("restored"));

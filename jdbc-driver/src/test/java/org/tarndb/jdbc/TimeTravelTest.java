@@ -64,6 +64,15 @@ class TimeTravelTest {
     }
 
     @Test
+    void keepsAttributeAddedToNestedType() throws SQLException {
+        run(connection, "CREATE TYPE part AS (i int); CREATE TYPE whole AS (p part); CREATE TABLE u (w whole)");
+        String old = "u AS OF CSN " + csn();
+        run(connection, "ALTER TYPE part ADD ATTRIBUTE j int");
+        run(connection, "INSERT INTO u VALUES (ROW(ROW(1, 2)))");
+        assertEquals("(\"(1,2)\")", queryValue("SELECT w FROM " + old + " UNION ALL SELECT w FROM u"));
+    }
+
+    @Test
     void combinesTwoVersionsOfOneType() throws SQLException {
         run(connection, "CREATE TYPE e AS ENUM ('a'); CREATE TYPE c AS (x int, y int)");
         run(connection, "CREATE TABLE u AS SELECT 'a'::e, (1, 2)::c AS c");

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.tarndb.planner.session.SequenceCrashTest.withDatabase;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -15,10 +17,14 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.SimulatedFileSystem;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.testkit.Sweep;
+import org.tarndb.txn.Database;
+import org.tarndb.txn.DatabaseOptions;
 
 /** Tests CREATE DATABASE, DROP DATABASE and shared roles on a file system that simulates power loss. */
 class DatabaseCrashTest {
@@ -115,6 +121,27 @@ class DatabaseCrashTest {
                         after.list(Path.of("/db/databases").toAbsolutePath()).size(),
                         name);
             });
+        }
+    }
+
+    @Test
+    void warnsIfDirectoryOfMaintenanceDatabaseIsMissing(@TempDir Path directory) throws IOException {
+        Path db = directory.resolve("db");
+        try (Database database = Database.open(db, Env.system(), DatabaseOptions.defaults())) {
+            DatabaseServer server = new SqlEngine(database, () -> {}).server();
+            assertEquals(List.of(), server.databases.recover());
+            try (Client client = server.logIn("postgres", Client::new)) {
+                client.run("CREATE TABLE t (n int)");
+            }
+        }
+        Files.move(db.resolve("databases"), directory.resolve("lost"));
+        try (Database database = Database.open(db, Env.system(), DatabaseOptions.defaults())) {
+            String warnings = new SqlEngine(database, () -> {})
+                    .server()
+                    .databases
+                    .recover()
+                    .toString();
+            assertTrue(warnings.contains("\"postgres\" is empty"), warnings);
         }
     }
 }
