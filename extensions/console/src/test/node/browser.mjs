@@ -128,6 +128,11 @@ const scenarios = {
     await see('.plan li li', /Seq Scan.*1,250 rows[\d.,]+ m?s/);
     assert.equal(await sql('SELECT (SELECT count(*) FROM t) + count(*) FROM invoice'), '2501');
 
+    await run('SELECT 1 / (g - 9000) FROM generate_series(1, 9000) g; DELETE FROM t');
+    await see('#results .error', '22012');
+    await run("LISTEN news; NOTIFY news, 'hello'; SELECT 1; UNLISTEN news");
+    await see('#results p', 'channel "news": hello');
+
     await sql('SELECT pg_advisory_lock(42)');
     await enter('query', 'BEGIN; DELETE FROM t; SELECT pg_advisory_lock(42); COMMIT');
     await press('Run');
@@ -213,6 +218,12 @@ const scenarios = {
     await migrate('ALTER TABLE t ADD a int;\nALTER TABEL t ADD b int', 'Run migration', /would fail/);
     assert.deepEqual(await texts('.error-position'), ['TABEL']);
     assert.equal(await columns(), '1');
+
+    await migrate('SET online_ddl = off; CREATE INDEX ON t (id)', 'Check', /1 statement would block/);
+    await migrate("SET lock_timeout = '5s'; CREATE INDEX CONCURRENTLY ON t (id)", 'Run migration', /completed/);
+    await migrate('CREATE TABLE k (a int); COMMIT; INSERT INTO k VALUES (1); ROLLBACK', 'Run migration', /completed/);
+    await migrate("DO 'BEGIN ALTER TABLE k ADD b int; END'; INSERT INTO k VALUES (2, 2)", 'Run migration', /completed/);
+    assert.equal(await sql('SELECT sum(a) FROM k'), '2');
 
     await page.getByLabel('Allow blocking statements').press('Space');
     await migrate(blocking, 'Run migration', /completed/);

@@ -8,11 +8,14 @@ import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
 import java.sql.Statement;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.jdbc.Notifications;
 import org.tarndb.jdbc.TransactionProbe;
 import org.tarndb.jdbc.error.SqlErrors;
+import org.tarndb.planner.api.Notification;
 import org.tarndb.storage.error.ErrorCode;
 
 /**
@@ -25,6 +28,8 @@ final class Session {
 
     /** The size at which a page ends, even if it has fewer rows. */
     private static final int PAGE_CHARS = 1 << 20;
+
+    private static final int MAX_NOTIFICATIONS = 100;
 
     private final Connection connection;
     private final Statement statement;
@@ -132,11 +137,21 @@ final class Session {
     private void writeNotices(JsonGenerator json) throws SQLException, IOException {
         SQLWarning first = statement.getWarnings();
         statement.clearWarnings();
+        List<Notification> received = takeNotifications();
         json.writeArrayFieldStart("notices");
         for (SQLWarning warning = first; warning != null; warning = warning.getNextWarning()) {
             json.writeString(warning.getMessage());
         }
+        for (Notification notification :
+                received.subList(Math.max(0, received.size() - MAX_NOTIFICATIONS), received.size())) {
+            json.writeString("Notification on channel \"" + notification.channel() + "\": " + notification.payload());
+        }
         json.writeEndArray();
+    }
+
+    /** Removes the notifications of LISTEN, which would otherwise fill the queue that all sessions share. */
+    private List<Notification> takeNotifications() throws SQLException {
+        return connection.isValid(0) ? connection.unwrap(Notifications.class).pollNotifications() : List.of();
     }
 
     void cancel() throws SQLException {
@@ -147,7 +162,7 @@ final class Session {
         seenNanos = System.nanoTime();
     }
 
-    /** Closes an unused result, which holds a read snapshot. Returns whether the whole session is abandoned. */
+    /** Closes an unused result, which holds a read snapshot, and discards notifications. Returns whether the whole session is abandoned. */
     boolean expire(long nowNanos) {
         // The first test avoids the lock of a session in use, whose next request would be rejected.
         if (nowNanos - usedNanos < IDLE_NANOS || !running.tryLock()) {
@@ -155,6 +170,7 @@ final class Session {
         }
         try (ResultSet unused = rows) {
             rows = null;
+            takeNotifications();
             return nowNanos - seenNanos >= IDLE_NANOS;
         } catch (SQLException e) {
             return true;

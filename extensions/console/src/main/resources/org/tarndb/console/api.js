@@ -45,6 +45,13 @@ export class Session {
     return this.request('run', sql);
   }
 
+  /** Returns the first page of a result after reading the others, because a query can still fail in a later row. */
+  async runToEnd(sql, isCanceled) {
+    const result = await this.run(sql);
+    for (let page = result; page.more && !isCanceled();) page = await this.request('fetch');
+    return result;
+  }
+
   /** Appends the next rows to the result of the latest statement. */
   async fetch(result) {
     const page = await this.request('fetch');

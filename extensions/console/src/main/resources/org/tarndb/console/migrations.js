@@ -44,7 +44,8 @@ async function start(runs) {
 /** Splits and lists a script. Like Flyway, it uses one transaction unless the statements cannot run in one. */
 async function parse(script) {
   const steps = await split(script);
-  if (!steps.some(step => /^(begin|start)\b/i.test(step.text)) && !steps.every(step => step.online)) {
+  steps.autoCommit = steps.every(step => step.online || /^(re)?set\s+(?!\s|local\b)/i.test(step.text));
+  if (!steps.some(step => /^(begin|start)\b/i.test(step.text)) && !steps.autoCommit) {
     steps.implicit = true;
     steps.push({ text: 'COMMIT', offset: script.length });
   }
@@ -67,7 +68,7 @@ async function check(steps) {
       step.method.classList.add(step.method.textContent = method);
       step.note.textContent = note;
     };
-    const inTransaction = steps.implicit || !step.online;
+    const inTransaction = steps.implicit || !(step.online || steps.autoCommit);
     if (inTransaction !== session.inTransaction) await session.run(inTransaction ? 'BEGIN' : 'ROLLBACK');
     try {
       const lines = (await session.select(EXPLAIN + step.text)).map(row => row['QUERY PLAN'].trim());
@@ -84,16 +85,17 @@ async function check(steps) {
       else if (locked && method !== 'instant') label('blocking', 'Writers wait for the earlier LOCK TABLE.');
       else label(method ?? 'online', field('Work').join('\n'));
 
-      const setsPath = /^set\s+(local\s+|session\s+)?(search_path|schema)\b/i.test(step.text);
+      const affectsPlans = /^(re)?set\s+(local\s+|session\s+)?(search_path|schema|online_ddl|all)\b/i.test(step.text);
       const defines = /^(create|alter|drop)\b/i.test(step.text) && method === 'instant' && deferred;
-      if (session.inTransaction && (setsPath || defines)) {
+      if (affectsPlans || (session.inTransaction && defines)) {
         await session.run(step.text).catch(() => { skipped = true; }); // A read-only console can only explain.
       } else {
         skipped ||= !/^(begin|start|insert|update|delete)\b/i.test(step.text);
       }
     } catch (error) {
       if (!error.state || canceled) throw error;
-      step.invalid = error.state === '42601';
+      // The wrong number of values for a table has the same SQLSTATE as a syntax error.
+      step.invalid = error.state === '42601' && !(skipped && error.message.startsWith('INSERT has more'));
       if (skipped && !step.invalid && /^(42|3F)/.test(error.state)) {
         label('unknown', `May depend on an earlier statement: ${error.message}`);
       } else {
@@ -107,14 +109,13 @@ async function check(steps) {
 /** Runs the statements until the first error, and returns their total time in milliseconds. */
 async function run(steps) {
   const startMillis = performance.now();
-  if (steps.implicit) await session.run('BEGIN');
   for (const step of steps) {
+    if (steps.implicit && !session.inTransaction) await session.run('BEGIN');
     if (canceled) throw new Error('The migration was canceled.');
     const stepMillis = performance.now();
     step.status.replaceChildren(element('progress', { 'aria-label': 'Running' }));
     try {
-      // A query can still fail in a later row.
-      for (let result = await session.run(step.text); result.more;) result = await session.request('fetch');
+      await session.runToEnd(step.text, () => canceled);
       step.status.textContent = duration(performance.now() - stepMillis);
     } catch (error) {
       step.status.textContent = 'failed';

@@ -38,11 +38,13 @@ function submit(prefix) {
     const statements = await split(script);
     for (const [i, { text, offset }] of statements.entries()) {
       if (canceled) throw new Error('The remaining statements were canceled.');
-      const result = await (prefix ? runAndUndo(prefix + text) : session.run(text)).catch(error => {
+      const isLast = i === statements.length - 1;
+      const run = () => isLast ? session.run(text) : session.runToEnd(text, () => canceled);
+      const result = await (prefix ? runAndUndo(prefix + text) : run()).catch(error => {
         markError(editor, error, { text, offset: start + offset }, prefix);
         throw error;
       });
-      byId('results').append(resultCard(prefix + text, result, i === statements.length - 1));
+      byId('results').append(resultCard(prefix + text, result, isLast));
     }
   }).then(editor.loadSchema);
 }
