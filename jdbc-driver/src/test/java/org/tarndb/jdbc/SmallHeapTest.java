@@ -437,4 +437,31 @@ class SmallHeapTest {
             System.out.println("done");
         }
     }
+
+    @Test
+    @Tag("slow")
+    void manyDatabasesNeverExhaustHeap(@TempDir Path directory) throws Exception {
+        runChild(ManyDatabases.class, "-XX:+ExitOnOutOfMemoryError", directory);
+    }
+
+    /** A program whose databases each keep a sorted result open that fits the default memory limit. */
+    static final class ManyDatabases {
+        public static void main(String[] args) throws Exception {
+            List<ResultSet> results = new ArrayList<>();
+            for (int i = 0; i < 30; i++) {
+                ResultSet rows = DriverManager.getConnection("jdbc:tarn:mem:" + i)
+                        .createStatement()
+                        .executeQuery("SELECT i, rpad(i::text, 200) FROM generate_series(1, 12000) i ORDER BY -i, 2");
+                assertTrue(rows.next());
+                results.add(rows);
+            }
+            for (ResultSet rows : results) {
+                for (int i = 12000; i > 0; i--) {
+                    assertEquals(i, rows.getInt(1));
+                    assertEquals(i > 1, rows.next());
+                }
+            }
+            System.out.println("done");
+        }
+    }
 }

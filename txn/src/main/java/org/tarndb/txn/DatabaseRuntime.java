@@ -112,7 +112,7 @@ final class DatabaseRuntime {
         this.quorumTimeoutNanos = options.limboTimeout().toNanos();
         this.files = stored == null ? null : stored.files();
         this.recoveryWarnings = stored == null ? List.of() : stored.warnings();
-        this.memory = pool == null ? new MemoryAccount(options.memoryLimitBytes()) : new MemoryAccount(pool);
+        this.memory = pool == null ? MemoryAccount.open(options.memoryLimitBytes()) : new MemoryAccount(pool);
         this.history = new VersionHistory(version, env.clock(), memory, VersionHistory::retentionMicros);
 
         this.stores = stored == null
@@ -124,7 +124,7 @@ final class DatabaseRuntime {
         stores.addRoots(history::stores);
         RunningJobs running = new RunningJobs(version);
         Supplier<UUID> nodeId = files == null ? env.entropy().lazyUuid() : files::databaseId;
-        this.archiver = stored == null ? null : new Archiver(env, stored, log != null, externalAccess, this::ownerId);
+        this.archiver = stored == null ? null : new Archiver(env, stored, log != null, externalAccess, this::backups);
         this.publications = log != null
                 ? new LeaderPublications(id -> attachPublications(() -> id, tipCsn()))
                 : attachPublications(nodeId, version.csn());
@@ -390,8 +390,8 @@ final class DatabaseRuntime {
         return ageNanos;
     }
 
-    private UUID ownerId() {
-        return backups.ownerId();
+    private Backups backups() {
+        return backups;
     }
 
     private long tipCsn() {

@@ -2,6 +2,7 @@ package org.tarndb.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.tarndb.server.TestServer.assertState;
 import static org.tarndb.server.TestServer.run;
@@ -417,14 +418,17 @@ class DatabasesTest {
     @Test
     @Tag("slow")
     void databasesShareOneMemoryPool() throws SQLException {
-        try (TestServer server = new TestServer();
+        try (TestServer server = new TestServer("mem:;listen=0;memory_limit=1MB");
                 Connection other = overNetwork("" + server.port).connect("postgres", "tarn")) {
-            String used = "SELECT transaction_bytes > 100000 FROM information_schema.tarn_database";
+            String insert = "INSERT INTO t SELECT repeat('x', 1000) FROM generate_series(1, 450)";
+            server.run("CREATE TABLE t (v text)");
             run(other, "CREATE TABLE t (v text)");
-            run(other, "BEGIN; INSERT INTO t SELECT repeat('x', 1000) FROM generate_series(1, 200)");
-            assertTrue(server.run(used).startsWith("t"));
+            run(other, "BEGIN; " + insert);
+            assertEquals(
+                    "53200",
+                    assertThrows(SQLException.class, () -> server.run(insert)).getSQLState());
             run(other, "ROLLBACK");
-            assertTrue(server.run(used).startsWith("f"));
+            server.run(insert);
         }
     }
 

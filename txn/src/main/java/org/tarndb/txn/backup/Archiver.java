@@ -7,7 +7,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
@@ -54,7 +53,7 @@ public final class Archiver implements AutoCloseable {
 
     private final Env env;
     private final FileSystem files;
-    private final Supplier<UUID> ownerId;
+    private final Supplier<Backups> backups;
     private final Path unsealed;
 
     /** The last CSN to take from the local journal. A cluster node receives later records through {@link #append}. */
@@ -89,15 +88,15 @@ public final class Archiver implements AutoCloseable {
     /**
      * Creates an archiver that resumes at the database's checkpoint.
      *
-     * @param ownerId supplies the ID of the database, or of the cluster's founder
+     * @param backups supplies the database's backup service, which is created later
      */
     public Archiver(
-            Env env, RecoveredDatabase stored, boolean replicated, ExternalAccess access, Supplier<UUID> ownerId) {
+            Env env, RecoveredDatabase stored, boolean replicated, ExternalAccess access, Supplier<Backups> backups) {
         this.env = env;
         this.files = env.files();
         this.database = stored.files();
         this.access = access;
-        this.ownerId = ownerId;
+        this.backups = backups;
         this.unsealed = database.archiveDirectory().resolve("unsealed");
         this.confirmed = stored.recovered().state().version();
         this.journalEndCsn = replicated ? confirmed.csn() : Long.MAX_VALUE;
@@ -306,7 +305,7 @@ public final class Archiver implements AutoCloseable {
         }
         if (repository != null && location != null && !batch.isEmpty()) {
             location.authorize(access, files);
-            repository.claim(ownerId.get(), database);
+            backups.get().claim(repository);
         }
         for (ArchiveFile file : batch) {
             if (repository != null) {

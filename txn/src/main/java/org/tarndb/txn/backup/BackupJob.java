@@ -369,26 +369,30 @@ final class BackupJob implements AutoCloseable {
         }
     }
 
-    /** Follows the archive from the first backup that it covers. After a problem, resumes at the next backup. */
+    /** Follows the archive from the first backup that it covers. After a problem, resumes at the next backup. Also follows it from the newest backup, where a restore starts, if that belongs to another history. */
     private void checkArchive(List<BackupInfo> backups, long firstCsn, List<CheckResult> results) {
-        long uncheckedCsn =
-                Math.min(firstCsn, backups.get(backups.size() - 1).point().csn());
+        CommitPoint newest = backups.get(backups.size() - 1).point();
+        Set<CommitPoint> unvisited = new HashSet<>(Set.of(newest));
+        long uncheckedCsn = Math.min(firstCsn, newest.csn());
         for (BackupInfo start : backups) {
-            if (start.point().csn() < uncheckedCsn) {
+            if (start.point().csn() < uncheckedCsn && !unvisited.contains(start.point())) {
                 continue;
             }
             try (ArchiveReader archive = new ArchiveReader(repository, temporary, start.point())) {
+                unvisited.remove(start.point());
                 String status = statusOf(() -> {
                     for (JournalRecord record; (record = archive.next(Long.MAX_VALUE)) != null; ) {
                         pacer.run();
                         countRecord(record);
+                        unvisited.remove(archive.point());
                     }
                 });
                 results.add(new CheckResult(status, "archive", 0, "from " + start.point() + " to " + archive.point()));
-                if (status.equals(CheckResult.OK)) {
+                boolean isIntact = status.equals(CheckResult.OK);
+                if (isIntact && archive.point().isWithin(newest)) {
                     return;
                 }
-                uncheckedCsn = archive.point().csn() + 1;
+                uncheckedCsn = isIntact ? Long.MAX_VALUE : archive.point().csn() + 1;
             }
         }
     }

@@ -48,6 +48,7 @@ final class BackupRepository implements AutoCloseable {
     private static final String OWNER = "owner";
     private static final String BACKUPS = "backups";
     private static final String NODES = "nodes";
+    private static final String EPOCHS = "epochs";
     private static final String ARCHIVED = "archived";
     private static final String LOCKS = "locks";
     private static final String ENCRYPTION = "encryption";
@@ -133,8 +134,9 @@ final class BackupRepository implements AutoCloseable {
      * #requireAvailable}.
      *
      * @param node the database's files, or null if it is in memory
+     * @param baseEpoch the base epoch of the database's cluster, or 0
      */
-    void claim(UUID databaseId, @Nullable DatabaseFiles node) {
+    void claim(UUID databaseId, @Nullable DatabaseFiles node, long baseEpoch) {
         String ownerKey = OWNER + "/" + databaseId;
         boolean isNew = isEmpty();
         if (isNew) {
@@ -147,6 +149,7 @@ final class BackupRepository implements AutoCloseable {
             }
             throw inUse(owners);
         }
+        fence(baseEpoch);
         if (node != null && !checkDirectory(node)) {
             store.put(NODES + "/" + node.databaseId(), realPath(node).getBytes(StandardCharsets.UTF_8));
         }
@@ -157,6 +160,24 @@ final class BackupRepository implements AutoCloseable {
                 store.put(KEY_FILE, content);
             }
             storedKeys = keys;
+        }
+    }
+
+    /** Rejects a cluster that a recovery has replaced. The new cluster has the same database ID and a higher epoch. */
+    private void fence(long baseEpoch) {
+        long newest = completed(EPOCHS).stream()
+                .filter(name -> name.matches("\\d{1,18}"))
+                .mapToLong(Long::parseLong)
+                .max()
+                .orElse(0);
+        if (baseEpoch < newest) {
+            throw new TarnException(
+                            ErrorCode.BACKUP_TARGET_NOT_EMPTY,
+                            "backup location \"" + address + "\" belongs to a cluster that has replaced this database")
+                    .withHint("Stop this node, or specify a new location.");
+        }
+        if (baseEpoch > newest) {
+            store.put(EPOCHS + "/" + baseEpoch, new byte[0]);
         }
     }
 

@@ -133,7 +133,7 @@ public final class Backups {
             throw new TarnException(ErrorCode.BACKUP_IN_PROGRESS, "another backup of this database is in progress");
         }
         try (BackupJob job = start(location, access, cancellation)) {
-            job.repository.claim(ownerId(), archiver == null ? null : archiver.database);
+            claim(job.repository);
             job.repository.lock(nodeId.get());
             BackupInfo backup;
             try (Pin pin = sorts.stores().pin()) {
@@ -154,6 +154,13 @@ public final class Backups {
         } finally {
             backingUp.set(false);
         }
+    }
+
+    /** Prepares to write to a repository. Throws BACKUP_TARGET_NOT_EMPTY. */
+    void claim(BackupRepository repository) {
+        LogPosition position = pipeline.position();
+        repository.claim(
+                ownerId(), archiver == null ? null : archiver.database, position == null ? 0 : position.baseEpoch());
     }
 
     /** Returns the backups in a repository, oldest first. A backup with a damaged descriptor has no sizes. */

@@ -292,11 +292,7 @@ public final class VersionHistory implements Evictable {
         while (more) {
             more = dropExpired();
         }
-        long excess = memory.excessBytes();
-        if (excess > 0) {
-            memory.evictCache(excess);
-            evict(excess);
-        }
+        memory.evictExcess();
     }
 
     private synchronized @Nullable HistoryEntry takeUnmeasured() {

@@ -237,4 +237,20 @@ class VersionHistoryTest {
         assertEquals(new HistoryStatus(0, 0, -1, -1, 0), history.currentStatus());
         assertEquals(0, memory.historyBytes());
     }
+
+    @Test
+    void idleDatabaseYieldsHalfOfPoolToActiveDatabase() {
+        MemoryAccount idle = new MemoryAccount(10_000);
+        MemoryAccount active = new MemoryAccount(idle);
+        for (MemoryAccount account : List.of(idle, active)) {
+            VersionHistory history = new VersionHistory(version(1), clock, account, catalog -> RETENTION);
+            for (int csn = 2; csn <= 200; csn++) {
+                history.onConfirmed(version(csn));
+                history.trim();
+                assertTrue(idle.historyBytes() + active.historyBytes() <= 10_000);
+            }
+        }
+        assertEquals(5_000, idle.historyBytes(), 500);
+        assertEquals(5_000, active.historyBytes(), 500);
+    }
 }
