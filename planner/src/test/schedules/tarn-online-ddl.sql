@@ -651,3 +651,28 @@ b: INSERT INTO few VALUES (2)
 --> b: 1
 a: COMMIT; SELECT sum(n), max(m) FROM t
 --> a: [[1, 1501]]
+
+-- A backfill stops for a writer that waits for an earlier read, before it reaches its last row.
+m: CREATE TABLE t AS SELECT id, 0 AS n FROM generate_series(1, 9000) id; CREATE TABLE other (v int)
+m: SET online_ddl = require; BEGIN; CREATE TABLE unrelated (); SELECT count(*) FROM other
+--> m: [[0]]
+w: INSERT INTO other VALUES (1)
+--> w waits
+m: UPDATE t SET n = 1 / (id - 9000)
+--> m: error 0A000
+m: ROLLBACK
+--> w: 1
+
+-- An UPDATE OF trigger does not prevent a backfill of another column, and still fires for writers.
+m: CREATE TABLE log (id int); CREATE TABLE t AS SELECT id, 0 AS s, 0 AS n FROM generate_series(1, 1500) id
+--> m: 1500
+m: CREATE FUNCTION f() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN INSERT INTO log VALUES (NEW.id);RETURN NULL;END'
+m: CREATE TRIGGER g AFTER UPDATE OF s ON t FOR EACH ROW EXECUTE FUNCTION f()
+m: UPDATE t SET s = 1 ONLINE
+--> m: error 0A000
+m: SET online_ddl = require; BEGIN; UPDATE t SET n = s + 1
+--> m: 1500
+w: UPDATE t SET s = 5 WHERE id = 7
+--> w: 1
+m: COMMIT; SELECT sum(n), (SELECT sum(id) FROM log) FROM t
+--> m: [[1505, 7]]

@@ -125,3 +125,17 @@ EXPLAIN LOCK unshared /* ORDER BY */;
 -->   Method: instant
 -->   Writers: wait until the transaction ends. The transaction blocks the writers of table "locked".
 ROLLBACK;
+-- The first DDL locks the tables that were read before it, except by the small writes that it repeats.
+BEGIN;
+DELETE FROM locked WHERE id = 1;
+EXPLAIN CREATE TABLE unrelated (id int) /* ORDER BY */;
+--> CREATE TABLE
+-->   Method: instant
+-->   Writers: do not wait
+SELECT count(*) FROM locked WHERE id = 1;
+--> 0
+EXPLAIN CREATE TABLE unrelated (id int) /* ORDER BY */;
+--> CREATE TABLE
+-->   Method: instant
+-->   Writers: wait until the transaction ends. The transaction blocks the writers of table "locked".
+ROLLBACK;

@@ -332,7 +332,7 @@ public final class Transaction {
      * Executes a data statement without excluding writers, which makes the transaction a migration. The result stays
      * private, and {@link #cutOver} repairs it to include the rows that have been written meanwhile.
      *
-     * @param mustNotBlock whether the cut-over fails instead of recomputing a table while writers wait
+     * @param mustNotBlock whether the statement or the cut-over fails instead of processing a table while writers wait
      * @param planner plans the statement, and may first create its target
      * @return the number of rows that the statement affects at present
      * @throws BlockingRequiredException if the statement needs its locks at once
@@ -349,7 +349,12 @@ public final class Transaction {
             long[] count = {0};
             state.migration().runStep(statement, () -> {
                 state.migration().beforeLock(cancellation);
-                count[0] = backfills.run(statement, recorder, data);
+                state.migration().watchWriters(mustNotBlock);
+                try {
+                    count[0] = backfills.run(statement, recorder, data);
+                } finally {
+                    state.migration().watchWriters(false);
+                }
             });
             return count[0];
         });

@@ -78,7 +78,9 @@ final class Bootstrap {
         LogPosition position = replica.position();
         // Without a leader, it may be the peer that is in the wrong cluster.
         if ((position == null && replica.csn() > 0) || (isForeign(contact) && contact.report.isLeader())) {
-            throw mismatch("database does not belong to cluster " + contact.cluster + " of " + contact.member);
+            throw mismatch("database does not belong to cluster " + contact.cluster + " of " + contact.member)
+                    .withHint("Check the directory and the peers property. If this node has recovered the cluster, stop"
+                            + " the old nodes. Otherwise, it can join only with an empty directory.");
         }
         for (Member member : contact.report.members()) {
             if (position == null

@@ -52,6 +52,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.tarndb.storage.env.FileSystem;
+import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.txn.cluster.ClusterOptions;
 
 /** Tests real Ratis servers through JDBC. Elections take seconds, so each test covers several steps. */
@@ -996,6 +997,7 @@ class ClusterTest {
         for (String node : List.of("x", "y")) {
             cluster.awaitLocal(node, "role = 'JOINING' AND error LIKE 'could not reach%'");
             assertFails("57P03", "quorum", () -> cluster.run(node, "TABLE t"));
+            assertFails("57P03", "quorum", () -> cluster.run(node, "SELECT to_regclass('t')"));
         }
     }
 
@@ -1055,5 +1057,43 @@ class ClusterTest {
             assertRejected("a", ";node=a;peers=a=127.0.0.1:" + socket.getLocalPort(), "could not start node");
         }
         assertFails("55000", "not replicated", () -> once(cluster.url("a"), "SELECT tarn_cluster_remove('a')"));
+    }
+
+    @Test
+    @Tag("slow")
+    void replacedClusterCannotWriteToBackupLocation() throws Exception {
+        String options = PATIENT + ";allowed_locations=*";
+        String location = "'" + directory.resolve("backups") + "'";
+        cluster.startAll("abc", options);
+        cluster.write("SET DATABASE archive " + location);
+        cluster.write("CREATE TABLE t (x int)");
+        cluster.write("BACKUP TO " + location);
+        cluster.assertReads("0", "c", "SELECT count(*) FROM t");
+        String id = cluster.local("c", "cluster_id");
+        cluster.stop("c");
+        cluster.write("INSERT INTO t VALUES (1)");
+        cluster.write("BACKUP TO " + location);
+        cluster.stop("a");
+        cluster.stop("b");
+
+        cluster.start("c", "abc", options + ";recover_cluster=" + id);
+        cluster.write("INSERT INTO t VALUES (2)");
+        cluster.write("CHECKPOINT");
+        cluster.await(() -> cluster.run(
+                        "c", "SELECT count(*) FROM information_schema.tarn_database WHERE archived_csn = confirmed_csn")
+                .equals("1"));
+        // The newest backup has a commit that the survivor never received.
+        String report = cluster.run("c", "CHECK BACKUPS FROM " + location);
+        assertTrue(report.contains("archive has a gap"), report);
+        cluster.write("BACKUP TO " + location);
+        assertEquals("OK,OK,OK,OK", cluster.run("c", "CHECK BACKUPS FROM " + location));
+        cluster.stop("c");
+
+        cluster.start("a", "abc", options);
+        cluster.start("b", "abc", options);
+        assertFails(
+                ErrorCode.BACKUP_TARGET_NOT_EMPTY.sqlState(),
+                "has replaced",
+                () -> cluster.write("BACKUP TO " + location + " RETAIN 1 VERSIONS"));
     }
 }

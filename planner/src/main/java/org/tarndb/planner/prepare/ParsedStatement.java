@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.expression.FunctionCall;
 import org.tarndb.parser.ast.query.ModifyingQuery;
 import org.tarndb.parser.ast.query.NamedTable;
 import org.tarndb.parser.ast.query.Query;
@@ -161,6 +162,10 @@ public final class ParsedStatement {
         }
         if (tree instanceof TypeName type) {
             return !BuiltinTypes.hasName(type.builtinName());
+        }
+        if (tree instanceof FunctionCall call
+                && call.name().toString().matches("(pg_catalog\\.)?(nextval|to_reg\\w+)")) {
+            return true; // The argument names an object.
         }
         if (tree instanceof List<?> list) {
             return list.stream().anyMatch(ParsedStatement::mentionsReplicatedData);

@@ -54,6 +54,7 @@ final class CommandSession implements SessionControl {
     private final DefaultPreparedSql prepared;
     private final ParsedStatement parsed;
     private final StatementContext context;
+    private Set<Long> assumedReadLocks = Set.of();
 
     CommandSession(DefaultSession session, DefaultPreparedSql prepared, StatementContext context) {
         this.session = session;
@@ -156,6 +157,10 @@ final class CommandSession implements SessionControl {
     }
 
     private <R> R write(boolean alone, Consumer<StatementScope> body, TransactionCall<Boolean, R> call) {
+        if (database().isLeader()) {
+            // A command that finds nothing to do has no commit, which would detect that the leader has been replaced.
+            session.transaction().awaitCurrent(cancellation());
+        }
         return session.executor().inTransaction(prepared, alone, description(), cancellation(), authorized(body), call);
     }
 
@@ -256,15 +261,20 @@ final class CommandSession implements SessionControl {
         return session.transaction().blockedTableIds();
     }
 
+    /** Makes {@link #readLockedTableIds} include the tables that an explained statement would lock. */
+    void assumeReadLocks(Set<Long> objectIds) {
+        assumedReadLocks = objectIds;
+    }
+
     @Override
     public List<Long> readLockedTableIds() {
-        Transaction current = session.transaction().transactionWithDdl();
+        Transaction current = session.transaction().writing();
         return current == null
                 ? List.of()
                 : database().confirmedVersion().catalog().tables().stream()
                         .filter(table -> table.query() == null)
                         .map(TableDef::id)
-                        .filter(current.migration()::hasLocked)
+                        .filter(id -> current.migration().hasLocked(id) || assumedReadLocks.contains(id))
                         .toList();
     }
 

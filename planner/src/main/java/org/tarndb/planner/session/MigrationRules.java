@@ -130,9 +130,8 @@ final class MigrationRules {
 
     /** Throws if a writer waits for a table that the migration has read, while a job runs. */
     void requireNoWaitingWriter(Transaction transaction) {
-        if (required && transaction.migration().delaysWriters()) {
-            throw BlockingRequiredException.wouldBlock(
-                    "A writer is waiting for a table or sequence that the transaction has read.");
+        if (required) {
+            transaction.migration().requireNoWaitingWriter();
         }
     }
 
@@ -149,6 +148,8 @@ final class MigrationRules {
     void onRead(int rows) {
         if (countsRows()) {
             read = check(read + rows, "reads");
+        } else if (required) {
+            Objects.requireNonNull(session.writing()).migration().pollWriters();
         }
     }
 

@@ -8,6 +8,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.statement.DoBlock;
@@ -22,6 +23,7 @@ import org.tarndb.planner.command.ddl.CreateTableAsPlan.Fill;
 import org.tarndb.planner.command.ddl.DdlCommand;
 import org.tarndb.planner.command.ddl.OnlineDmlPlan;
 import org.tarndb.planner.exec.Plan;
+import org.tarndb.planner.exec.modify.TableModify;
 import org.tarndb.planner.exec.scan.PartitionScan;
 import org.tarndb.planner.exec.scan.TableScan;
 import org.tarndb.planner.exec.statement.CommandPlan;
@@ -90,11 +92,11 @@ final class SessionBackfills {
             prepared.setVariant(session.preparer()
                     .forValues(prepared.parsed(), prepared.planned(), context.parameters(), context.cancellation()));
         }
-        Plan source = prepared.planned().plan().operators();
+
         boolean isLarge = !transaction.isMigration() && isLarge(prepared.planned());
         List<Draw> draws = new ArrayList<>(0);
         DefaultSessionCatalog sequences = session.services().catalog();
-        if (!transaction.isMigration() && !(isLarge && source != null && source.estimatedRows() > FEW_ROWS)) {
+        if (!transaction.isMigration() && !(isLarge && changesMany(prepared.planned()))) {
             Result result = isRepeatable() && !prepared.planned().sizes().isEmpty()
                     ? writeFewRows(prepared, context, isLarge, () -> sequences.recordingDraws(draws, ordinary))
                     : writeAndRemember(prepared, context, ordinary);
@@ -181,7 +183,11 @@ final class SessionBackfills {
             if (reason == null && !isLarge && start != null) {
                 // A migration would lock the objects of earlier reads, and fail if they have changed.
                 Mark first = followsWrites ? recent.startIfRepeatable(context) : null;
-                SchemaObject used = (first != null ? first : start).reads().findEarlier();
+                SchemaObject used = (first != null ? first : start)
+                        .reads()
+                        .earlierObjects()
+                        .findFirst()
+                        .orElse(null);
                 reason = used == null
                         ? null
                         : "The transaction has already used " + used.describe()
@@ -420,6 +426,38 @@ final class SessionBackfills {
         } catch (BlockingRequiredException e) {
             throw OnlineDmlPlan.cannotRun(e.reason());
         }
+    }
+
+    /** Runs EXPLAIN without ANALYZE. A statement that starts a migration would also lock the tables read so far. */
+    Result explain(ExplainPlan plan, DefaultPreparedSql prepared, StatementContext context) {
+        Transaction current = transaction.writing();
+        boolean followsWrites = recent.areLastActivity();
+        return recent.runIgnored(() -> {
+            CommandSession command = new CommandSession(session, prepared, context);
+            if (current != null && !transaction.isMigration() && startsMigration(plan, prepared, command)) {
+                Mark first = followsWrites ? recent.startIfRepeatable(context) : null;
+                command.assumeReadLocks(
+                        (first != null ? first.reads() : current.migration().markReads())
+                                .earlierObjects()
+                                .map(SchemaObject::id)
+                                .collect(Collectors.toSet()));
+            }
+            return plan.execute(command);
+        });
+    }
+
+    private boolean startsMigration(ExplainPlan plan, DefaultPreparedSql prepared, CommandSession command) {
+        return command.onlineDdl() != OnlineDdl.OFF
+                && (plan.explained() instanceof DdlCommand ddl
+                        ? ddl.startsMigration(command)
+                        : plan.explained() instanceof TableModify
+                                && changesMany(prepared.planned())
+                                && isLarge(prepared.planned()));
+    }
+
+    private static boolean changesMany(PlannedStatement planned) {
+        Plan source = planned.plan().operators();
+        return source != null && source.estimatedRows() > FEW_ROWS;
     }
 
     /** Returns why a data statement would exclude writers, or null. A lock that is already held is no reason. */

@@ -1,7 +1,6 @@
 package org.tarndb.planner.session;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -12,7 +11,6 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
@@ -54,6 +52,7 @@ import org.tarndb.txn.Transaction;
 import org.tarndb.txn.backfill.DataStatement;
 import org.tarndb.txn.ddl.BlockingRequiredException;
 import org.tarndb.txn.statement.RowEvaluator;
+import org.tarndb.txn.trigger.StatementTriggers;
 import org.tarndb.txn.view.ReadView;
 
 /** The planning of a data statement as a stage, and its execution in the session in each round. Not thread-safe. */
@@ -342,15 +341,9 @@ final class StagePlanner {
         }
         Catalog catalog = planned.catalog();
         Set<RoutineDef> seen = new HashSet<>();
-        Set<TriggerDef.Event> events = plan.actions().stream()
-                .filter(action -> action.kind() != TableModify.Action.Kind.NOTHING)
-                .map(action -> TriggerDef.Event.valueOf(action.kind().name()))
-                .collect(Collectors.toCollection(HashSet::new));
-        if (plan.onConflict() != null && plan.onConflict().updateMode() != null) {
-            events.add(TriggerDef.Event.UPDATE);
-        }
+
         for (TriggerDef trigger : plan.table().triggers()) {
-            if (!trigger.isEnabled(session.settings().isReplica()) || Collections.disjoint(trigger.events(), events)) {
+            if (!trigger.isEnabled(session.settings().isReplica()) || !canFire(trigger, plan)) {
                 continue;
             }
             if (trigger.timing() != TriggerDef.Timing.BEFORE
@@ -368,6 +361,14 @@ final class StagePlanner {
             }
         }
         return seen;
+    }
+
+    private static boolean canFire(TriggerDef trigger, TableModify plan) {
+        return plan.assignedOrdinals().entrySet().stream().anyMatch(change -> {
+            TriggerDef.Event event = TriggerDef.Event.valueOf(change.getKey().name());
+            return trigger.events().contains(event)
+                    && StatementTriggers.isAffected(trigger, plan.table(), event, change.getValue());
+        });
     }
 
     /** Returns whether an object is a routine whose text suggests that it uses a table or has another effect. */

@@ -627,12 +627,8 @@ final class StatementExecutor {
                             context,
                             () -> !(plan instanceof DdlCommand ddl)
                                     || ddl.startsMigration(new CommandSession(session, prepared, context)));
-        } else if (backfills != null
-                && plan instanceof ExplainPlan explain
-                && !explain.options().analyze()) {
-            return backfills
-                    .recentWrites()
-                    .runIgnored(() -> explain.execute(new CommandSession(session, prepared, context)));
+        } else if (plan instanceof ExplainPlan explain && !explain.options().analyze()) {
+            return backfills().explain(explain, prepared, context);
         }
         return plan.execute(new CommandSession(session, prepared, context));
     }

@@ -150,6 +150,7 @@ final class Round {
 
     void throwIfCancelled() {
         pacer.run();
+        statement.transaction().migration().pollWriters();
         statement.throwIfCancelled();
     }
 

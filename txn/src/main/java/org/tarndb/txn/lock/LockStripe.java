@@ -113,6 +113,15 @@ final class LockStripe {
         return keyCount;
     }
 
+    synchronized List<LockInfo> describe(LockKey key) {
+        List<LockInfo> infos = new ArrayList<>();
+        LockEntry entry = find(key);
+        if (entry != null) {
+            entry.describeTo(infos);
+        }
+        return infos;
+    }
+
     synchronized void describeTo(List<LockInfo> infos) {
         for (LockEntry first : buckets) {
             for (LockEntry entry = first; entry != null; entry = entry.nextInBucket) {

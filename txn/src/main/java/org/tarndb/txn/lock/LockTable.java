@@ -275,6 +275,12 @@ public final class LockTable {
         return graph.waitingCount();
     }
 
+    /** Returns whether a request for the key waits for the owner. */
+    public boolean isAwaited(LockOwner owner, LockKey key) {
+        return stripeOf(key).describe(key).stream()
+                .anyMatch(lock -> lock.waitsFor().contains(owner));
+    }
+
     /** Returns all held and requested locks. The result is consistent per key, but not across keys. */
     public List<LockInfo> snapshot() {
         List<LockInfo> infos = new ArrayList<>();

@@ -7,11 +7,13 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ObjectAddress;
@@ -20,10 +22,12 @@ import org.tarndb.storage.catalog.RowConversion;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.env.Clock;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.txn.ddl.BlockingRequiredException;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.lock.LockKey;
@@ -45,6 +49,8 @@ import org.tarndb.txn.view.VersionReadView;
 public final class MigrationGuard implements VersionReadView.Guard {
     /** The lock mode for reads. It also excludes other migrations, because two that read and then write a history table would deadlock. */
     private static final LockMode READ_MODE = LockMode.SHARE_ROW_EXCLUSIVE;
+
+    private static final long WRITER_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
     /** An opened object. A linked list keeps the cost for short transactions low. */
     private static final class Read {
@@ -93,6 +99,8 @@ public final class MigrationGuard implements VersionReadView.Guard {
         boolean stagesMayUseAnySequence;
         boolean hadSnapshot;
         boolean hasRunDdl;
+        boolean watchesWriters;
+        long nextPollNanos;
         long startCsn;
         long lockedReads;
     }
@@ -584,14 +592,11 @@ public final class MigrationGuard implements VersionReadView.Guard {
             reads = earlier;
         }
 
-        /** Returns a table or sequence that the transaction had read at this position, or null. */
-        public @Nullable SchemaObject findEarlier() {
-            for (Read read = earlier; read != null; read = read.older) {
-                if (hasData(read.object)) {
-                    return read.object;
-                }
-            }
-            return null;
+        /** Returns the tables and sequences that the transaction had read at this position, newest first. */
+        public Stream<SchemaObject> earlierObjects() {
+            return Stream.iterate(earlier, Objects::nonNull, read -> read.older)
+                    .map(read -> read.object)
+                    .filter(MigrationGuard::hasData);
         }
     }
 
@@ -723,17 +728,30 @@ public final class MigrationGuard implements VersionReadView.Guard {
         return ddl().lockedReads;
     }
 
-    /** Returns whether another transaction is waiting for a table or sequence that the migration has read. */
-    public boolean delaysWriters() {
-        return owner != null
-                && reads != null
-                && transaction.context().locks.snapshot().stream()
-                        .anyMatch(lock -> lock.key().kind() == LockKey.Kind.TABLE
-                                && lock.waitsFor().contains(owner)
-                                && hasData(transaction
-                                        .newestToRead()
-                                        .catalog()
-                                        .object(lock.key().objectId())));
+    /** Throws FEATURE_NOT_SUPPORTED if another transaction waits for a table or sequence that the migration has read. */
+    public void requireNoWaitingWriter() {
+        TransactionOwner holder = owner;
+        LockTable locks = transaction.context().locks;
+        if (holder != null
+                && markReads().earlierObjects().anyMatch(read -> locks.isAwaited(holder, LockKey.table(read.id())))) {
+            throw BlockingRequiredException.wouldBlock(
+                    "A writer is waiting for a table or sequence that the transaction has read.");
+        }
+    }
+
+    /** Enables or disables {@link #pollWriters}. */
+    public void watchWriters(boolean watches) {
+        ddl().watchesWriters = watches;
+        ddl().nextPollNanos = transaction.context().env.clock().nanoTime();
+    }
+
+    /** Calls {@link #requireNoWaitingWriter} at intervals, because a writer can time out before long work ends. */
+    public void pollWriters() {
+        Clock clock = transaction.context().env.clock();
+        if (ddl().watchesWriters && reads != null && clock.nanoTime() - ddl().nextPollNanos >= 0) {
+            requireNoWaitingWriter();
+            ddl().nextPollNanos = clock.deadlineAfter(WRITER_POLL_NANOS);
+        }
     }
 
     /** Announces the routines that a migration's commit replaces. The tip must not include that commit yet. */

@@ -78,6 +78,25 @@ public final class StatementTriggers {
         return operation;
     }
 
+    /** Tests a trigger's UPDATE OF list. A generated column counts if its inputs do, or if a BEFORE trigger can change them. */
+    public static boolean isAffected(TriggerDef trigger, SchemaObject relation, Event event, Set<Integer> assigned) {
+        return event != Event.UPDATE
+                || trigger.columns().isEmpty()
+                || trigger.columns().stream()
+                        .map(relation::ordinalOfNumber)
+                        .anyMatch(ordinal -> assigned.contains(ordinal)
+                                || isRecomputed(relation, relation.columns().get(ordinal), assigned));
+    }
+
+    private static boolean isRecomputed(SchemaObject relation, ColumnDef column, Set<Integer> assigned) {
+        return column.isGenerated()
+                && column.expression() != null
+                && (relation.hasRowTrigger(Timing.BEFORE, Event.UPDATE)
+                        || column.expression().uses().stream()
+                                .anyMatch(used -> used.kind() == ObjectKind.COLUMN
+                                        && assigned.contains(relation.ordinalOfNumber(used.part()))));
+    }
+
     /** Queues a foreign key check or action for a row that is about to be written. */
     public void addKeyStep(TableDef table, Step step, byte[] @Nullable ... fields) {
         atKeyPosition(table, () -> add(steps, step, fields));
@@ -182,7 +201,7 @@ public final class StatementTriggers {
                 if ((root == null || trigger.forEachRow())
                         && trigger.events().contains(event)
                         && trigger.isEnabled(replica)
-                        && isAffected(trigger, assigned)) {
+                        && isAffected(trigger, relation, event, assigned)) {
                     (trigger.timing() == Timing.AFTER
                                     ? trigger.forEachRow() ? afterRow : afterStatement
                                     : trigger.forEachRow() ? beforeRow : beforeStatement)
@@ -191,25 +210,6 @@ public final class StatementTriggers {
                     capturesNew |= trigger.newTable() != null;
                 }
             }
-        }
-
-        /** Tests UPDATE OF. A generated column counts if its inputs do, or if a BEFORE trigger can change them. */
-        private boolean isAffected(TriggerDef trigger, Set<Integer> assigned) {
-            return event != Event.UPDATE
-                    || trigger.columns().isEmpty()
-                    || trigger.columns().stream()
-                            .map(relation::ordinalOfNumber)
-                            .anyMatch(ordinal -> assigned.contains(ordinal)
-                                    || isRecomputed(relation.columns().get(ordinal), assigned));
-        }
-
-        private boolean isRecomputed(ColumnDef column, Set<Integer> assigned) {
-            return column.isGenerated()
-                    && column.expression() != null
-                    && (relation.hasRowTrigger(Timing.BEFORE, Event.UPDATE)
-                            || column.expression().uses().stream()
-                                    .anyMatch(used -> used.kind() == ObjectKind.COLUMN
-                                            && assigned.contains(relation.ordinalOfNumber(used.part()))));
         }
 
         private void begin() {

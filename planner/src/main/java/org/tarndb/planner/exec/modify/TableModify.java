@@ -1,7 +1,11 @@
 package org.tarndb.planner.exec.modify;
 
+import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.Result;
 import org.tarndb.planner.api.ResultColumn;
@@ -93,6 +97,20 @@ public record TableModify(
             Upsert.@Nullable Arbiters arbiters,
             Action action,
             @Nullable LockMode updateMode) {}
+
+    /** Returns the kinds of change that the statement can make, each with the columns that it assigns. */
+    public Map<Action.Kind, Set<Integer>> assignedOrdinals() {
+        Map<Action.Kind, Set<Integer>> assigned = new EnumMap<>(Action.Kind.class);
+        if (operation == Operation.INSERT) {
+            assigned.put(Action.Kind.INSERT, new HashSet<>());
+        }
+        for (Action action : onConflict == null ? actions : List.of(onConflict.action())) {
+            Set<Integer> columns = assigned.computeIfAbsent(action.kind(), kind -> new HashSet<>());
+            action.values().forEach(value -> columns.add(value.ordinal()));
+        }
+        assigned.remove(Action.Kind.NOTHING);
+        return assigned;
+    }
 
     /** Creates a plan without a source, whose rows the caller passes to {@link TableWriter#insert}. */
     public static TableModify insertInto(RowAssembler target) {

@@ -3,11 +3,9 @@ package org.tarndb.planner.exec.modify;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -101,19 +99,11 @@ public final class TableWriter {
     /** Fires the BEFORE STATEMENT triggers, even for the kinds of change that will affect no row. */
     private static Map<Action.Kind, StatementTriggers.Operation> beginTriggers(
             TableModify plan, SchemaObject relation, RowWriter rows) {
-        Map<Action.Kind, Set<Integer>> assigned = new EnumMap<>(Action.Kind.class);
-        if (plan.operation() == Operation.INSERT) {
-            assigned.put(Action.Kind.INSERT, new HashSet<>());
-        }
-        OnConflict onConflict = plan.onConflict();
-        for (Action action : onConflict == null ? plan.actions() : List.of(onConflict.action())) {
-            Set<Integer> columns = assigned.computeIfAbsent(action.kind(), kind -> new HashSet<>());
-            action.values().forEach(value -> columns.add(value.ordinal()));
-        }
-        assigned.remove(Action.Kind.NOTHING);
+
         Map<Action.Kind, StatementTriggers.Operation> started = new EnumMap<>(Action.Kind.class);
-        assigned.forEach((kind, columns) -> started.put(
-                kind, rows.triggers().begin(relation, TriggerDef.Event.valueOf(kind.name()), columns, false)));
+        plan.assignedOrdinals()
+                .forEach((kind, columns) -> started.put(
+                        kind, rows.triggers().begin(relation, TriggerDef.Event.valueOf(kind.name()), columns, false)));
         return started;
     }
 
