@@ -1,6 +1,7 @@
 package org.tarndb.jdbc;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.tarndb.jdbc.Sql.assertState;
@@ -455,7 +456,14 @@ class SmallHeapTest {
                 assertTrue(rows.next());
                 results.add(rows);
             }
-            for (ResultSet rows : results) {
+            Connection other = DriverManager.getConnection("jdbc:tarn:mem:");
+            String sort = "EXPLAIN ANALYZE SELECT i FROM generate_series(1, 100000) i ORDER BY -i";
+            assertFalse(column(other, sort).toString().contains("spilled=0 KB"));
+            for (int i = 0; i < 10; i++) {
+                run(DriverManager.getConnection("jdbc:tarn:mem:" + i), "SHUTDOWN");
+            }
+            assertTrue(column(other, sort).toString().contains("spilled=0 KB"));
+            for (ResultSet rows : results.subList(10, results.size())) {
                 for (int i = 12000; i > 0; i--) {
                     assertEquals(i, rows.getInt(1));
                     assertEquals(i > 1, rows.next());

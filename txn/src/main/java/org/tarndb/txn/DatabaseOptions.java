@@ -4,7 +4,6 @@ import java.time.Duration;
 import org.tarndb.storage.journal.SyncPolicy;
 import org.tarndb.storage.lsm.StorageOptions;
 import org.tarndb.txn.access.ExternalAccess;
-import org.tarndb.txn.memory.MemoryAccount;
 
 /**
  * The configuration of an open database. Timeouts are capped at one year.
@@ -44,14 +43,14 @@ public record DatabaseOptions(
         return timeout.compareTo(MAX_TIMEOUT) > 0 ? MAX_TIMEOUT : timeout;
     }
 
-    /** Returns the defaults. The memory limit is a quarter of the maximum heap, which all such databases share. */
+    /** Returns the defaults. The memory limit is a quarter of the maximum heap. */
     public static DatabaseOptions defaults() {
         return new DatabaseOptions(
                 SyncPolicy.SYNC,
                 Duration.ofSeconds(10),
                 Duration.ofSeconds(5),
                 64L << 20,
-                MemoryAccount.DEFAULT_LIMIT_BYTES,
+                Runtime.getRuntime().maxMemory() / 4,
                 ExternalAccess.NONE,
                 StorageOptions.defaults());
     }

@@ -112,7 +112,7 @@ final class DatabaseRuntime {
         this.quorumTimeoutNanos = options.limboTimeout().toNanos();
         this.files = stored == null ? null : stored.files();
         this.recoveryWarnings = stored == null ? List.of() : stored.warnings();
-        this.memory = pool == null ? MemoryAccount.open(options.memoryLimitBytes()) : new MemoryAccount(pool);
+        this.memory = pool == null ? new MemoryAccount(options.memoryLimitBytes()) : new MemoryAccount(pool);
         this.history = new VersionHistory(version, env.clock(), memory, VersionHistory::retentionMicros);
 
         this.stores = stored == null

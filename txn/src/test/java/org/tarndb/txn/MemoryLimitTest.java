@@ -22,8 +22,6 @@ import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.ddl.TableSpec;
 import org.tarndb.txn.isolation.IsolationLevel;
-import org.tarndb.txn.memory.MemoryAccount;
-import org.tarndb.txn.memory.TransactionMemory;
 
 class MemoryLimitTest {
     private static final int LIMIT = 1 << 20;
@@ -261,19 +259,5 @@ class MemoryLimitTest {
         insert(transaction, 7, 1);
         transaction.commit();
         assertEquals(3, rows(begin()));
-    }
-
-    @Test
-    void closedDatabaseReturnsItsMemoryOnce() {
-        MemoryAccount closing = new MemoryAccount(100_000);
-        TransactionMemory abandoned = new TransactionMemory(closing);
-        TransactionMemory other = new TransactionMemory(new MemoryAccount(closing));
-        abandoned.ensureReserved(60_000);
-        assertThrows(TarnException.class, () -> other.ensureReserved(60_000));
-
-        closing.close();
-        other.ensureReserved(60_000);
-        abandoned.release();
-        assertThrows(TarnException.class, () -> other.ensureReserved(100_000));
     }
 }

@@ -162,7 +162,10 @@ final class Session {
         seenNanos = System.nanoTime();
     }
 
-    /** Closes an unused result, which holds a read snapshot, and discards notifications. Returns whether the whole session is abandoned. */
+    /**
+     * Closes an unused result, which holds a read snapshot, and discards notifications. Returns whether the whole
+     * session is abandoned.
+     */
     boolean expire(long nowNanos) {
         // The first test avoids the lock of a session in use, whose next request would be rejected.
         if (nowNanos - usedNanos < IDLE_NANOS || !running.tryLock()) {

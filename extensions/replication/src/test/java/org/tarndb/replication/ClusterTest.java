@@ -52,7 +52,6 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.tarndb.storage.env.FileSystem;
-import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.txn.cluster.ClusterOptions;
 
 /** Tests real Ratis servers through JDBC. Elections take seconds, so each test covers several steps. */
@@ -1091,9 +1090,7 @@ class ClusterTest {
 
         cluster.start("a", "abc", options);
         cluster.start("b", "abc", options);
-        assertFails(
-                ErrorCode.BACKUP_TARGET_NOT_EMPTY.sqlState(),
-                "has replaced",
-                () -> cluster.write("BACKUP TO " + location + " RETAIN 1 VERSIONS"));
+        String backup = "BACKUP TO " + location + " RETAIN 1 VERSIONS";
+        assertFails("42710", "another cluster", () -> cluster.write(backup));
     }
 }

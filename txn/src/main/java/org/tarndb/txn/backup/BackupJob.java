@@ -369,7 +369,10 @@ final class BackupJob implements AutoCloseable {
         }
     }
 
-    /** Follows the archive from the first backup that it covers. After a problem, resumes at the next backup. Also follows it from the newest backup, where a restore starts, if that belongs to another history. */
+    /**
+     * Follows the archive from the first backup that it covers. After a problem, resumes at the next backup. Also
+     * follows it from the newest backup, where a restore starts, if that belongs to another history.
+     */
     private void checkArchive(List<BackupInfo> backups, long firstCsn, List<CheckResult> results) {
         CommitPoint newest = backups.get(backups.size() - 1).point();
         Set<CommitPoint> unvisited = new HashSet<>(Set.of(newest));

@@ -38,6 +38,7 @@ import org.tarndb.storage.format.FileSection;
 import org.tarndb.storage.format.SectionType;
 import org.tarndb.storage.type.DateTimes;
 import org.tarndb.txn.access.ExternalAccess;
+import org.tarndb.txn.commit.LogPosition;
 import org.tarndb.txn.snapshot.RetentionPolicy;
 
 /** The layout, the lock and the retention of a repository of backups and archive files. Not thread-safe. */
@@ -134,9 +135,9 @@ final class BackupRepository implements AutoCloseable {
      * #requireAvailable}.
      *
      * @param node the database's files, or null if it is in memory
-     * @param baseEpoch the base epoch of the database's cluster, or 0
+     * @param position the node's position in its cluster, or null for a standalone database
      */
-    void claim(UUID databaseId, @Nullable DatabaseFiles node, long baseEpoch) {
+    void claim(UUID databaseId, @Nullable DatabaseFiles node, @Nullable LogPosition position) {
         String ownerKey = OWNER + "/" + databaseId;
         boolean isNew = isEmpty();
         if (isNew) {
@@ -149,7 +150,7 @@ final class BackupRepository implements AutoCloseable {
             }
             throw inUse(owners);
         }
-        fence(baseEpoch);
+        fence(position);
         if (node != null && !checkDirectory(node)) {
             store.put(NODES + "/" + node.databaseId(), realPath(node).getBytes(StandardCharsets.UTF_8));
         }
@@ -163,22 +164,27 @@ final class BackupRepository implements AutoCloseable {
         }
     }
 
-    /** Rejects a cluster that a recovery has replaced. The new cluster has the same database ID and a higher epoch. */
-    private void fence(long baseEpoch) {
-        long newest = completed(EPOCHS).stream()
-                .filter(name -> name.matches("\\d{1,18}"))
-                .mapToLong(Long::parseLong)
-                .max()
-                .orElse(0);
-        if (baseEpoch < newest) {
+    /**
+     * Admits only the cluster with the highest base epoch, because a recovered cluster has the database ID of the old
+     * one. Of two recoveries with the same epoch, the first to write is admitted.
+     */
+    private void fence(@Nullable LogPosition position) {
+        String epoch = String.format(Locale.ROOT, "%019d-", position == null ? 0 : position.baseEpoch());
+        String own = position == null ? "" : epoch + position.clusterId();
+        String newest =
+                completed(EPOCHS).stream().max(Comparator.naturalOrder()).orElse("");
+        if (newest.equals(own)) {
+            return;
+        }
+        if (newest.compareTo(epoch) > 0) {
             throw new TarnException(
                             ErrorCode.BACKUP_TARGET_NOT_EMPTY,
-                            "backup location \"" + address + "\" belongs to a cluster that has replaced this database")
-                    .withHint("Stop this node, or specify a new location.");
+                            "backup location \"" + address + "\" belongs to another cluster")
+                    .withDetail("That cluster was founded or recovered from this database.")
+                    .withHint("Specify a new location. If that cluster no longer exists, delete \"" + EPOCHS
+                            + "\" in the backup location.");
         }
-        if (baseEpoch > newest) {
-            store.put(EPOCHS + "/" + baseEpoch, new byte[0]);
-        }
+        store.put(EPOCHS + "/" + own, new byte[0]);
     }
 
     /** Throws BACKUP_TARGET_NOT_EMPTY unless the location is empty or belongs to this database. Writes nothing. */

@@ -142,6 +142,7 @@ public final class Backups {
             }
             if (retention != null) {
                 try {
+                    claim(job.repository); // A recovered cluster may have taken over during the backup.
                     job.repository.expire(retention);
                 } catch (TarnException e) {
                     throw e.wrap(
@@ -158,9 +159,7 @@ public final class Backups {
 
     /** Prepares to write to a repository. Throws BACKUP_TARGET_NOT_EMPTY. */
     void claim(BackupRepository repository) {
-        LogPosition position = pipeline.position();
-        repository.claim(
-                ownerId(), archiver == null ? null : archiver.database, position == null ? 0 : position.baseEpoch());
+        repository.claim(ownerId(), archiver == null ? null : archiver.database, pipeline.position());
     }
 
     /** Returns the backups in a repository, oldest first. A backup with a damaged descriptor has no sizes. */

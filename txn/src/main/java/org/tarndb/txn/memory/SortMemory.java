@@ -19,7 +19,8 @@ public final class SortMemory implements AutoCloseable {
     public static SortMemory reserve(MemoryAccount account, long requestedBytes) {
         long bytes = requestedBytes;
         while (bytes > MIN_BYTES) {
-            if (account.tryReserve(bytes, 0)) {
+            if (bytes <= account.freeWorkBytes() && account.tryReserve(bytes, 0)) {
+                account.addWorkBytes(bytes);
                 return new SortMemory(account, bytes, bytes);
             }
             bytes /= 2;
@@ -36,6 +37,7 @@ public final class SortMemory implements AutoCloseable {
     public void close() {
         if (reserved > 0) {
             account.release(reserved);
+            account.addWorkBytes(-reserved);
             reserved = 0;
         }
     }
