@@ -676,3 +676,19 @@ w: UPDATE t SET s = 5 WHERE id = 7
 --> w: 1
 m: COMMIT; SELECT sum(n), (SELECT sum(id) FROM log) FROM t
 --> m: [[1505, 7]]
+
+-- An upsert also applies to a row that a writer saves with the same values.
+m: CREATE TABLE t (id int PRIMARY KEY, n int); INSERT INTO t VALUES (5, 0)
+--> m: 1
+m: SET online_ddl = require; BEGIN; CREATE TABLE other (); INSERT INTO t VALUES (5, 9) ON CONFLICT (id) DO UPDATE SET n = 9
+--> m: 1
+w: UPDATE t SET n = 0
+--> w: 1
+m: COMMIT; TABLE t
+--> m: [[5, 9]]
+
+-- A backfill cannot change a primary key through a generated column.
+m: CREATE TABLE t (n int, id int GENERATED ALWAYS AS (n * 2) STORED PRIMARY KEY); INSERT INTO t VALUES (1), (-1)
+--> m: 2
+m: UPDATE t SET n = -n ONLINE
+--> m: error 0A000

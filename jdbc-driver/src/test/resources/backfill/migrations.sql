@@ -539,3 +539,122 @@ SAVEPOINT a
 CREATE INDEX ON users (n)
 ROLLBACK TO a
 ALTER TABLE tags ADD twice int GENERATED ALWAYS AS (id * 2) STORED
+
+-- upsert after an update that hides the changes of writers
+UPDATE tags SET name = 'old', owner = 0
+INSERT INTO tags SELECT g, 'new', 1 FROM generate_series(1, 50) g ON CONFLICT (id) DO UPDATE SET name = excluded.name
+
+-- upsert that changes a generated key with a reference
+-- blocks: the foreign key must act
+-- before: CREATE TABLE pages (id int PRIMARY KEY, name text, slug text GENERATED ALWAYS AS (lower(name)) STORED UNIQUE)
+-- before: CREATE TABLE links (slug text REFERENCES pages (slug) ON UPDATE CASCADE)
+-- before: INSERT INTO pages VALUES (1, 'A'); INSERT INTO links VALUES ('a')
+CREATE INDEX ON tags (owner)
+INSERT INTO pages VALUES (1, 'B') ON CONFLICT (id) DO UPDATE SET name = excluded.name
+
+-- upsert whose trigger changes the primary key
+-- blocks: the rows move
+-- before: CREATE TABLE pages (id int PRIMARY KEY, n int); INSERT INTO pages SELECT id, 0 FROM users
+-- before: CREATE FUNCTION f() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN NEW.id = NEW.id + 1000000; RETURN NEW; END'
+-- before: CREATE TRIGGER moves BEFORE UPDATE ON pages FOR EACH ROW EXECUTE FUNCTION f()
+CREATE INDEX ON tags (owner)
+INSERT INTO pages SELECT id, n FROM users ON CONFLICT (id) DO UPDATE SET n = excluded.n
+
+-- trigger that moves rows to another partition
+-- blocks: the rows move
+-- before: CREATE TABLE parts (k int, n int) PARTITION BY LIST (k); CREATE TABLE rest PARTITION OF parts DEFAULT
+-- before: CREATE TABLE zero PARTITION OF parts FOR VALUES IN (0); INSERT INTO parts VALUES (0, 0)
+-- before: CREATE FUNCTION f() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN NEW.k = 1; RETURN NEW; END'
+-- before: CREATE TRIGGER moves BEFORE UPDATE ON parts FOR EACH ROW EXECUTE FUNCTION f()
+CREATE INDEX ON tags (owner)
+UPDATE parts SET n = 1
+
+-- cascade to a partitioned table with a statement trigger
+-- blocks: the trigger must fire
+-- before: CREATE TABLE pages (id int PRIMARY KEY); INSERT INTO pages VALUES (1); CREATE TABLE log (n int)
+-- before: CREATE TABLE parts (k int, page int REFERENCES pages ON DELETE CASCADE) PARTITION BY LIST (k)
+-- before: CREATE TABLE rest PARTITION OF parts DEFAULT; INSERT INTO parts VALUES (1, 1)
+-- before: CREATE FUNCTION f() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN INSERT INTO log VALUES (1); RETURN NEW; END'
+-- before: CREATE TRIGGER logs AFTER DELETE ON parts EXECUTE FUNCTION f()
+CREATE INDEX ON tags (owner)
+DELETE FROM pages
+
+-- remove duplicates with min, and a condition on max
+DELETE FROM orders WHERE id NOT IN (SELECT min(id) FROM orders GROUP BY user_id HAVING max(total) > 50)
+
+-- extract the min and max of different rows
+CREATE TABLE spans (low int, high int, user_id int)
+INSERT INTO spans SELECT min(id), max(total), user_id FROM orders GROUP BY user_id
+
+-- copy a value from the last duplicate to the first
+UPDATE orders o SET total = l.total FROM (SELECT min(id) low, max(id) high FROM orders GROUP BY user_id) s JOIN orders l ON l.id = s.high WHERE o.id = s.low
+
+-- first row by a column that only ORDER BY reads
+-- before: CREATE TABLE ranks (name text, place int); INSERT INTO ranks VALUES ('a', 1), ('b', 2)
+-- before: CREATE TABLE best (id int PRIMARY KEY, name text)
+-- during: UPDATE ranks SET place = 0 WHERE name = 'b'
+CREATE TABLE unrelated (); INSERT INTO best SELECT 1, name FROM ranks ORDER BY place ON CONFLICT DO NOTHING
+CREATE INDEX ON tags (owner)
+
+-- numbering in the order of a WITH query
+-- blocks: the numbers depend on all rows
+CREATE TABLE ranks (place serial PRIMARY KEY, id int)
+WITH sorted AS (SELECT * FROM orders ORDER BY total, id) INSERT INTO ranks (id) SELECT id FROM sorted WHERE id > 0
+
+-- upsert into rows with an older schema
+-- before: CREATE UNIQUE INDEX ON tags (id, owner); CREATE UNIQUE INDEX ON tags ((id + 1))
+ALTER TABLE tags ADD extra int
+INSERT INTO tags SELECT id, 'user', id FROM users ON CONFLICT (id) DO UPDATE SET extra = excluded.id
+
+-- remove a key that a backfill has referenced, after the cut-over
+-- blocks: the query cuts over
+-- error: 23503
+-- before: CREATE TABLE p (id int PRIMARY KEY, u int UNIQUE); INSERT INTO p VALUES (5, 5), (6, 6)
+-- before: ALTER TABLE tags ADD p int DEFAULT 5 REFERENCES p
+UPDATE tags SET p = 6
+SELECT count(*) FROM tags
+DELETE FROM p WHERE id = 6
+
+-- RESTRICT beside a cascade to the same table
+-- blocks: the order of the keys matters
+-- error: 23001
+-- before: CREATE TABLE p (id int PRIMARY KEY, u int UNIQUE); INSERT INTO p VALUES (5, 5), (6, 6)
+-- before: CREATE TABLE m (id int PRIMARY KEY, p int REFERENCES p ON DELETE CASCADE); INSERT INTO m VALUES (1, 5)
+-- before: CREATE TABLE c (p int REFERENCES p ON DELETE RESTRICT, m int REFERENCES m ON DELETE CASCADE); INSERT INTO c VALUES (5, 1)
+CREATE TABLE unrelated (); DELETE FROM p
+
+-- RESTRICT of a key that moves to another row
+-- blocks: a stage only checks that the key exists
+-- error: 23001
+-- before: CREATE TABLE p (id int PRIMARY KEY, u int UNIQUE); INSERT INTO p VALUES (5, 5), (6, 6)
+-- before: CREATE TABLE c (u int REFERENCES p (u) ON UPDATE RESTRICT); INSERT INTO c VALUES (5)
+CREATE TABLE unrelated (); UPDATE p SET u = u - 1
+
+-- SET NULL and CASCADE on the same column
+-- blocks: the order of the keys matters
+-- before: CREATE TABLE p (id int PRIMARY KEY, u int UNIQUE); INSERT INTO p VALUES (5, 5), (6, 6)
+-- before: CREATE TABLE m (p int REFERENCES p ON DELETE CASCADE, id int, PRIMARY KEY (p, id)); INSERT INTO m VALUES (5, 1)
+-- before: CREATE TABLE c (p int REFERENCES p ON DELETE CASCADE, m int, FOREIGN KEY (p, m) REFERENCES m ON DELETE SET NULL); INSERT INTO c VALUES (5, 1)
+CREATE TABLE unrelated (); DELETE FROM p
+
+-- SET NULL in a domain
+-- blocks: the domain must be checked
+-- error: 23502
+-- before: CREATE TABLE p (id int PRIMARY KEY, u int UNIQUE); INSERT INTO p VALUES (5, 5), (6, 6)
+-- before: CREATE DOMAIN d int NOT NULL; CREATE TABLE c (p d REFERENCES p ON DELETE SET NULL); INSERT INTO c VALUES (5)
+CREATE TABLE unrelated (); DELETE FROM p
+
+-- cascade that spares the orphan of a writer
+-- before: CREATE TABLE p (id int PRIMARY KEY, u int UNIQUE); INSERT INTO p VALUES (5, 5), (6, 6)
+-- before: CREATE TABLE c (p int); INSERT INTO c VALUES (5), (6)
+-- during: DELETE FROM p WHERE id = 5
+ALTER TABLE c ADD FOREIGN KEY (p) REFERENCES p ON DELETE CASCADE NOT VALID; DELETE FROM p
+CREATE INDEX ON tags (owner)
+
+-- update that restores an orphan after a writer has corrected it
+-- error: 23503
+-- before: CREATE TABLE p (id int PRIMARY KEY, u int UNIQUE); INSERT INTO p VALUES (5, 5), (6, 6)
+-- before: CREATE TABLE c (p int); INSERT INTO c VALUES (0); ALTER TABLE c ADD FOREIGN KEY (p) REFERENCES p NOT VALID
+-- during: UPDATE c SET p = 5
+CREATE TABLE unrelated (); UPDATE c SET p = 0
+CREATE INDEX ON tags (owner)

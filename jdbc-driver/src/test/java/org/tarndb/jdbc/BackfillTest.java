@@ -368,7 +368,7 @@ class BackfillTest {
             String bio = "repeat('c', " + (random.nextInt(4) == 0 ? 30_000 + id : 2) + ")";
             String name = random.nextInt(6) == 0 ? "NULL" : "'t" + random.nextInt(9) + "'";
             int total = random.nextInt(100);
-            String sql = switch (random.nextInt(11)) {
+            String sql = switch (random.nextInt(12)) {
                 case 0 -> "INSERT INTO users VALUES (%d, 1, %s, %s, %s)".formatted(id, email, bio, age);
                 case 1 -> "UPDATE users SET n = n + 1 WHERE id = " + id;
                 case 2 ->
@@ -380,6 +380,9 @@ class BackfillTest {
                 case 7 -> "DELETE FROM orders WHERE " + (random.nextBoolean() ? "id = " : "user_id = ") + id;
                 case 8 -> "INSERT INTO tags VALUES (%d, %s, %s)".formatted(id, name, user);
                 case 9 -> "UPDATE tags SET name = %s, owner = %s WHERE id = %d".formatted(name, user, id);
+                case 10 ->
+                    "UPDATE %s SET id = id WHERE id = %d"
+                            .formatted(List.of("users", "orders", "tags").get(total % 3), id);
                 default -> "DELETE FROM tags WHERE id = " + id;
             };
             String error = tryRun(writer, sql);

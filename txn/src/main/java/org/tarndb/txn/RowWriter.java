@@ -39,6 +39,7 @@ import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.activity.Counter;
 import org.tarndb.txn.commit.ConcurrentRegistrations;
 import org.tarndb.txn.constraint.ForeignKeyEnforcer;
+import org.tarndb.txn.ddl.BlockingRequiredException;
 import org.tarndb.txn.index.DuplicateKeys;
 import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.lock.LockKey;
@@ -441,6 +442,11 @@ public final class RowWriter {
         byte[] keyed = statement.values().attachKeys(table, newRow);
         byte[] newKey =
                 keepsPrimaryKey(table, oldRow, keyed) ? key : table.keyCodec().keyOf(table.layout(), keyed);
+        if (transaction.isInSandbox()
+                && !(Arrays.equals(key, newKey) && isInBounds(table, ordinal -> read(table, newRow, ordinal)))) {
+            // A repair finds the result for a row under the same key in the same table.
+            throw new BlockingRequiredException("It changes the primary key or the partition of a row.");
+        }
         check(table, newKey, newRow);
         byte[] filled = fillIndexes(table, newRow, oldRow, false);
         if (hasForeignKeys(table)) {

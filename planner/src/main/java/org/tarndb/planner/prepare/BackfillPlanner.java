@@ -147,7 +147,7 @@ public final class BackfillPlanner {
             add(root, new Source(target, ordinal -> true, Source.UNLINKED, null, null, Extent.MATCHES));
             requireLinked(linkAll(isCheap() ? Unlinked.ANY : Unlinked.SMALL));
         }
-        // A trigger may assign any column, but the stage rejects a change to the primary key.
+        // A trigger may assign any column, but the sandbox rejects a change to the primary key.
         boolean hasTrigger = target.triggers().stream()
                 .anyMatch(trigger -> trigger.timing() == TriggerDef.Timing.BEFORE && trigger.forEachRow());
         return new DataStatement(
@@ -156,6 +156,7 @@ public final class BackfillPlanner {
                 ordinal ->
                         assigns(ordinal) || (hasTrigger && !target.primaryKey().contains(ordinal)),
                 ordinal -> !isGenerated(ordinal),
+                updatesOnConflict(),
                 plan.operation() != Operation.INSERT && sources.size() == 1 && isOneScan(plan.operators()),
                 !hasTrigger && isDeterministic(),
                 isPruned,
@@ -193,6 +194,10 @@ public final class BackfillPlanner {
                 ? cast.operand()
                 : variables.get(0);
         return value instanceof ColumnRef column && column.index() == ordinal;
+    }
+
+    private boolean updatesOnConflict() {
+        return plan.onConflict() != null && plan.onConflict().updateMode() != null;
     }
 
     private boolean isDeterministic() {
@@ -361,7 +366,7 @@ public final class BackfillPlanner {
         return ordinals;
     }
 
-    /** Returns the columns of the keys on which ON CONFLICT acts, except keys whose values are generated. */
+    /** Returns the columns of the keys on which ON CONFLICT acts. For DO NOTHING, omits keys with generated values. */
     private List<List<Integer>> conflictKeys() {
         TableModify.OnConflict conflict = plan.onConflict();
         Upsert.Arbiters arbiters = conflict == null ? null : conflict.arbiters();
@@ -377,7 +382,8 @@ public final class BackfillPlanner {
                 keys.add(index.columns().stream().map(target::orderedColumn).toList());
             }
         }
-        keys.removeIf(key -> conflict == null || key.stream().anyMatch(this::isGenerated));
+        keys.removeIf(
+                key -> conflict == null || (!updatesOnConflict() && key.stream().anyMatch(this::isGenerated)));
         return keys;
     }
 

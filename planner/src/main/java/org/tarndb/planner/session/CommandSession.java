@@ -157,10 +157,7 @@ final class CommandSession implements SessionControl {
     }
 
     private <R> R write(boolean alone, Consumer<StatementScope> body, TransactionCall<Boolean, R> call) {
-        if (database().isLeader()) {
-            // A command that finds nothing to do has no commit, which would detect that the leader has been replaced.
-            session.transaction().awaitCurrent(cancellation());
-        }
+        confirmLeader();
         return session.executor().inTransaction(prepared, alone, description(), cancellation(), authorized(body), call);
     }
 

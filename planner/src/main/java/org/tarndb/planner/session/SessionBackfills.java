@@ -96,7 +96,7 @@ final class SessionBackfills {
         boolean isLarge = !transaction.isMigration() && isLarge(prepared.planned());
         List<Draw> draws = new ArrayList<>(0);
         DefaultSessionCatalog sequences = session.services().catalog();
-        if (!transaction.isMigration() && !(isLarge && changesMany(prepared.planned()))) {
+        if (!transaction.isMigration() && !(isLarge && changesManyRows(prepared.planned()))) {
             Result result = isRepeatable() && !prepared.planned().sizes().isEmpty()
                     ? writeFewRows(prepared, context, isLarge, () -> sequences.recordingDraws(draws, ordinary))
                     : writeAndRemember(prepared, context, ordinary);
@@ -447,15 +447,18 @@ final class SessionBackfills {
     }
 
     private boolean startsMigration(ExplainPlan plan, DefaultPreparedSql prepared, CommandSession command) {
+        if (plan.explained() instanceof CreateTableAsPlan copy) {
+            return command.onlineDdl() != OnlineDdl.OFF && !copy.isTemporary();
+        }
         return command.onlineDdl() != OnlineDdl.OFF
                 && (plan.explained() instanceof DdlCommand ddl
                         ? ddl.startsMigration(command)
                         : plan.explained() instanceof TableModify
-                                && changesMany(prepared.planned())
+                                && changesManyRows(prepared.planned())
                                 && isLarge(prepared.planned()));
     }
 
-    private static boolean changesMany(PlannedStatement planned) {
+    private static boolean changesManyRows(PlannedStatement planned) {
         Plan source = planned.plan().operators();
         return source != null && source.estimatedRows() > FEW_ROWS;
     }

@@ -114,6 +114,8 @@ final class DataMigrationWorkload implements MigrationSchedule.Workload {
             "INSERT INTO facts (id, value) SELECT user_id, sum(amount) FROM orders GROUP BY user_id",
             "INSERT INTO drafts (id, body) SELECT id + 10000 * $v, body FROM notes | DELETE FROM notes WHERE id > 11",
             "INSERT INTO notes (id, body) SELECT -id, name FROM users ON CONFLICT (id) DO UPDATE SET body = 'again'",
+            "INSERT INTO notes (id, body) SELECT id, name FROM users ON CONFLICT (id) DO UPDATE SET body = excluded.body",
+            "INSERT INTO notes (id, body) VALUES (10, 'm'), (11, 'm') ON CONFLICT (id) DO UPDATE SET body = 'seed'",
             "CREATE TABLE names$v (id int PRIMARY KEY, name text) | INSERT INTO names$v SELECT id, name FROM users",
             "CREATE TABLE sales$v AS SELECT o.id, name, amount FROM orders o LEFT JOIN users u ON u.id = user_id",
             "SAVEPOINT s | UPDATE notes SET body = 'undone' | DELETE FROM orders | ROLLBACK TO s",
@@ -359,6 +361,10 @@ final class DataMigrationWorkload implements MigrationSchedule.Workload {
 
     private String write(int owner) {
         int value = ++lastValue;
+        if (backfills && random.nextInt(4) == 0) { // An ORM can save a row without changing it.
+            return "UPDATE " + pick("notes SET body = body", "notes SET id = id", "orders SET amount = amount")
+                    + " WHERE id = 1" + owner;
+        }
         if (isPartitioned() && random.nextInt(8) == 0) {
             return "UPDATE notes SET id = " + value + owner + " WHERE id = 1" + owner;
         }

@@ -263,9 +263,8 @@ class OnlineDmlResumeTest {
                 "CREATE FUNCTION f() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN NEW.id = 999; RETURN NEW; END'",
                 "CREATE TRIGGER f BEFORE UPDATE ON t FOR EACH ROW WHEN (OLD.id = 4) EXECUTE FUNCTION f()",
                 COUNTED + SLOWLY);
-        node.pass(500);
-        node.run("ALTER JOB t PAUSE");
         node.expect("error 0A000", "ALTER JOB t WAIT");
+        assertEquals(List.of(), catalog(node).shadows());
     }
 
     @Test

@@ -360,6 +360,12 @@ public final class RowLayout implements RowReader {
         return stored < 0 ? 0 : format(row).inlineBytes(row, stored);
     }
 
+    /** Behaves like {@link #sameValue}, but also compares rows that were written with different schemas. */
+    public boolean sameValueAcrossSchemas(byte[] row, byte[] other, int column) {
+        return sameValue(row, other, column)
+                || sameValue(encode(decodeInline(row)), encode(decodeInline(other)), column);
+    }
+
     /** Returns true if two rows certainly have the same value in a column. Reads no large value. */
     public boolean sameValue(byte[] row, byte[] other, int column) {
         int id = schemaId(row);

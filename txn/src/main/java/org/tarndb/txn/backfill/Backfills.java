@@ -1,6 +1,7 @@
 package org.tarndb.txn.backfill;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -248,6 +249,7 @@ public final class Backfills {
                         checks);
             }
         }
+        requireAnyOrder(recorder, actions, checks);
         if (recorder.explains()) {
             return 0;
         }
@@ -388,7 +390,8 @@ public final class Backfills {
             }
             requireUnpartitioned(statement, recorder, key);
             ReferentialAction action = kind == Kind.DELETE ? key.onDelete() : key.onUpdate();
-            if (action == ReferentialAction.NO_ACTION || action == ReferentialAction.RESTRICT) {
+            if (action == ReferentialAction.NO_ACTION
+                    || (action == ReferentialAction.RESTRICT && kind == Kind.DELETE)) {
                 lockSource(statement, recorder, child);
                 checks.add(reference);
             } else if (!canAct(statement.catalog(), reference, kind) || actions.contains(reference)) {
@@ -409,6 +412,35 @@ public final class Backfills {
         }
     }
 
+    /** Rejects foreign keys whose outcome depends on their order, which differs from that of an ordinary statement. */
+    private static void requireAnyOrder(
+            DdlRecorder recorder, List<ForeignKeyReference> actions, List<ForeignKeyReference> checks) {
+        for (ForeignKeyReference action : actions) {
+            Stream.concat(actions.stream(), checks.stream())
+                    .filter(other -> other.key().id() != action.key().id() && affects(action, other))
+                    .findFirst()
+                    .ifPresent(other -> recorder.requireBlocking("The result depends on the order of foreign keys \""
+                            + action.key().name() + "\" and \"" + other.key().name() + "\"."));
+        }
+    }
+
+    /** Returns whether an ON DELETE action can change the outcome of another foreign key by running before it. */
+    private static boolean affects(ForeignKeyReference action, ForeignKeyReference other) {
+        TableDef table = action.table();
+        ForeignKeyDef key = other.key();
+        boolean hasSameTable = other.table().id() == table.id();
+        if (key.onDelete() == ReferentialAction.NO_ACTION) {
+            return false; // It is always checked last.
+        }
+        if (action.key().onDelete() == ReferentialAction.CASCADE) {
+            return hasSameTable && key.onDelete() == ReferentialAction.RESTRICT;
+        }
+        List<Integer> nulled = action.key().assignedOnDelete();
+        return (hasSameTable && !Collections.disjoint(nulled, key.columns()))
+                || (key.referencedTableId() == table.id()
+                        && !Collections.disjoint(nulled, table.referencedColumns(key)));
+    }
+
     private static void requireUnpartitioned(RunningStatement statement, DdlRecorder recorder, ForeignKeyDef key) {
         if (statement.catalog().requireTable(key.referencedTableId()).isPartitioned()) {
             recorder.requireBlocking("A backfill cannot check foreign key \"" + key.name()
@@ -423,13 +455,17 @@ public final class Backfills {
         TriggerDef.Event event =
                 action == ReferentialAction.CASCADE ? TriggerDef.Event.DELETE : TriggerDef.Event.UPDATE;
         return kind == Kind.DELETE
-                && child.triggers().stream()
+                && catalog.withAncestors(child).stream()
+                        .flatMap(level -> level.triggers().stream())
                         .noneMatch(trigger -> trigger.events().contains(event))
                 && (action == ReferentialAction.CASCADE
                         || (action == ReferentialAction.SET_NULL
                                 && !assignsPartitionKey(
                                         catalog, child, reference.key().assignedOnDelete())
                                 && child.rowChecks().isEmpty()
+                                && reference.key().assignedOnDelete().stream()
+                                        .allMatch(ordinal ->
+                                                child.columns().get(ordinal).domain() == null)
                                 && child.filledIndexes().isEmpty()
                                 && child.columns().stream().noneMatch(ColumnDef::isGenerated)));
     }

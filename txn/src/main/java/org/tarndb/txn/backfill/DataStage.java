@@ -15,6 +15,8 @@ import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.AccessControl;
+import org.tarndb.storage.catalog.IndexColumn;
+import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.RowConversion;
 import org.tarndb.storage.catalog.TableDef;
@@ -246,7 +248,7 @@ final class DataStage extends Stage {
         tables.put(target.id(), base);
         SortedStore restored = scan == null ? SortedStore.empty() : scan.start(round);
         WriteSet rows = run(round, tables, restored, key -> true, scan);
-        requireSameKeys(rows, key -> base.rows().get(key) != null);
+
         SortedStore changed = rows.changesOf(target.id());
         if (scan != null) {
             scan.end(changed);
@@ -321,27 +323,40 @@ final class DataStage extends Stage {
             bases = bases.withBase(table.getKey(), table.getValue());
         }
         bases = restored.isEmpty() ? bases : bases.with(target.id(), restored);
-        return round.statement()
+        WriteSet rows = round.statement()
                 .transaction()
                 .runInSandbox(inputs.catalogChanges(), bases, target.id(), rowKeys, scan, () -> {
                     lastCounts = statement.body().execute();
                     round.countRows(lastCounts.excessReads());
                 });
-    }
-
-    /** Rejects a trigger that has moved a row, whose new key a repair could not find. */
-    private void requireSameKeys(WriteSet rows, Predicate<byte[]> isKnown) {
-        if (statement.kind() == Kind.UPDATE && !target.triggers().isEmpty()) {
-            for (Cursor<byte[]> row = rows.changesOf(target.id()).cursor(KeyRange.all()); row.next(); ) {
-                if (row.value() == WriteSet.DELETED || !isKnown.test(row.key())) {
-                    throw keyChanged();
-                }
-            }
+        if (statement.updatesOnConflict()) {
+            requireSameKeys(round, data(tables, sources.get(0)), rows.changesOf(target.id()));
         }
+        return rows;
     }
 
-    static BlockingRequiredException keyChanged() {
-        return new BlockingRequiredException("A trigger changes the primary key of a row.");
+    /**
+     * Rejects an upsert that has changed the unit or a unique key of a row. A repair would not find that row, and no
+     * stage checks the foreign keys that reference the target of an INSERT.
+     */
+    private void requireSameKeys(Round round, TableVersion base, SortedStore changed) {
+        List<Integer> unique = target.indexes().stream()
+                .filter(IndexDef::unique)
+                .flatMap(index -> index.columns().stream())
+                .map(IndexColumn::ordinal)
+                .filter(ordinal -> ordinal != IndexColumn.EXPRESSION)
+                .toList();
+        if (target.indexes().stream().noneMatch(IndexDef::unique)) {
+            return; // The sandbox protects the primary key.
+        }
+        round.runUncounted(() -> round.forEach(changed, (key, row) -> {
+            byte[] old = base.rows().get(key);
+            if (old != null
+                    && !(unique.stream().allMatch(ordinal -> target.layout().sameValueAcrossSchemas(old, row, ordinal))
+                            && Arrays.equals(unitOf(base, old), unitOf(base, row)))) {
+                throw new BlockingRequiredException("Its ON CONFLICT clause changes a key.");
+            }
+        }));
     }
 
     @Override
@@ -458,8 +473,10 @@ final class DataStage extends Stage {
             }
         };
         Source source = sources.get(position);
+        // A repair copies each changed row of the target over the result, so an upsert must then update it again.
+        boolean isOverwritten = statement.updatesOnConflict() && source.table().id() == target.id();
         round.forEachChange(before, after, change -> {
-            if (!haveSameValues(source.table(), source.reads(), change.before(), change.after())) {
+            if (isOverwritten || !haveSameValues(source.table(), source.reads(), change.before(), change.after())) {
                 add.accept(before, change.before());
                 add.accept(after, change.after());
             }
@@ -624,7 +641,7 @@ final class DataStage extends Stage {
             Map<Long, TableVersion> slices = slices(units);
             TableVersion slice = data(slices, sources.get(0));
             WriteSet changed = run(round, slices, SortedStore.empty(), key -> inserts || units.contains(key), null);
-            requireSameKeys(changed, units::contains);
+
             round.forEach(changed.changesOf(target.id()), (key, row) -> {
                 if (!inserts) {
                     rows.put(key, row == WriteSet.DELETED ? null : Round.attach(target, slice, row));

@@ -17,6 +17,7 @@ import org.tarndb.storage.catalog.TableDef;
  *     its parent.
  * @param assigned the ordinals of the columns that the statement may write
  * @param stable for INSERT, the ordinals of the columns whose values are not generated
+ * @param updatesOnConflict whether the statement is an INSERT that can also update existing rows
  * @param isOneScan whether the statement reads only its target, in one scan that obeys a
  *     {@link org.tarndb.txn.statement.ScanGate}
  * @param isDeterministic whether the same inputs always yield the same rows and row keys
@@ -28,6 +29,7 @@ public record DataStatement(
         List<Source> sources,
         IntPredicate assigned,
         IntPredicate stable,
+        boolean updatesOnConflict,
         boolean isOneScan,
         boolean isDeterministic,
         boolean isPruned,

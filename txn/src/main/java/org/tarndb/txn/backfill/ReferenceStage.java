@@ -1,6 +1,7 @@
 package org.tarndb.txn.backfill;
 
 import java.util.Arrays;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.ForeignKeyReference;
@@ -31,6 +32,8 @@ final class ReferenceStage extends Stage {
     private @Nullable TableVersion lastParents;
     /** The referenced table before the cause. */
     private @Nullable TableVersion lastOriginal;
+    /** The referencing table before the cause. */
+    private @Nullable TableVersion lastOriginalChildren;
 
     private @Nullable TableVersion result;
 
@@ -121,17 +124,27 @@ final class ReferenceStage extends Stage {
             });
         }
         TableVersion original = before(key.referencedTableId(), parents);
+        TableVersion originalChildren = before(child.id(), children);
         if (cause != null && lastOriginal != null) {
-            // A writer may have added the parent of an orphan, which the statement then removes.
+            // A row is exempt if it was an orphan before the cause, which a write to either table can change.
             TableVersion oldOriginal = lastOriginal;
             round.forEachChange(oldOriginal, original, change -> {
+                byte[] removed = references.keyOf(oldOriginal, change.before());
                 byte[] added = references.keyOf(original, change.after());
-                if (added != null
-                        && !Arrays.equals(added, references.keyOf(oldOriginal, change.before()))
-                        && !references.exists(parents, added)) {
-                    enforceKey(round, children, parents, added, rows);
+                for (byte[] changed : Arrays.asList(removed, added)) {
+                    if (changed != null && !Arrays.equals(removed, added) && !references.exists(parents, changed)) {
+                        enforceKey(round, children, parents, changed, rows);
+                    }
                 }
             });
+            if (!key.isValidated() && !performsAction) {
+                round.forEachChange(Objects.requireNonNull(lastOriginalChildren), originalChildren, change -> {
+                    byte[] row = children.rows().get(change.key());
+                    if (row != null) {
+                        enforce(round, children, parents, change.key(), row, false, rows);
+                    }
+                });
+            }
         }
         if (performsAction) {
             SortedStore changed = rows.build();
@@ -141,6 +154,7 @@ final class ReferenceStage extends Stage {
         lastChildren = children;
         lastParents = parents;
         lastOriginal = original;
+        lastOriginalChildren = originalChildren;
     }
 
     /** Returns a table as it was before the cause and the actions that it has triggered. */

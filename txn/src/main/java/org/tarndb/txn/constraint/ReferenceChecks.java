@@ -207,6 +207,9 @@ final class ReferenceChecks {
     }
 
     private boolean isConfirmed(RowLookup rows, FoundRow found) {
+        if (statement.changes().writeSet().hasOwnBase(rows.table().id())) {
+            return true; // The row is the result of a backfill, and no other commit can change it.
+        }
         TableVersion table = statement.confirmed().table(rows.table().id());
         return table != null && rows.table().layout().sameVersion(table.rows().get(found.key()), found.row());
     }

@@ -78,7 +78,7 @@ public final class StatementTriggers {
         return operation;
     }
 
-    /** Tests a trigger's UPDATE OF list. A generated column counts if its inputs do, or if a BEFORE trigger can change them. */
+    /** Tests UPDATE OF. A generated column counts if its inputs do, or if a BEFORE trigger can change them. */
     public static boolean isAffected(TriggerDef trigger, SchemaObject relation, Event event, Set<Integer> assigned) {
         return event != Event.UPDATE
                 || trigger.columns().isEmpty()

@@ -129,7 +129,7 @@ public final class TableLinks {
     private final Map<Integer, List<Column>> outerRows = new HashMap<>();
     private final List<Column> output;
     private @Nullable String blockingReason;
-    private boolean isOrdered;
+    private final boolean isOrdered;
     private boolean hasOrderDependentCall;
     private boolean isDistinct;
     /** Whether the query has only filtered and projected one table so far, and its filters are all known. */
@@ -138,20 +138,23 @@ public final class TableLinks {
     TableLinks(QueryCompilation compilation, @Nullable RelNode query) {
         this.compilation = compilation;
         RelNode rel = query;
-        List<Project> projections = new ArrayList<>();
+        List<RelNode> above = new ArrayList<>();
         for (; rel instanceof Project || (rel instanceof Sort sort && !limits(sort)); rel = rel.getInput(0)) {
-            if (rel instanceof Project project) {
-                projections.add(0, project);
-            }
-            isOrdered |= rel instanceof Sort;
+            above.add(0, rel);
         }
+        isOrdered = isOrdered(query);
         isDistinct = rel instanceof Aggregate groups && groups.getAggCallList().isEmpty();
         List<Column> columns =
                 rel == null ? List.of() : isDistinct ? distinct((Aggregate) rel, visit(rel.getInput(0))) : visit(rel);
-        for (Project project : projections) {
-            // An expression over distinct rows can have duplicates again.
-            isDistinct &= Rexes.toExpr(project.getProjects()).containsAll(Rels.columns(project.getInput()));
-            columns = project(project, columns);
+        for (RelNode step : above) {
+            if (step instanceof Project project) {
+                // An expression over distinct rows can have duplicates again.
+                isDistinct &= Rexes.toExpr(project.getProjects()).containsAll(Rels.columns(project.getInput()));
+                columns = project(project, columns);
+            } else {
+                ((Sort) step)
+                        .getCollation().getKeys().stream().map(columns::get).forEach(TableLinks::markInputs);
+            }
         }
         columns.forEach(TableLinks::markInputs);
         this.output = columns;
@@ -175,9 +178,17 @@ public final class TableLinks {
         return blockingReason;
     }
 
-    /** Returns whether the query ends in ORDER BY. */
+    /** Returns whether the query returns its rows in the order of an ORDER BY clause. */
     public boolean isOrdered() {
         return isOrdered;
+    }
+
+    private boolean isOrdered(@Nullable RelNode rel) {
+        if (rel instanceof Project || rel instanceof Filter) {
+            return isOrdered(rel.getInput(0));
+        }
+        CommonTableDefinition common = rel == null ? null : compilation.commonTableOf(rel);
+        return common != null ? isOrdered(common.rel()) : rel instanceof Sort sort && !limits(sort);
     }
 
     /** Returns whether a built-in function, such as {@code nextval}, depends on the order of its calls. */
@@ -449,12 +460,14 @@ public final class TableLinks {
     }
 
     private List<Column> aggregate(Aggregate groups, List<Column> input) {
-        List<Column> columns = new ArrayList<>(distinct(groups, input));
-        UnaryOperator<Column> members = members(columns);
+        List<Column> keys = distinct(groups, input);
+        List<Column> columns = new ArrayList<>(keys);
         input.forEach(this::consume); // The analyzer projects only the keys and the arguments.
         for (AggregateCall call : OpaqueAggregate.calls(groups)) {
             boolean picksValue = isUnfiltered(call, AggregateFunction.MIN) || isUnfiltered(call, AggregateFunction.MAX);
-            columns.add(picksValue ? members.apply(input.get(call.arguments().get(0))) : Column.OPAQUE);
+            // Each call picks its own row of the group.
+            columns.add(
+                    picksValue ? members(keys).apply(input.get(call.arguments().get(0))) : Column.OPAQUE);
         }
         return columns;
     }
@@ -473,7 +486,7 @@ public final class TableLinks {
 
     /**
      * Returns a function that moves a column to a second view of its reference. A condition on such a column selects a
-     * member of a group, whose keys then select the rest of the group.
+     * member of a group, whose keys then select the rest of the group. All columns of a view must come from one row.
      */
     private UnaryOperator<Column> members(List<Column> keys) {
         Map<Reference, Reference> views = new HashMap<>();

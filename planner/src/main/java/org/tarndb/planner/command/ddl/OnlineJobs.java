@@ -32,6 +32,7 @@ final class OnlineJobs {
      * @throws TarnException ACTIVE_TRANSACTION inside a transaction; READ_ONLY_TRANSACTION in a read-only session
      */
     static void requireNoTransaction(SessionControl session, String statement) {
+        session.confirmLeader();
         session.requireWritable(statement);
         requireNoBlock(session, statement);
     }

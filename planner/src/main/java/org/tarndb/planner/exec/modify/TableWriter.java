@@ -99,7 +99,6 @@ public final class TableWriter {
     /** Fires the BEFORE STATEMENT triggers, even for the kinds of change that will affect no row. */
     private static Map<Action.Kind, StatementTriggers.Operation> beginTriggers(
             TableModify plan, SchemaObject relation, RowWriter rows) {
-
         Map<Action.Kind, StatementTriggers.Operation> started = new EnumMap<>(Action.Kind.class);
         plan.assignedOrdinals()
                 .forEach((kind, columns) -> started.put(

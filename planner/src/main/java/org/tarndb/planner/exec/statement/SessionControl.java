@@ -128,6 +128,13 @@ public interface SessionControl {
         }
     }
 
+    /** Waits until a leader knows whether it was replaced. A command without effect has no commit to detect that. */
+    default void confirmLeader() {
+        if (database().isLeader()) {
+            database().awaitCurrent(cancellation());
+        }
+    }
+
     /** Returns whether the open transaction has uncommitted changes. */
     boolean hasChanges();
 
