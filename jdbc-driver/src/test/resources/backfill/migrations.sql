@@ -658,3 +658,15 @@ CREATE INDEX ON tags (owner)
 -- during: UPDATE c SET p = 5
 CREATE TABLE unrelated (); UPDATE c SET p = 0
 CREATE INDEX ON tags (owner)
+
+-- keep the first of the conflicting rows in an order
+CREATE TABLE best (user_id int PRIMARY KEY, id int)
+INSERT INTO best SELECT coalesce(user_id, 0), id FROM orders ORDER BY total DESC, id ON CONFLICT DO NOTHING
+
+-- fill a key that is referenced with RESTRICT, and then another column
+-- before: ALTER TABLE tags ADD code int UNIQUE; CREATE TABLE c (code int REFERENCES tags (code) ON UPDATE RESTRICT)
+-- before: CREATE FUNCTION f() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN NEW.owner = 1; RETURN NEW; END'
+-- before: CREATE TRIGGER touch BEFORE UPDATE ON tags FOR EACH ROW EXECUTE FUNCTION f()
+UPDATE tags SET code = id
+ALTER TABLE tags ADD extra int
+UPDATE tags SET extra = id

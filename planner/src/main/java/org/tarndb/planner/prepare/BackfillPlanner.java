@@ -326,7 +326,7 @@ public final class BackfillPlanner {
                 .distinct()
                 .sorted(Comparator.comparingLong(origins -> -sharedRows.applyAsLong(origins.get(0).table)))
                 .toList();
-        boolean dependsOnOrder = links.isOrdered() && (plan.onConflict() != null || links.hasOrderDependentCall());
+        boolean dependsOnOrder = links.isOrdered() && links.hasOrderDependentCall();
         for (List<Reference> origins : candidates) {
             List<Integer> unit = unitOf(origins);
             if (!unit.isEmpty() && !dependsOnOrder && !hasInsertTrigger()) {
@@ -435,6 +435,7 @@ public final class BackfillPlanner {
                                                                 .get(0)
                                                                 .expr()))));
         boolean skipsDuplicates = plan.onConflict() != null
+                && !links.isOrdered()
                 && plan.onConflict().updateMode() == null
                 && !target.indexes().stream().anyMatch(index -> index.shape().predicate() != null)
                 && !conflictKeys().isEmpty()

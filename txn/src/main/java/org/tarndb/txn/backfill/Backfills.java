@@ -249,7 +249,7 @@ public final class Backfills {
                         checks);
             }
         }
-        requireAnyOrder(recorder, actions, checks);
+        requireOrderIndependence(recorder, actions, checks);
         if (recorder.explains()) {
             return 0;
         }
@@ -390,8 +390,7 @@ public final class Backfills {
             }
             requireUnpartitioned(statement, recorder, key);
             ReferentialAction action = kind == Kind.DELETE ? key.onDelete() : key.onUpdate();
-            if (action == ReferentialAction.NO_ACTION
-                    || (action == ReferentialAction.RESTRICT && kind == Kind.DELETE)) {
+            if (action == ReferentialAction.NO_ACTION || action == ReferentialAction.RESTRICT) {
                 lockSource(statement, recorder, child);
                 checks.add(reference);
             } else if (!canAct(statement.catalog(), reference, kind) || actions.contains(reference)) {
@@ -413,7 +412,7 @@ public final class Backfills {
     }
 
     /** Rejects foreign keys whose outcome depends on their order, which differs from that of an ordinary statement. */
-    private static void requireAnyOrder(
+    private static void requireOrderIndependence(
             DdlRecorder recorder, List<ForeignKeyReference> actions, List<ForeignKeyReference> checks) {
         for (ForeignKeyReference action : actions) {
             Stream.concat(actions.stream(), checks.stream())

@@ -248,7 +248,6 @@ final class DataStage extends Stage {
         tables.put(target.id(), base);
         SortedStore restored = scan == null ? SortedStore.empty() : scan.start(round);
         WriteSet rows = run(round, tables, restored, key -> true, scan);
-
         SortedStore changed = rows.changesOf(target.id());
         if (scan != null) {
             scan.end(changed);
@@ -340,21 +339,22 @@ final class DataStage extends Stage {
      * stage checks the foreign keys that reference the target of an INSERT.
      */
     private void requireSameKeys(Round round, TableVersion base, SortedStore changed) {
+        if (target.indexes().stream().noneMatch(IndexDef::unique)) {
+            return; // The sandbox protects the primary key.
+        }
         List<Integer> unique = target.indexes().stream()
                 .filter(IndexDef::unique)
                 .flatMap(index -> index.columns().stream())
                 .map(IndexColumn::ordinal)
                 .filter(ordinal -> ordinal != IndexColumn.EXPRESSION)
                 .toList();
-        if (target.indexes().stream().noneMatch(IndexDef::unique)) {
-            return; // The sandbox protects the primary key.
-        }
         round.runUncounted(() -> round.forEach(changed, (key, row) -> {
             byte[] old = base.rows().get(key);
             if (old != null
                     && !(unique.stream().allMatch(ordinal -> target.layout().sameValueAcrossSchemas(old, row, ordinal))
                             && Arrays.equals(unitOf(base, old), unitOf(base, row)))) {
-                throw new BlockingRequiredException("Its ON CONFLICT clause changes a key.");
+                throw new BlockingRequiredException(
+                        "A trigger or generated column changes a key of a conflicting row.");
             }
         }));
     }
@@ -641,7 +641,6 @@ final class DataStage extends Stage {
             Map<Long, TableVersion> slices = slices(units);
             TableVersion slice = data(slices, sources.get(0));
             WriteSet changed = run(round, slices, SortedStore.empty(), key -> inserts || units.contains(key), null);
-
             round.forEach(changed.changesOf(target.id()), (key, row) -> {
                 if (!inserts) {
                     rows.put(key, row == WriteSet.DELETED ? null : Round.attach(target, slice, row));

@@ -181,7 +181,6 @@ final class ResumableScan implements ScanGate {
             KeyRange unsaved = new KeyRange(saved == null ? null : saved.cursor(), false, null, true);
             for (Cursor<byte[]> row = changes.uncachedCursor(unsaved); row.next(); ) {
                 byte[] value = row.value();
-
                 done[0]++;
                 out.put(row.key(), input.largeValues().attach(table, value, ordinal -> true));
             }

@@ -166,7 +166,7 @@ final class BackupRepository implements AutoCloseable {
 
     /**
      * Admits only the cluster with the highest base epoch, because a recovered cluster has the database ID of the old
-     * one. Of two recoveries with the same epoch, the first to write is admitted.
+     * one. Of two recoveries with the same epoch, only one keeps access.
      */
     private void fence(@Nullable LogPosition position) {
         String epoch = String.format(Locale.ROOT, "%019d-", position == null ? 0 : position.baseEpoch());

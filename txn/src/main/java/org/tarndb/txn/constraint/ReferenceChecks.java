@@ -7,7 +7,6 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.version.DatabaseVersion;
-import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.constraint.RowLookup.FoundRow;
 import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.lock.LockKey;
@@ -207,10 +206,8 @@ final class ReferenceChecks {
     }
 
     private boolean isConfirmed(RowLookup rows, FoundRow found) {
-        if (statement.changes().writeSet().hasOwnBase(rows.table().id())) {
-            return true; // The row is the result of a backfill, and no other commit can change it.
-        }
-        TableVersion table = statement.confirmed().table(rows.table().id());
-        return table != null && rows.table().layout().sameVersion(table.rows().get(found.key()), found.row());
+        return rows.table()
+                .layout()
+                .sameVersion(statement.rowIn(statement.confirmed(), rows.table(), found.key()), found.row());
     }
 }

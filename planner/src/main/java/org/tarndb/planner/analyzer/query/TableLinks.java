@@ -142,7 +142,7 @@ public final class TableLinks {
         for (; rel instanceof Project || (rel instanceof Sort sort && !limits(sort)); rel = rel.getInput(0)) {
             above.add(0, rel);
         }
-        isOrdered = isOrdered(query);
+        isOrdered = endsInSort(query);
         isDistinct = rel instanceof Aggregate groups && groups.getAggCallList().isEmpty();
         List<Column> columns =
                 rel == null ? List.of() : isDistinct ? distinct((Aggregate) rel, visit(rel.getInput(0))) : visit(rel);
@@ -183,12 +183,12 @@ public final class TableLinks {
         return isOrdered;
     }
 
-    private boolean isOrdered(@Nullable RelNode rel) {
+    private boolean endsInSort(@Nullable RelNode rel) {
         if (rel instanceof Project || rel instanceof Filter) {
-            return isOrdered(rel.getInput(0));
+            return endsInSort(rel.getInput(0));
         }
         CommonTableDefinition common = rel == null ? null : compilation.commonTableOf(rel);
-        return common != null ? isOrdered(common.rel()) : rel instanceof Sort sort && !limits(sort);
+        return common != null ? endsInSort(common.rel()) : rel instanceof Sort sort && !limits(sort);
     }
 
     /** Returns whether a built-in function, such as {@code nextval}, depends on the order of its calls. */
