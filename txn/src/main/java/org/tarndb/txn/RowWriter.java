@@ -21,7 +21,6 @@ import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.IndexEvaluator;
 import org.tarndb.storage.catalog.JobDef;
 import org.tarndb.storage.catalog.Partitions;
-import org.tarndb.storage.catalog.ReferentialAction;
 import org.tarndb.storage.catalog.RowConversion;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TypeDef;
@@ -40,7 +39,6 @@ import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.activity.Counter;
 import org.tarndb.txn.commit.ConcurrentRegistrations;
 import org.tarndb.txn.constraint.ForeignKeyEnforcer;
-import org.tarndb.txn.ddl.BlockingRequiredException;
 import org.tarndb.txn.index.DuplicateKeys;
 import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.lock.LockKey;
@@ -51,6 +49,7 @@ import org.tarndb.txn.statement.KeyMoves;
 import org.tarndb.txn.statement.RowCheck;
 import org.tarndb.txn.statement.RowTracker;
 import org.tarndb.txn.statement.RunningStatement;
+import org.tarndb.txn.statement.SandboxUpdateCheck;
 import org.tarndb.txn.statement.StatementValues;
 import org.tarndb.txn.statement.TransactionState;
 import org.tarndb.txn.trigger.DeferredTriggers;
@@ -95,8 +94,6 @@ public final class RowWriter {
     private RowCheck rowCheck = RowCheck.NONE;
     /** The table that {@link #rowCheck} was compiled for. */
     private @Nullable TableDef checkedTable;
-    /** The columns of a stage's target that are referenced with ON UPDATE RESTRICT, or null until they are needed. */
-    private @Nullable List<Integer> restrictedOrdinals;
 
     /** Reinsertion is postponed until all old keys are removed, so that rows can swap primary keys. */
     private @Nullable SpillQueue<TableDef> movedRows;
@@ -446,7 +443,12 @@ public final class RowWriter {
         byte[] newKey =
                 keepsPrimaryKey(table, oldRow, keyed) ? key : table.keyCodec().keyOf(table.layout(), keyed);
         if (transaction.isInSandbox()) {
-            requireRepairable(table, Arrays.equals(key, newKey), oldRow, newRow);
+            SandboxUpdateCheck.check(
+                    statement,
+                    table,
+                    oldRow,
+                    newRow,
+                    Arrays.equals(key, newKey) && isInBounds(table, ordinal -> read(table, newRow, ordinal)));
         }
         check(table, newKey, newRow);
         byte[] filled = fillIndexes(table, newRow, oldRow, false);
@@ -690,26 +692,6 @@ public final class RowWriter {
         }
         if (table.partitionBound() != null) {
             requireInBounds(table, row);
-        }
-    }
-
-    /** Checks an update by a stage, whose repair looks for the result under the same key in the same table. */
-    private void requireRepairable(TableDef table, boolean keepsKey, byte[] oldRow, byte[] newRow) {
-        if (!keepsKey || !isInBounds(table, ordinal -> read(table, newRow, ordinal))) {
-            throw new BlockingRequiredException("It changes the primary key or the partition of a row.");
-        }
-        if (restrictedOrdinals == null) {
-            restrictedOrdinals = statement.catalog().referencesTo(table.id()).stream()
-                    .filter(reference -> reference.key().onUpdate() == ReferentialAction.RESTRICT)
-                    .flatMap(reference -> table.referencedColumns(reference.key()).stream())
-                    .distinct()
-                    .toList();
-        }
-        for (int ordinal : restrictedOrdinals) { // Later stages would accept a key that has moved to another row.
-            if (read(table, oldRow, ordinal) != null
-                    && !table.layout().sameValueAcrossSchemas(oldRow, newRow, ordinal)) {
-                throw new BlockingRequiredException("It changes a key that is referenced with ON UPDATE RESTRICT.");
-            }
         }
     }
 
