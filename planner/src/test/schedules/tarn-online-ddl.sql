@@ -692,3 +692,26 @@ m: CREATE TABLE t (n int, id int GENERATED ALWAYS AS (n * 2) STORED PRIMARY KEY)
 --> m: 2
 m: UPDATE t SET n = -n ONLINE
 --> m: error 0A000
+
+-- A rewrite of the referenced table must satisfy a foreign key that has been added before its commit.
+a: CREATE TABLE p (id int PRIMARY KEY); INSERT INTO p VALUES (1); CREATE TABLE t (p int); INSERT INTO t VALUES (1)
+--> a: 1
+a: BEGIN; ALTER TABLE p ALTER id TYPE int USING id + 1000
+b: ALTER TABLE t ADD FOREIGN KEY (p) REFERENCES p ONLINE
+a: COMMIT
+--> a: error 23503
+
+-- TRUNCATE does not cascade along the foreign key of a job that may still fail.
+a: CREATE TABLE p (id int PRIMARY KEY); INSERT INTO p VALUES (1); CREATE TABLE t (p int); INSERT INTO t VALUES (1), (1)
+--> a: 2
+b: ALTER TABLE t ADD FOREIGN KEY (p) REFERENCES p, ADD CHECK (p > 0) ONLINE NOWAIT WITH (max_rows_per_second = 1); ALTER JOB t PAUSE
+a: TRUNCATE p CASCADE
+--> a: error 0A000
+b: ALTER JOB t CANCEL
+
+-- A writer can defer a foreign key while a migration replaces it.
+m: CREATE TABLE p (id int PRIMARY KEY); CREATE TABLE t (p int CONSTRAINT k REFERENCES p DEFERRABLE)
+m: SET online_ddl = require; BEGIN; ALTER TABLE t DROP CONSTRAINT k, ADD CONSTRAINT k FOREIGN KEY (p) REFERENCES p ON DELETE SET NULL DEFERRABLE
+w: BEGIN; SET CONSTRAINTS k DEFERRED; INSERT INTO t VALUES (1); INSERT INTO p VALUES (1); COMMIT
+m: COMMIT; TABLE t
+--> m: [[1]]

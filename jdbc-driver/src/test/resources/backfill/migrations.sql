@@ -670,3 +670,21 @@ INSERT INTO best SELECT coalesce(user_id, 0), id FROM orders ORDER BY total DESC
 UPDATE tags SET code = id
 ALTER TABLE tags ADD extra int
 UPDATE tags SET extra = id
+
+-- repair the rows that a new index would reject
+-- before: CREATE TABLE c (id int PRIMARY KEY, s text); INSERT INTO c VALUES (1, 'bad'), (2, '2')
+CREATE TABLE unrelated (); UPDATE c SET s = NULL WHERE s = 'bad'
+CREATE INDEX ON c ((s::int))
+
+-- delete a writer's row that a new index would reject
+-- before: CREATE TABLE c (a int, b int); INSERT INTO c VALUES (1, 2)
+-- during: INSERT INTO c VALUES (9, 3)
+CREATE TABLE unrelated (); DELETE FROM c WHERE a > b
+ALTER TABLE c ADD EXCLUDE USING gist (int4range(a, b) WITH &&)
+
+-- validate a foreign key on a new column whose default has lost its referenced row
+-- error: 23503
+-- before: CREATE TABLE p (id int PRIMARY KEY); INSERT INTO p VALUES (5)
+-- during: DELETE FROM p
+ALTER TABLE tags ADD p int DEFAULT 5, ADD CONSTRAINT k FOREIGN KEY (p) REFERENCES p NOT VALID
+ALTER TABLE tags VALIDATE CONSTRAINT k

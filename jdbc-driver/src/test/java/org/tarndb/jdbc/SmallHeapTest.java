@@ -97,6 +97,30 @@ class SmallHeapTest {
 
     @Test
     @Tag("slow")
+    void backfillsOfFewLargeRowsNeverExhaustHeap(@TempDir Path directory) throws Exception {
+        runChild(LargeBackfills.class, "-XX:+ExitOnOutOfMemoryError", directory);
+    }
+
+    /** A program that migrates a few hundred rows whose large values exceed its heap. */
+    static final class LargeBackfills {
+        public static void main(String[] args) throws Exception {
+            try (Connection connection = DriverManager.getConnection(args[0]);
+                    Statement statement = connection.createStatement()) {
+                statement.execute("CREATE TABLE t (id int PRIMARY KEY, v text)");
+                for (int i = 0; i < 500; i++) {
+                    statement.execute("INSERT INTO t VALUES (" + i + ", repeat('x', 150000))");
+                }
+                statement.execute("SET online_ddl = require");
+                statement.execute("BEGIN; ALTER TABLE t ADD a int; UPDATE t SET a = 1; CREATE INDEX ON t (a); COMMIT");
+                statement.execute("BEGIN; ALTER TABLE t ADD b int; UPDATE t SET v = v || 'y'; COMMIT");
+                assertEquals(List.of(500L), column(connection, "SELECT sum(a) FROM t WHERE length(v) = 150001"));
+            }
+            System.out.println("done");
+        }
+    }
+
+    @Test
+    @Tag("slow")
     void largeDocumentsNeverExhaustHeap(@TempDir Path directory) throws Exception {
         runChild(LargeDocuments.class, "-XX:+ExitOnOutOfMemoryError", directory);
     }

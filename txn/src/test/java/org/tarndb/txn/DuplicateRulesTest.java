@@ -78,6 +78,19 @@ class DuplicateRulesTest {
         }
     }
 
+    /** A row that is updated during each step would otherwise restart the build forever. */
+    @Test
+    void d2UpdateThatKeepsKeyIsNoRepair() {
+        try (BuildFixture fixture = new BuildFixture(1, 1, 2, 1)) {
+            fixture.start(true);
+            fixture.runSteps(1);
+            Writer writer = fixture.writer().update(1, 1L).prepare();
+            fixture.step(DUPLICATE);
+            writer.confirm();
+            fixture.finishWithDuplicate(1);
+        }
+    }
+
     @Test
     void d2DuplicateDeletedInTimeIsIgnored() {
         try (BuildFixture fixture = new BuildFixture(1, 1, 2, 2)) {

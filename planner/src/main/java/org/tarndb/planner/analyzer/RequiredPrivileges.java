@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.function.SessionServices;
@@ -43,6 +44,16 @@ public record RequiredPrivileges(
             boolean isNamed,
             List<ResultColumn> columns,
             @Nullable List<PolicyDef> policies) {
+
+        /** Returns the object and the columns that the SQL uses, except for system columns. */
+        public Stream<ObjectAddress> addresses() {
+            return Stream.concat(
+                    Stream.of(ObjectAddress.of(object)),
+                    columnNames().stream()
+                            .map(object::ordinalOf)
+                            .filter(ordinal -> ordinal >= 0)
+                            .map(ordinal -> ObjectAddress.column(object, ordinal)));
+        }
 
         private List<String> columnNames() {
             return columns.stream()

@@ -413,9 +413,9 @@ final class SessionBackfills {
     /** Runs the statement of a job as a stage, whatever the size of its table, and cuts over. */
     void runJob(StatementJob job, OnlineDmlPlan plan, DefaultPreparedSql prepared, StatementContext context) {
         if (plan.dml().table().id() != job.tableId()
-                || !StatementJobs.namedIds(prepared).containsAll(job.request().namedIds())) {
+                || !StatementJobs.namedObjects(prepared).equals(job.request().named())) {
             throw new TarnException(
-                    ErrorCode.UNDEFINED_TABLE, "a name in the job's statement now refers to another table");
+                    ErrorCode.UNDEFINED_TABLE, "a name in the job's statement now refers to another table or column");
         }
         context.setStatementTime(DateTimes.toInstant(job.request().nowMicros()));
         try {

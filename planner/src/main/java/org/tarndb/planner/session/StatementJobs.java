@@ -12,6 +12,7 @@ import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.command.ddl.OnlineDmlPlan;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.prepare.ParsedStatement;
+import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.StatementJobDef.Argument;
 import org.tarndb.storage.catalog.StatementJobDef.Request;
 import org.tarndb.storage.error.Cancellation;
@@ -66,14 +67,14 @@ final class StatementJobs {
                 DateTimes.toMicros(context.statementTime()),
                 indexName != null,
                 Objects.requireNonNullElse(indexName, ""),
-                namedIds(prepared));
+                namedObjects(prepared));
     }
 
-    /** Returns the IDs of the relations that a statement names. */
-    static List<Long> namedIds(DefaultPreparedSql prepared) {
+    /** Returns the relations and columns to which the names in a statement refer. */
+    static List<ObjectAddress> namedObjects(DefaultPreparedSql prepared) {
         return prepared.privileges().requirements().stream()
                 .filter(Requirement::isNamed)
-                .map(required -> required.object().id())
+                .flatMap(Requirement::addresses)
                 .distinct()
                 .toList();
     }

@@ -1,6 +1,7 @@
 package org.tarndb.planner.session;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
@@ -17,6 +18,7 @@ import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.env.SimulatedFileSystem;
 import org.tarndb.storage.env.SimulatedFileSystem.Fault;
 import org.tarndb.storage.env.SimulatedFileSystem.Operation;
+import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.testkit.Actor;
 import org.tarndb.storage.testkit.Call;
 import org.tarndb.storage.testkit.Sweep;
@@ -123,6 +125,19 @@ class OnlineDmlResumeTest {
         node.run("INSERT INTO t VALUES (3, 20)");
         assertEquals(50 - done + 2, finish(node));
         node.expect("[[1, 48], [11, 1], [21, 1]]", "SELECT n, count(*) FROM t GROUP BY n ORDER BY n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"RENAME id TO other", "DROP id", "ADD n int DEFAULT 2"})
+    void failsIfNameRefersToAnotherColumn(String change) {
+        Node node = restartDuring(
+                create(TABLE + "; CREATE TABLE c AS SELECT 2 AS id"),
+                "DELETE FROM t WHERE id IN (SELECT id + n FROM c)");
+        node.run("ALTER TABLE c " + change, "ALTER JOB t SET (max_rows_per_second = DEFAULT)", "ALTER JOB t RESUME");
+        TarnException error =
+                node.call(() -> assertThrows(TarnException.class, () -> node.client.run("ALTER JOB t WAIT")));
+        assertEquals("42P01", error.code().sqlState());
+        node.expect("[[50]]", "SELECT count(*) FROM t");
     }
 
     @ParameterizedTest

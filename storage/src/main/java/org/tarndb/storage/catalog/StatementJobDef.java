@@ -31,7 +31,7 @@ public record StatementJobDef(
      * @param settings the configuration parameters that differ from their defaults
      * @param nowMicros the value of {@code now()}
      * @param indexName the index that DDL creates, or an empty string
-     * @param namedIds the relations that the statement named when it was sent
+     * @param named the relations and columns that the statement named when it was sent
      */
     public record Request(
             @Stored(1) String sql,
@@ -42,11 +42,11 @@ public record StatementJobDef(
             @Stored(6) long nowMicros,
             @Stored(7) boolean isDdl,
             @Stored(8) String indexName,
-            @Stored(9) List<Long> namedIds) {
+            @Stored(9) List<ObjectAddress> named) {
         public Request {
             arguments = List.copyOf(arguments);
             userIds = List.copyOf(userIds);
-            namedIds = List.copyOf(namedIds);
+            named = List.copyOf(named);
             settings = Collections.unmodifiableSortedMap(new TreeMap<>(settings));
         }
     }

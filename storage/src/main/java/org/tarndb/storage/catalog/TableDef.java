@@ -378,11 +378,7 @@ public final class TableDef implements SchemaObject {
 
     /** Returns the job that has a task. */
     public JobDef jobOfTask(long taskId) {
-        return jobs.stream()
-                .filter(job ->
-                        job.tasks().stream().anyMatch(task -> task.index().id() == taskId))
-                .findFirst()
-                .orElseThrow();
+        return Objects.requireNonNull(jobOfPart(taskId));
     }
 
     /** Returns the conversion whose {@linkplain RowConversion#fill fills} every written row needs, or null. */
@@ -409,12 +405,18 @@ public final class TableDef implements SchemaObject {
 
     /** Returns whether a job, an index or a foreign key exists only for an uncommitted transaction. */
     public boolean isProvisional(long partId) {
+        JobDef job = jobOfPart(partId);
+        return job != null && job.isProvisional();
+    }
+
+    /** Returns the job that has an ID, or for which alone an index or a foreign key exists, or null. */
+    public @Nullable JobDef jobOfPart(long partId) {
         for (JobDef job : jobs) {
-            if (job.isProvisional() && partsOf(job).anyMatch(id -> id == partId)) {
-                return true;
+            if (partsOf(job).anyMatch(id -> id == partId)) {
+                return job;
             }
         }
-        return false;
+        return null;
     }
 
     /** Returns the IDs of a job, its tasks, and the foreign keys and supporting indexes that exist only for it. */

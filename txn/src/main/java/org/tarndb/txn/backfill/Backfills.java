@@ -55,6 +55,9 @@ public final class Backfills {
     /** The number of stages that any memory limit allows. */
     private static final int MIN_STAGE_LIMIT = 32;
 
+    /** The number of rows that take about as long to copy as one large value. */
+    private static final int ROWS_PER_LARGE_VALUE = 32;
+
     /** A round that some stages have completed. */
     private record Completed(Round round, List<DeferredStage> stages) {}
 
@@ -600,8 +603,11 @@ public final class Backfills {
         boolean mayClone = committed != null
                 && sharesRows
                 && transaction.deferred().rewritesOf(table.id()).isEmpty()
-                && stages.stream().mapToLong(Stage::writtenRows).sum()
-                        < committed.rows().size() / 2;
+                && (stages.stream().mapToLong(Stage::writtenRows).sum()
+                                < committed.rows().size() / 2
+                        || committed.largeValues().stores().stream()
+                                .anyMatch(values ->
+                                        values.size() > committed.rows().size() / ROWS_PER_LARGE_VALUE));
         return new StagedTable(
                 transaction.context(),
                 table,

@@ -510,7 +510,9 @@ final class DataStage extends Stage {
                     .skip(inserts ? 1 : 0)
                     .map(source -> source.table().id())
                     .toList();
-            if (!RowConversion.isRowError(e) || Set.copyOf(readIds).size() == readIds.size()) {
+            boolean dependsOnRows =
+                    RowConversion.isRowError(e) || e.code().sqlState().matches("(21|P0)...");
+            if (!dependsOnRows || Set.copyOf(readIds).size() == readIds.size()) {
                 throw e;
             }
             return false;

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.codec.LargeValue;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.store.StoreSpace;
 import org.tarndb.storage.tree.Cursor;
@@ -180,6 +181,35 @@ final class Round {
     /** Returns a row with all its large values, so that it can be written to another version of its table. */
     static byte @Nullable [] attach(TableDef table, TableVersion data, byte @Nullable [] row) {
         return row == null ? null : data.largeValues().attach(table, row, ordinal -> true);
+    }
+
+    /** Returns a row with the large values that are needed to write it in place of another row. */
+    static byte @Nullable [] attachNew(
+            TableDef table, TableVersion data, byte @Nullable [] row, byte @Nullable [] replaced) {
+        return row == null
+                ? null
+                : data.largeValues().attach(table, row, ordinal -> newValue(table, row, replaced, ordinal) != null);
+    }
+
+    /** Returns the approximate length of the result of {@link #attachNew}, without reading any large value. */
+    static long bytesToWrite(TableDef table, byte @Nullable [] row, byte @Nullable [] replaced) {
+        long bytes = row == null ? 0 : row.length;
+        for (int i = 0;
+                row != null
+                        && LargeValue.isReferencedBy(row)
+                        && i < table.columns().size();
+                i++) {
+            LargeValue value = newValue(table, row, replaced, i);
+            bytes += value == null ? 0 : value.sizeBytes();
+        }
+        return bytes;
+    }
+
+    private static @Nullable LargeValue newValue(TableDef table, byte[] row, byte @Nullable [] replaced, int ordinal) {
+        LargeValue value = table.layout().largeValue(row, ordinal);
+        return value != null && replaced != null && value.equals(table.layout().largeValue(replaced, ordinal))
+                ? null
+                : value;
     }
 
     /** Returns a table without rows. */

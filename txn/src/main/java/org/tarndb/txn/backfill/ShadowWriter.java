@@ -55,7 +55,7 @@ final class ShadowWriter {
         try (Rows rows = open(into, lastKey -> WriteSet.EMPTY)) {
             while (change.next()) {
                 if (!Arrays.equals(change.before(), change.after())) {
-                    byte[] row = Round.attach(into, after, change.after());
+                    byte[] row = Round.attachNew(into, after, change.after(), change.before());
                     rows.put(change.key(), row == null ? WriteSet.DELETED : row);
                 }
             }

@@ -5,12 +5,14 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.RowConversion;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.tree.DiffCursor;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.version.DatabaseVersion;
@@ -34,6 +36,9 @@ final class StagedTable {
     /** The largest difference that the cut-over writes while it holds its locks. */
     private static final int MAX_DIRECT_ROWS = 2048;
 
+    /** The limit for the size of those rows, including their new large values. */
+    private static final long MAX_DIRECT_BYTES = 8 << 20;
+
     /** The share of the memtable that each of those rows needs, which lowers the limit if the memtable is small. */
     private static final int DIRECT_ROW_BYTES = 128;
 
@@ -48,13 +53,15 @@ final class StagedTable {
 
     private TableVersion base = TableVersion.empty();
     private @Nullable TableVersion synced;
-    /** The keys at which the result differs from the base, unless there is a shadow table. */
-    private final Set<byte[]> keys = new TreeSet<>(Arrays::compareUnsigned);
+    /** The keys at which the result differs from the base, with the bytes to write, unless there is a shadow table. */
+    private final Map<byte[], Long> keys = new TreeMap<>(Arrays::compareUnsigned);
+    /** The base with the entries of the new indexes, which must belong to the rows that the write set applies to. */
+    private TableVersion indexedBase = TableVersion.empty();
 
     private @Nullable TableDef shadow;
     private final List<Long> shadowIds = new ArrayList<>();
 
-    /** @param mayClone whether the result shares most of its rows with the committed table */
+    /** @param mayClone whether the result shares most of its rows or large values with the committed table */
     StagedTable(TransactionContext context, TableDef table, Stage last, @Nullable Stage first, boolean mayClone) {
         this.context = context;
         this.table = table;
@@ -73,7 +80,7 @@ final class StagedTable {
         TableVersion result = Objects.requireNonNull(last.result());
         RunningStatement statement = round.statement();
         ShadowWriter writer = new ShadowWriter(statement.transaction(), statement.cancellation(), round::countRow);
-        if (shadow == null && !trackKeys(round, result)) {
+        if (shadow == null && !(trackKeys(round, result) && tryIndexBase(round, result))) {
             keys.clear();
             createShadow(writer);
         }
@@ -89,7 +96,7 @@ final class StagedTable {
         synced = result;
     }
 
-    /** Returns false if there are too many keys. */
+    /** Returns false if the difference is too large for the write set. */
     private boolean trackKeys(Round round, TableVersion result) {
         TableVersion current = first == null ? TableVersion.empty() : first.inputs.readUnstaged(round, table.id());
         TableVersion before = synced;
@@ -101,7 +108,38 @@ final class StagedTable {
                 ? track(round, current, result, current, result)
                 : track(round, before, result, current, result) && track(round, base, current, current, result);
         base = current;
-        return fits;
+        return fits
+                && (table.name().isTemporary()
+                        || keys.values().stream().mapToLong(Long::longValue).sum() <= MAX_DIRECT_BYTES);
+    }
+
+    /** Updates {@link #indexedBase}. Returns false if a new index rejects a row that the migration has replaced. */
+    private boolean tryIndexBase(Round round, TableVersion result) {
+        if (first == null || table.indexes().stream().noneMatch(this::isNew)) {
+            return true;
+        }
+        try {
+            round.runUncounted(() -> {
+                RowChanges undo = new RowChanges(round);
+                for (byte[] key : keys.keySet()) {
+                    undo.put(
+                            key,
+                            Round.attachNew(
+                                    table,
+                                    base,
+                                    base.rows().get(key),
+                                    result.rows().get(key)));
+                }
+                indexedBase = round.apply(
+                        table, round.fork(table, result), WriteSet.EMPTY.with(table.id(), undo.build()), false);
+            });
+            return true;
+        } catch (TarnException e) {
+            if (RowConversion.isRowError(e) || e.code() == ErrorCode.LIMIT_EXCEEDED) {
+                return false;
+            }
+            throw e;
+        }
     }
 
     private boolean track(Round round, TableVersion from, TableVersion to, TableVersion current, TableVersion result) {
@@ -109,9 +147,11 @@ final class StagedTable {
         while (change.next()) {
             round.countRow();
             byte[] key = change.key();
-            if (Arrays.equals(current.rows().get(key), result.rows().get(key))) {
+            byte[] replaced = current.rows().get(key);
+            byte[] row = result.rows().get(key);
+            if (Arrays.equals(replaced, row)) {
                 keys.remove(key);
-            } else if (keys.add(key)
+            } else if (keys.put(key, Round.bytesToWrite(table, row, replaced)) == null
                     && keys.size() > Math.min(MAX_DIRECT_ROWS, context.stores.memtableBytes() / DIRECT_ROW_BYTES)
                     && !table.name().isTemporary()) {
                 return false;
@@ -149,17 +189,14 @@ final class StagedTable {
         }
         if (first == null) {
             changes = changes.withWriteSet(changes.writeSet().truncate(table.id()));
-        } else if (table.indexes().stream().anyMatch(this::isNew)) {
-            // The entries of a new index must belong to the rows that the write set applies to.
-            RowChanges undo = new RowChanges(round);
-            keys.forEach(key -> undo.copy(table, base, key));
-            TableVersion original = round.apply(table, result, WriteSet.EMPTY.with(table.id(), undo.build()), false);
-            changes = withEntries(changes, original, this::isNew);
+        } else {
+            changes = withEntries(changes, indexedBase, this::isNew);
         }
         WriteSet.Editor rows = changes.writeSet().edit(table.id());
-        for (byte[] key : keys) {
-            byte[] row = Round.attach(table, result, result.rows().get(key));
-            rows.put(key, base.rows().get(key), row == null ? WriteSet.DELETED : row);
+        for (byte[] key : keys.keySet()) {
+            byte[] replaced = base.rows().get(key);
+            byte[] row = Round.attachNew(table, result, result.rows().get(key), replaced);
+            rows.put(key, replaced, row == null ? WriteSet.DELETED : row);
         }
         transaction.setChanges(keys.isEmpty() ? changes : changes.withWriteSet(rows.build()));
     }

@@ -1,6 +1,7 @@
 package org.tarndb.txn.job;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -337,7 +338,7 @@ final class IndexBuilder {
 
     /**
      * Determines the outcome of a step that found conflicting rows in {@code state}. The job fails only if the rows
-     * are confirmed and unchanged in the tip. If they are merely prepared, the job must wait for their outcome.
+     * conflict in both the confirmed version and the tip. If they are merely prepared, the job waits for their outcome.
      */
     private StepOutcome resolveConflict(BuildState state, Conflict conflict) {
         BuildState tip = BuildState.find(pipeline.tip(), state.definition());
@@ -379,13 +380,23 @@ final class IndexBuilder {
                 UncomputableKeyException.buildError(entries, uncomputable.rowKey(), uncomputable.reason()));
     }
 
-    /** Returns whether {@code version} contains the conflicting rows exactly as they are in {@code state}. */
+    /** Returns whether the rows that conflict in {@code state} also do so in {@code version}. */
     private boolean containsConflict(DatabaseVersion version, BuildState state, Conflict conflict) {
         if (conflict instanceof Conflict.DuplicateKey duplicate) {
-            return containsRow(version, state, state.entries().rowKey(duplicate.entry()))
-                    && containsRow(version, state, state.entries().rowKey(duplicate.other()));
+            return containsEntry(version, state, duplicate.entry()) && containsEntry(version, state, duplicate.other());
         }
+        // Writers cannot store an uncomputable key, so any new version of the row is a repair.
         return containsRow(version, state, ((Conflict.UncomputableKey) conflict).rowKey());
+    }
+
+    /** Returns whether the row of an entry has the same key in {@code version}, whatever its other columns are. */
+    private boolean containsEntry(DatabaseVersion version, BuildState state, byte[] entry) {
+        byte[] rowKey = state.entries().rowKey(entry);
+        BuildState other = BuildState.find(version, state.definition());
+        byte[] row = other == null ? null : other.rows().get(rowKey);
+        byte[] key = other == null || row == null ? null : other.entries().keyIfComputable(row);
+        return (key != null && Arrays.equals(entry, state.entries().entryOf(key, rowKey)))
+                || containsRow(version, state, rowKey);
     }
 
     private boolean containsRow(DatabaseVersion version, BuildState state, byte[] rowKey) {

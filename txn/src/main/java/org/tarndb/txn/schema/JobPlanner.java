@@ -129,8 +129,10 @@ final class JobPlanner {
         List<IndexEntries> fills = target.filledIndexes().stream()
                 .filter(index -> !index.isTask() && !known.hasIndexFill(index.fillId()))
                 .toList();
+        List<ForeignKeyDef> unchecked =
+                target.foreignKeys().stream().filter(this::needsValidation).toList();
         // Indexes are built in the order of their IDs, and the rekeyed ones must come last.
-        target.foreignKeys().forEach(this::planForeignKey);
+        unchecked.forEach(this::planForeignKey);
         if (newKeys) {
             IndexDef key = target.primaryKeyIndex();
             addTask(key.withShape(key.shape().withIncluded(List.of())), Task.Kind.INDEX, false);
@@ -156,7 +158,10 @@ final class JobPlanner {
             stores.put(index.id(), addTask(index, Task.Kind.INDEX, rekeyed));
         }
         if (tasks.isEmpty() && foreignKeyIds.isEmpty()) {
-            return null;
+            if (unchecked.isEmpty()) {
+                return null;
+            }
+            addTask(rows, Task.Kind.CHECK, false); // Only a table with a job has a cut-over that checks constant keys.
         }
         JobDef job = new JobDef(
                 schema.nextId(),
@@ -401,12 +406,15 @@ final class JobPlanner {
                                 || table.missingValue(ordinalIn(table, target, ordinal)) == null);
     }
 
-    private void planForeignKey(ForeignKeyDef key) {
+    private boolean needsValidation(ForeignKeyDef key) {
         ForeignKeyDef before = known.foreignKey(key.id());
-        if (!key.isValidated()
-                || (before != null && before.isValidated())
-                || key.columns().stream().anyMatch(this::isAlwaysNull)
-                || key.columns().stream().allMatch(this::isConstant)) {
+        return key.isValidated()
+                && (before == null || !before.isValidated())
+                && key.columns().stream().noneMatch(this::isAlwaysNull);
+    }
+
+    private void planForeignKey(ForeignKeyDef key) {
+        if (key.columns().stream().allMatch(this::isConstant)) {
             return; // The cut-over looks up a constant.
         }
         foreignKeyIds.add(key.id());
@@ -434,16 +442,17 @@ final class JobPlanner {
 
     /** Makes writers enforce a key during the job. It has no actions, because the job may still fail. */
     private void addTemporaryKey(ForeignKeyDef key, List<Integer> columns) {
+        boolean isRenamed = committed.hasConstraint(key.name());
         ForeignKeyDef temporary = new ForeignKeyDef(
                 key.id(),
-                committed.hasConstraint(key.name()) ? key.name() + "_" + key.id() : key.name(),
+                isRenamed ? key.name() + "_" + key.id() : key.name(),
                 columns,
                 key.referencedTableId(),
                 key.referencedIndexId(),
                 ReferentialAction.NO_ACTION,
                 ReferentialAction.NO_ACTION,
                 key.deferrable(),
-                key.initiallyDeferred(),
+                isRenamed ? key.deferrable() : key.initiallyDeferred(), // SET CONSTRAINTS cannot name it.
                 schema.nextId());
         foreignKeys.addAll(SupportingIndex.register(committed, temporary, new TreeMap<>()));
     }

@@ -248,7 +248,6 @@ public final class SchemaEditor {
         if (view.isPopulated() != populated) {
             changeTable(view.id(), new TableChange.SetPopulated(populated));
         }
-        transaction.beforeRowChange();
         statement.setWriteSet(statement.changes().writeSet().truncate(view.id()));
     }
 
