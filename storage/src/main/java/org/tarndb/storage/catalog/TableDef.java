@@ -409,7 +409,7 @@ public final class TableDef implements SchemaObject {
         return job != null && job.isProvisional();
     }
 
-    /** Returns the job that has an ID, or for which alone an index or a foreign key exists, or null. */
+    /** Returns the job with an ID, or the job that owns the index or foreign key with that ID, or null. */
     public @Nullable JobDef jobOfPart(long partId) {
         for (JobDef job : jobs) {
             if (partsOf(job).anyMatch(id -> id == partId)) {

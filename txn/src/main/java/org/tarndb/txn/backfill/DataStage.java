@@ -18,7 +18,6 @@ import org.tarndb.storage.catalog.AccessControl;
 import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
-import org.tarndb.storage.catalog.RowConversion;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.store.SortedStore;
@@ -510,9 +509,9 @@ final class DataStage extends Stage {
                     .skip(inserts ? 1 : 0)
                     .map(source -> source.table().id())
                     .toList();
-            boolean dependsOnRows =
-                    RowConversion.isRowError(e) || e.code().sqlState().matches("(21|P0)...");
-            if (!dependsOnRows || Set.copyOf(readIds).size() == readIds.size()) {
+            // A function can raise any error. Only conflicts, interruptions and failures of the system are certain.
+            if (e.code().sqlState().matches("(40|53|57|58|XX)...")
+                    || Set.copyOf(readIds).size() == readIds.size()) {
                 throw e;
             }
             return false;

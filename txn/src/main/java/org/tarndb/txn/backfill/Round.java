@@ -193,12 +193,11 @@ final class Round {
 
     /** Returns the approximate length of the result of {@link #attachNew}, without reading any large value. */
     static long bytesToWrite(TableDef table, byte @Nullable [] row, byte @Nullable [] replaced) {
-        long bytes = row == null ? 0 : row.length;
-        for (int i = 0;
-                row != null
-                        && LargeValue.isReferencedBy(row)
-                        && i < table.columns().size();
-                i++) {
+        if (row == null) {
+            return 0;
+        }
+        long bytes = row.length;
+        for (int i = 0; i < table.columns().size(); i++) {
             LargeValue value = newValue(table, row, replaced, i);
             bytes += value == null ? 0 : value.sizeBytes();
         }

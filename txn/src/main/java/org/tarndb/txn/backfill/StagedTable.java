@@ -53,8 +53,8 @@ final class StagedTable {
 
     private TableVersion base = TableVersion.empty();
     private @Nullable TableVersion synced;
-    /** The keys at which the result differs from the base, with the bytes to write, unless there is a shadow table. */
-    private final Map<byte[], Long> keys = new TreeMap<>(Arrays::compareUnsigned);
+    /** The size of each row in which the result differs from the base, unless there is a shadow table. */
+    private final Map<byte[], Long> bytesByKey = new TreeMap<>(Arrays::compareUnsigned);
     /** The base with the entries of the new indexes, which must belong to the rows that the write set applies to. */
     private TableVersion indexedBase = TableVersion.empty();
 
@@ -81,7 +81,7 @@ final class StagedTable {
         RunningStatement statement = round.statement();
         ShadowWriter writer = new ShadowWriter(statement.transaction(), statement.cancellation(), round::countRow);
         if (shadow == null && !(trackKeys(round, result) && tryIndexBase(round, result))) {
-            keys.clear();
+            bytesByKey.clear();
             createShadow(writer);
         }
         if (shadow != null) {
@@ -102,7 +102,7 @@ final class StagedTable {
         TableVersion before = synced;
         synced = null; // If this fails, the keys belong to no version.
         if (before == null) {
-            keys.clear();
+            bytesByKey.clear();
         }
         boolean fits = before == null
                 ? track(round, current, result, current, result)
@@ -110,7 +110,10 @@ final class StagedTable {
         base = current;
         return fits
                 && (table.name().isTemporary()
-                        || keys.values().stream().mapToLong(Long::longValue).sum() <= MAX_DIRECT_BYTES);
+                        || bytesByKey.values().stream()
+                                        .mapToLong(Long::longValue)
+                                        .sum()
+                                <= MAX_DIRECT_BYTES);
     }
 
     /** Updates {@link #indexedBase}. Returns false if a new index rejects a row that the migration has replaced. */
@@ -121,7 +124,7 @@ final class StagedTable {
         try {
             round.runUncounted(() -> {
                 RowChanges undo = new RowChanges(round);
-                for (byte[] key : keys.keySet()) {
+                for (byte[] key : bytesByKey.keySet()) {
                     undo.put(
                             key,
                             Round.attachNew(
@@ -150,9 +153,9 @@ final class StagedTable {
             byte[] replaced = current.rows().get(key);
             byte[] row = result.rows().get(key);
             if (Arrays.equals(replaced, row)) {
-                keys.remove(key);
-            } else if (keys.put(key, Round.bytesToWrite(table, row, replaced)) == null
-                    && keys.size() > Math.min(MAX_DIRECT_ROWS, context.stores.memtableBytes() / DIRECT_ROW_BYTES)
+                bytesByKey.remove(key);
+            } else if (bytesByKey.put(key, Round.bytesToWrite(table, row, replaced)) == null
+                    && bytesByKey.size() > Math.min(MAX_DIRECT_ROWS, context.stores.memtableBytes() / DIRECT_ROW_BYTES)
                     && !table.name().isTemporary()) {
                 return false;
             }
@@ -193,12 +196,12 @@ final class StagedTable {
             changes = withEntries(changes, indexedBase, this::isNew);
         }
         WriteSet.Editor rows = changes.writeSet().edit(table.id());
-        for (byte[] key : keys.keySet()) {
+        for (byte[] key : bytesByKey.keySet()) {
             byte[] replaced = base.rows().get(key);
             byte[] row = Round.attachNew(table, result, result.rows().get(key), replaced);
             rows.put(key, replaced, row == null ? WriteSet.DELETED : row);
         }
-        transaction.setChanges(keys.isEmpty() ? changes : changes.withWriteSet(rows.build()));
+        transaction.setChanges(bytesByKey.isEmpty() ? changes : changes.withWriteSet(rows.build()));
     }
 
     private boolean isNew(IndexDef index) {

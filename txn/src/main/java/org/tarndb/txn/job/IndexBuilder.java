@@ -1,7 +1,6 @@
 package org.tarndb.txn.job;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -383,20 +382,24 @@ final class IndexBuilder {
     /** Returns whether the rows that conflict in {@code state} also do so in {@code version}. */
     private boolean containsConflict(DatabaseVersion version, BuildState state, Conflict conflict) {
         if (conflict instanceof Conflict.DuplicateKey duplicate) {
-            return containsEntry(version, state, duplicate.entry()) && containsEntry(version, state, duplicate.other());
+            byte[] first = entryIn(version, state, duplicate.entry());
+            byte[] second = entryIn(version, state, duplicate.other());
+            return first != null && second != null && state.entries().conflict(first, second);
         }
         // Writers cannot store an uncomputable key, so any new version of the row is a repair.
         return containsRow(version, state, ((Conflict.UncomputableKey) conflict).rowKey());
     }
 
-    /** Returns whether the row of an entry has the same key in {@code version}, whatever its other columns are. */
-    private boolean containsEntry(DatabaseVersion version, BuildState state, byte[] entry) {
+    /** Returns the entry that the row of an entry in {@code state} has in {@code version}, or null. */
+    private byte @Nullable [] entryIn(DatabaseVersion version, BuildState state, byte[] entry) {
         byte[] rowKey = state.entries().rowKey(entry);
+        if (containsRow(version, state, rowKey)) {
+            return entry; // The version may predate the index.
+        }
         BuildState other = BuildState.find(version, state.definition());
         byte[] row = other == null ? null : other.rows().get(rowKey);
         byte[] key = other == null || row == null ? null : other.entries().keyIfComputable(row);
-        return (key != null && Arrays.equals(entry, state.entries().entryOf(key, rowKey)))
-                || containsRow(version, state, rowKey);
+        return key == null ? null : state.entries().entryOf(key, rowKey);
     }
 
     private boolean containsRow(DatabaseVersion version, BuildState state, byte[] rowKey) {

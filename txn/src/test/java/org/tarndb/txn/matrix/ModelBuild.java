@@ -4,7 +4,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -121,24 +120,27 @@ final class ModelBuild {
         return now.isEmpty() ? EnumSet.of(Outcome.PREPARED) : classifyDuplicates(now);
     }
 
-    /** Returns the outcome for each duplicate pair. Only a confirmed, unchanged pair fails the build. */
+    /** Returns the outcome for each duplicate pair. Only a confirmed conflict that persists fails the build. */
     private Set<Outcome> classifyDuplicates(List<Row[]> pairs) {
         Set<Outcome> outcomes = EnumSet.noneOf(Outcome.class);
         ModelVersion tip = pipeline.tip();
         for (Row[] pair : pairs) {
             if (!tip.hasIndex()) {
                 outcomes.add(Outcome.DROPPED);
-            } else if (!hasBoth(tip.rows, pair)) {
+            } else if (!conflictsIn(tip, pair)) {
                 outcomes.add(Outcome.RETRY);
             } else {
-                outcomes.add(hasBoth(pipeline.confirmed().rows, pair) ? Outcome.DUPLICATE : Outcome.WAIT);
+                outcomes.add(conflictsIn(pipeline.confirmed(), pair) ? Outcome.DUPLICATE : Outcome.WAIT);
             }
         }
         return outcomes;
     }
 
-    private static boolean hasBoth(NavigableMap<Long, Row> rows, Row[] pair) {
-        return rows.get(pair[0].a) == pair[0] && rows.get(pair[1].a) == pair[1];
+    private boolean conflictsIn(ModelVersion version, Row[] pair) {
+        return version.hasIndex()
+                ? version.duplicates(kind, Cursor.END).stream()
+                        .anyMatch(other -> other[0].a == pair[0].a && other[1].a == pair[1].a)
+                : version.rows.get(pair[0].a) == pair[0] && version.rows.get(pair[1].a) == pair[1];
     }
 
     void install(Step step) {
@@ -262,7 +264,7 @@ final class ModelBuild {
     /** Returns the commit that created a duplicate. The build does not wait for any later one. */
     private ModelVersion firstVersionWith(Row[] pair) {
         return pipeline.limbo().stream()
-                .filter(version -> hasBoth(version.rows, pair))
+                .filter(version -> conflictsIn(version, pair))
                 .findFirst()
                 .orElseThrow();
     }
