@@ -701,7 +701,7 @@ b: ALTER TABLE t ADD FOREIGN KEY (p) REFERENCES p ONLINE
 a: COMMIT
 --> a: error 23503
 
--- TRUNCATE does not cascade along the foreign key of a job that may still fail.
+-- TRUNCATE does not cascade along the temporary foreign key of a job.
 a: CREATE TABLE p (id int PRIMARY KEY); INSERT INTO p VALUES (1); CREATE TABLE t (p int); INSERT INTO t VALUES (1), (1)
 --> a: 2
 b: ALTER TABLE t ADD FOREIGN KEY (p) REFERENCES p, ADD CHECK (p > 0) ONLINE NOWAIT WITH (max_rows_per_second = 1); ALTER JOB t PAUSE

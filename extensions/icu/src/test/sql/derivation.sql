@@ -200,3 +200,8 @@ DELETE FROM k WHERE x = 'Bil';
 --> COUNT 1
 TABLE child;
 --> apa
+
+-- A comparison of citext with text uses the collation of the text.
+CREATE EXTENSION IF NOT EXISTS citext;
+SELECT 'a'::citext < 'B'::text COLLATE "en-x-icu", 'a'::citext < 'B'::text COLLATE "C";
+--> true|false

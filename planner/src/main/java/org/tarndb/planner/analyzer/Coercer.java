@@ -468,6 +468,7 @@ public final class Coercer {
         if (derived.equals(Collation.DEFAULT)) {
             return orders ? sortKey(value) : value;
         }
+
         Collation own = Collation.of(value.type());
         // Like ComparisonType, a search gives a value without a collation that of the other operand.
         boolean unchanged = (orders ? own.hasOrderOf(derived) : own.hasEqualityOf(derived))

@@ -7,7 +7,6 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntConsumer;
-import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -51,7 +50,7 @@ public final class ExecutionContext implements PooledContext {
 
     /** Mutable state shared by all operators of the execution, including those that read an earlier version. */
     private static final class Bindings {
-        private @Nullable Map<Integer, IntFunction<@Nullable Object>> correlations;
+        private @Nullable Map<Integer, Binding> correlations;
         private @Nullable Map<Integer, RowSpool> workTables;
         private long rowGoal = Long.MAX_VALUE;
         private boolean orderSensitive;
@@ -305,16 +304,30 @@ public final class ExecutionContext implements PooledContext {
 
     @Override
     public @Nullable Object correlation(int correlationId, int index) {
-        IntFunction<@Nullable Object> row =
-                bindings.correlations == null ? null : bindings.correlations.get(correlationId);
+        return binding(correlationId).value(index);
+    }
+
+    /** The row to which a correlation variable is bound. */
+    public interface Binding {
+        @Nullable
+        Object value(int index);
+
+        /** Returns a number that changes whenever this object moves to another row. */
+        default long rowNumber() {
+            return 0;
+        }
+    }
+
+    public Binding binding(int correlationId) {
+        Binding row = bindings.correlations == null ? null : bindings.correlations.get(correlationId);
         if (row == null) {
             throw TarnException.internal("correlation variable " + correlationId + " is not bound");
         }
-        return row.apply(index);
+        return row;
     }
 
     /** Binds a correlation variable to a row, replacing any previous binding. */
-    public void bind(int correlationId, IntFunction<@Nullable Object> row) {
+    public void bind(int correlationId, Binding row) {
         if (bindings.correlations == null) {
             bindings.correlations = new HashMap<>();
         }

@@ -335,7 +335,8 @@ final class OverloadResolver {
             return List.of(SqlType.BIGINT, SqlType.BIGINT);
         }
         if (left.kind() == TypeKind.EXTENSION || right.kind() == TypeKind.EXTENSION) {
-            return List.of(common.unconstrained(), common.unconstrained()); // A string type has its own order.
+            SqlType target = Collation.of(types).applyTo(common.unconstrained());
+            return List.of(target, target); // A string type has its own order.
         }
         boolean nested = common.kind() == TypeKind.ARRAY || common.kind() == TypeKind.ROW;
         List<SqlType> targets = new ArrayList<>();

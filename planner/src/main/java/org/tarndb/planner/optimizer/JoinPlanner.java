@@ -2,9 +2,11 @@ package org.tarndb.planner.optimizer;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntUnaryOperator;
 import org.apache.calcite.rel.RelNode;
@@ -56,6 +58,9 @@ final class JoinPlanner {
 
     /** The decorrelated joins that must be a {@link GroupJoin}. */
     private final Map<RelNode, Fallback> fallbacks = new HashMap<>();
+
+    /** The decorrelated joins that must keep the order of their left input, even if no order is required. */
+    private final Set<RelNode> orderedJoins = new HashSet<>();
 
     private record Fallback(RelNode perRow, int variable) {}
 
@@ -142,7 +147,7 @@ final class JoinPlanner {
             return groupJoin(request, fallback);
         }
         JoinKind kind = request.condition.kind();
-        JoinKind swapped = swapSides(kind);
+        JoinKind swapped = keepsLeftOrder(join) ? null : swapSides(kind);
         if (offerSingleLookup(request, false, kind) || (swapped != null && offerSingleLookup(request, true, swapped))) {
             return request.result();
         }
@@ -151,7 +156,7 @@ final class JoinPlanner {
         } else {
             // PostgreSQL searches an index of the catalog, and some tools rely on the order that this preserves.
             boolean buildsRight = kind == JoinKind.INNER && Rels.isSmallCatalog(join.getRight());
-            boolean buildsLeft = kind == JoinKind.INNER && !buildsRight && Rels.isSmallCatalog(join.getLeft());
+            boolean buildsLeft = swapped == JoinKind.INNER && !buildsRight && Rels.isSmallCatalog(join.getLeft());
             if (!buildsLeft) {
                 request.offer(hash(request, false, kind), false);
             }
@@ -239,8 +244,9 @@ final class JoinPlanner {
         List<HashJoin.Key> keys = request.condition.keys();
         Candidate plain = keys.isEmpty() ? nestedLoop(request) : hash(request, false, JoinKind.LEFT);
         List<Plan> inputs = plain.plan().inputs();
-        HashJoin join =
-                HashJoin.of(inputs.get(0), inputs.get(1), JoinKind.LEFT, keys, residual(request, false), request.rows);
+        HashJoin join = HashJoin.of(
+                        inputs.get(0), inputs.get(1), JoinKind.LEFT, keys, residual(request, false), request.rows)
+                .withOrder(needsOrder(request, plain));
         return new Candidate(
                 new GroupJoin(join, planner.plan(fallback.perRow), fallback.variable),
                 plain.cost(),
@@ -287,9 +293,18 @@ final class JoinPlanner {
     /** Returns whether a hash or nested loop join preserves the order of its left input. */
     private static boolean preservesOrder(JoinKind kind) {
         return switch (kind) {
-            case INNER, SEMI, ANTI, NULL_AWARE_ANTI -> true;
-            case LEFT, RIGHT, FULL -> false;
+            case INNER, LEFT, SEMI, ANTI, NULL_AWARE_ANTI -> true;
+            case RIGHT, FULL -> false;
         };
+    }
+
+    private boolean keepsLeftOrder(Join join) {
+        return !orderedJoins.isEmpty() && orderedJoins.contains(join);
+    }
+
+    /** Returns whether a join must restore the order of its streamed input after spilling. */
+    private boolean needsOrder(Request request, Candidate outer) {
+        return (request.required.hasOrder() && outer.ordered()) || keepsLeftOrder(request.join);
     }
 
     private static boolean supportsCorrelation(JoinKind kind) {
@@ -303,7 +318,7 @@ final class JoinPlanner {
         List<HashJoin.Key> keys = swap ? request.condition.swappedKeys() : request.condition.keys();
         Plan plan = HashJoin.of(
                         outer.plan(), inner.plan(), kind, keys, residual(request, swap), rows(request, outer, kind))
-                .withOrder(request.required.hasOrder() && outer.ordered());
+                .withOrder(needsOrder(request, outer));
         double probes = outer.rows() * request.fractionRead(outer);
         double cost = Cost.REOPEN
                 + outer.cost()
@@ -320,7 +335,7 @@ final class JoinPlanner {
         Candidate inner = planner.plan(side(request, true), RequiredProperties.NONE);
         Plan plan = NestedLoopJoin.of(
                         outer.plan(), inner.plan(), kind, residual(request, false), rows(request, outer, kind))
-                .withOrder(request.required.hasOrder() && outer.ordered());
+                .withOrder(needsOrder(request, outer));
         double cost = Cost.REOPEN
                 + outer.cost()
                 + inner.cost()
@@ -528,6 +543,10 @@ final class JoinPlanner {
                         groups,
                         new Fallback(perRow, correlate.getCorrelationId().getId())));
         if (join != null) {
+            // A select list is evaluated after ORDER BY, so nothing above its subqueries sorts the rows again.
+            if (correlate.getJoinType().projectsRight() && Rels.mayBeOrdered(correlate.getLeft())) {
+                orderedJoins.add(Rels.withoutCalculations(join));
+            }
             candidates.add(planner.plan(join, required));
         }
         return cheapest(candidates, required);

@@ -332,7 +332,8 @@ final class StagePlanner {
                 || !planned.asOfNodes().isEmpty()
                 || !planned.snapshotScans().isEmpty()) {
             throw new BlockingRequiredException(
-                    "It writes through a trigger of a view, locks or writes further rows, or reads another version.");
+                    "It has a data-modifying WITH query, locks rows, writes through a view's trigger,"
+                            + " or reads another version.");
         }
         if (plan.table().isPartitioned()
                 && (plan.operation() != TableModify.Operation.INSERT || plan.onConflict() != null)) {

@@ -161,6 +161,9 @@ final class IndexedQueryGenerator extends QueryGenerator {
                     + " FROM <table> @ [|WHERE <search> ]ORDER BY 1<dir>, 2<dir> <page>",
             "WITH w AS [|MATERIALIZED |NOT MATERIALIZED ](SELECT @.* FROM <from> WHERE <filter>) SELECT w.id, y.<x> FROM w"
                     + " [|LEFT ]JOIN [w|<table>] y ON y.id = w.k WHERE w.<x> <c> <v>",
+            // The select items that are not sort keys are evaluated after the sort.
+            "SELECT @.<x>, @.id, (SELECT [count(*)|max(y.id)|sum(y.i + 1)] FROM <table> y WHERE y.[k|i] = @.[id|k])"
+                    + " FROM <table> @ [|WHERE <search> ]ORDER BY 1<dir>, 2<dir>[|| <page>]",
             // Copying the division across the equality would divide by a key of zero.
             "SELECT <column>, y.id FROM <from> JOIN <table> y ON y.id = @.[k|i] WHERE 600 / y.id <c> <i> AND <filter>",
             "SELECT y.q FROM (SELECT 600 / @.k q, @.id FROM <from> WHERE @.k <> 0 AND <filter>) y ORDER BY 1<dir> <page>");

@@ -39,8 +39,7 @@ import org.tarndb.storage.type.TypeKind;
 /**
  * A common table expression. Its query is analyzed once. As in PostgreSQL, it is inlined if it is read once and has no
  * side effects. Otherwise it is materialized, unless it only selects rows and columns of a table. Materialized rows
- * last for the whole execution, so one that depends on an outer row or a work table is inlined, or, if it has side
- * effects, discarded for each outer row.
+ * last for the whole execution, or until an outer row or a work table on which they depend changes.
  */
 final class CommonTableDefinition {
     private static final double WORK_TABLE_ROWS = 10;
@@ -58,7 +57,7 @@ final class CommonTableDefinition {
     private boolean recursive;
     private boolean correlated;
     private boolean materialized;
-    private boolean hasSideEffects;
+
     private int reads;
 
     private CommonTableDefinition(CommonTable node, Environment environment, boolean mayRecurse) {
@@ -106,7 +105,13 @@ final class CommonTableDefinition {
             return query;
         }
         List<Expr> expressions = new ArrayList<>();
-        tables.forEach(table -> collectExpressions(table.rel(), expressions));
+        for (CommonTableDefinition table : tables) {
+            // An outer reference can also be in another table that this one reads.
+            boolean unused = inside.compilation().anyQuery(table.rel(), rel -> {
+                collectExpressions(rel, expressions);
+                return false;
+            });
+        }
         List<SubPlan> subPlans =
                 tables.stream().map(CommonTableDefinition::subPlan).toList();
         RelNode input = query.input();
@@ -141,8 +146,7 @@ final class CommonTableDefinition {
 
     boolean isInlined() {
         // A data-modifying statement has a subplan of its own.
-        return (correlated && !hasSideEffects)
-                || node.query() instanceof ModifyingQuery
+        return node.query() instanceof ModifyingQuery
                 || (!materialized && (reads == 1 || Boolean.FALSE.equals(node.materialized()) || isCheap()));
     }
 
@@ -237,7 +241,7 @@ final class CommonTableDefinition {
                 scope(query, outside, inner).toRel(environment.subqueries()),
                 OutputColumn.columns(RowScope.rename(query.columns(), node.columns())));
         correlated |= outerUses() != outerUses;
-        hasSideEffects = environment.context().sideEffects() != sideEffects;
+        boolean hasSideEffects = environment.context().sideEffects() != sideEffects;
         materialized = Boolean.TRUE.equals(node.materialized()) || hasSideEffects;
     }
 

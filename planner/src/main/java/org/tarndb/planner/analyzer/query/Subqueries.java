@@ -220,6 +220,7 @@ final class Subqueries {
         if (!(conjunct instanceof Logical or)
                 || or.operands().size() > MAX_BRANCHES
                 || Rels.hasNode(input, Union.class)
+                || Rels.mayBeOrdered(input)
                 || !canSplit(input, or)) {
             return null;
         }
@@ -284,6 +285,11 @@ final class Subqueries {
         List<Expr> values = subquery.children();
         int outerValues = definition.runner.outerValues();
         List<Expr> operands = operands(subquery);
+        if (outerValues > 0
+                && !operands.isEmpty()
+                && Lists.anyMatch(OutputColumn.exprs(definition.query.columns()), Exprs::canFail)) {
+            return null; // A join might compare the rows that the subquery's correlated conditions reject.
+        }
         // NOT IN and ALL also reject a row if the comparison is NULL.
         boolean nullAware = negated
                 && !operands.isEmpty()

@@ -43,9 +43,11 @@ public final class Accumulators {
         return switch (call.function()) {
             case COUNT_STAR, COUNT, REGR_COUNT -> new CountAccumulator();
             case SUM, AVG ->
-                types.get(0).kind() == TypeKind.EXTENSION
-                        ? new TotalAccumulator(call, memory)
-                        : SumAccumulator.of(call, types.get(0));
+                call.type().kind().isApproximate() && !call.order().isEmpty()
+                        ? orderedSum(call, inputTypes, context)
+                        : types.get(0).kind() == TypeKind.EXTENSION
+                                ? new TotalAccumulator(call, memory)
+                                : SumAccumulator.of(call, types.get(0));
             case MIN -> minMax(types.get(0), -1, memory);
             case MAX -> minMax(types.get(0), 1, memory);
             case STDDEV_POP, STDDEV_SAMP, VAR_POP, VAR_SAMP ->
@@ -90,6 +92,34 @@ public final class Accumulators {
             case ANY_VALUE -> new ObjectReduction(types.get(0), (first, later) -> first, memory);
             case USER_DEFINED -> FoldAccumulator.of(call, inputTypes, memory, context);
             case GROUPING -> throw TarnException.internal(call.function() + " has no state");
+        };
+    }
+
+    /** Creates a floating-point SUM or AVG with ORDER BY, which determines the rounding. */
+    private static Accumulator orderedSum(AggregateCall call, List<SqlType> inputTypes, ExecutionContext context) {
+        return new BufferingAccumulator(call, inputTypes, context) {
+            @Override
+            @Nullable
+            Object result(List<@Nullable Object[]> rows) {
+                Accumulator sum = SumAccumulator.of(call, types.get(0));
+                sum.grow(1);
+                for (@Nullable Object[] row : rows) {
+                    sum.add(
+                            new ColumnVector[] {
+                                ColumnVector.constant(types.get(0).representation(), row[0], 1)
+                            },
+                            0,
+                            0);
+                }
+                ColumnVector result = ColumnVector.of(call.type().representation(), 1);
+                sum.writeResult(0, result, 0);
+                return result.get(0);
+            }
+
+            @Override
+            boolean ignores(ColumnVector[] row, int position) {
+                return row[0].isNull(position);
+            }
         };
     }
 

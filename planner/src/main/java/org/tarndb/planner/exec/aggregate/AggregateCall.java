@@ -60,6 +60,7 @@ public record AggregateCall(
                     HYPOTHETICAL_DENSE_RANK,
                     HYPOTHETICAL_PERCENT_RANK,
                     HYPOTHETICAL_CUME_DIST -> true;
+            case SUM, AVG -> type.kind().isApproximate();
             default -> false;
         };
         int[] columns = new int[arguments.size() + (ordered ? order.size() : 0)];

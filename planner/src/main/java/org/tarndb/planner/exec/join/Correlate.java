@@ -1,7 +1,6 @@
 package org.tarndb.planner.exec.join;
 
 import java.util.List;
-import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.BatchBuilder;
 import org.tarndb.planner.exec.BatchCursor;
@@ -47,14 +46,13 @@ public record Correlate(Plan left, Plan right, JoinKind kind, int correlationId,
     }
 
     /** An operator that copies only the right rows, and gathers the left columns once for each output batch. */
-    private static final class CorrelateOperator implements Operator {
+    private static final class CorrelateOperator implements Operator, ExecutionContext.Binding {
         private static final int FIRST_BATCH_ROWS = 32;
 
         private final Correlate plan;
         private final ExecutionContext context;
         private final Operator left;
         private final long rightGoal;
-        private final IntFunction<@Nullable Object> outerRow = this::outerValue;
 
         /** The right columns of the output rows. */
         private final BatchBuilder matches;
@@ -65,6 +63,7 @@ public record Correlate(Plan left, Plan right, JoinKind kind, int correlationId,
         private Batch leftBatch = Batch.of(new ColumnVector[0], 0);
         private int nextLeftRow;
         private int leftPosition;
+        private long rowNumber;
         private @Nullable BatchCursor right;
         private boolean matched;
 
@@ -78,14 +77,20 @@ public record Correlate(Plan left, Plan right, JoinKind kind, int correlationId,
             this.sources = new int[goal < Batch.CAPACITY ? Math.max(1, (int) goal) : FIRST_BATCH_ROWS];
         }
 
-        private @Nullable Object outerValue(int column) {
+        @Override
+        public long rowNumber() {
+            return rowNumber;
+        }
+
+        @Override
+        public @Nullable Object value(int column) {
             return leftBatch.column(column).get(leftPosition);
         }
 
         @Override
         public @Nullable Batch next() {
             // Another copy of this join may have run since the last call.
-            context.bind(plan.correlationId, outerRow);
+            context.bind(plan.correlationId, this);
             while (!isOutputReady()) {
                 context.cancellation().throwIfCancelled();
                 if (right != null) {
@@ -112,12 +117,13 @@ public record Correlate(Plan left, Plan right, JoinKind kind, int correlationId,
             if (batch != null) {
                 leftBatch = batch;
                 nextLeftRow = 0;
-                context.bind(plan.correlationId, outerRow);
+                context.bind(plan.correlationId, this);
             }
             return batch != null;
         }
 
         private void startRow() {
+            rowNumber++;
             leftPosition = leftBatch.position(nextLeftRow++);
             matched = false;
             long outerGoal = context.rowGoal();

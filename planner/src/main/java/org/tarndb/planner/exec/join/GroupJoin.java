@@ -69,7 +69,7 @@ public record GroupJoin(HashJoin join, Plan perRow, int correlationId) implement
                 }
                 return JoinOperator.open(
                         JoinSpec.of(join.left(), join.right(), JoinKind.LEFT, join.keys(), join.condition()),
-                        false,
+                        join.ordered(),
                         join.left(),
                         () -> Operator.of(groups.scan(context.cancellation())::next, groups::close),
                         context);

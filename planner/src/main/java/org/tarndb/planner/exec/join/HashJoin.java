@@ -13,8 +13,7 @@ import org.tarndb.storage.type.SqlType;
 /**
  * An equijoin that builds a hash table from the right input, which should be the smaller one.
  *
- * <p>Inner, semi and anti joins preserve the order of the left input. Outer joins do not: unmatched left rows follow
- * the matches of their batch, and unmatched right rows come last.
+ * <p>The rows are in the order of the left input, and unmatched right rows come last.
  *
  * @param keys the pairs of columns that must be equal
  * @param condition an additional condition over the left columns followed by the right columns, or null

@@ -23,6 +23,9 @@ import org.tarndb.storage.type.SqlType;
 final class JoinProbe implements Operator {
     private static final int INITIAL_PAIRS = 32;
 
+    /** The right row of a pair that follows the candidates of a left row, and is returned only if none of them matches. */
+    private static final int NULL_ROW = JoinTable.NONE - 1;
+
     private final JoinSpec join;
     private final JoinKind kind;
     private final BatchCursor right;
@@ -36,6 +39,7 @@ final class JoinProbe implements Operator {
     private int[] pairRight = new int[INITIAL_PAIRS];
     private final int maxPairs;
     private int pairs;
+    private boolean hasNullRows;
 
     private BatchCursor left;
     /** The left rows for the next pass, each with a flag for whether it has matched. Null in the last pass. */
@@ -134,6 +138,8 @@ final class JoinProbe implements Operator {
     private void collectPairs(Batch batch) {
         boolean[] matched = leftMatched.values();
         boolean needsOneMatch = !kind.outputsRight();
+        boolean addsNullRows = kind.outputsRight() && kind.emitsUnmatchedLeft() && nextPass == null;
+        hasNullRows = false;
         pairs = 0;
         while (leftRow < batch.size() && pairs < maxPairs) {
             int position = batch.position(leftRow);
@@ -142,16 +148,29 @@ final class JoinProbe implements Operator {
                 matched[position] = true;
                 row = JoinTable.NONE;
             }
-            for (; row != JoinTable.NONE && pairs < maxPairs; row = table.next(row)) {
-                makeRoom(pairs);
-                pairLeft[pairs] = position;
-                pairRight[pairs++] = row;
+            boolean needsNullRow = addsNullRows && (row < 0 || join.condition() != null);
+            for (; row >= 0 && pairs < maxPairs; row = table.next(row)) {
+                addPair(position, row);
+            }
+            if (needsNullRow && row < 0) {
+                row = NULL_ROW;
+                if (pairs < maxPairs) {
+                    addPair(position, NULL_ROW);
+                    hasNullRows = true;
+                    row = JoinTable.NONE;
+                }
             }
             candidate = row;
             if (row == JoinTable.NONE) {
                 leftRow++;
             }
         }
+    }
+
+    private void addPair(int leftPosition, int rightRow) {
+        makeRoom(pairs);
+        pairLeft[pairs] = leftPosition;
+        pairRight[pairs++] = rightRow;
     }
 
     private void makeRoom(int pair) {
@@ -164,9 +183,10 @@ final class JoinProbe implements Operator {
     /** Records and returns the matching pairs. Returns null for semi and anti joins, whose rows are emitted by {@link #finish}. */
     private @Nullable Batch matchPairs(Batch current) {
         ColumnVector[] columns = newColumns();
-        Batch matched = Batch.of(columns, pairs);
+        Batch all = Batch.of(columns, pairs);
+        Batch matched = hasNullRows ? all.filter(pair -> pairRight[pair] != NULL_ROW) : all;
         CompiledExpr condition = join.condition();
-        if (condition != null) {
+        if (condition != null && matched.size() > 0) {
             gather(current, matched, true, columns);
             matched = expressions.filter(matched, condition);
         }
@@ -180,8 +200,35 @@ final class JoinProbe implements Operator {
         if (!kind.outputsRight()) {
             return null;
         }
+        if (hasNullRows) {
+            return withUnmatchedRows(current, matched);
+        }
         gather(current, matched, false, columns);
         return matched;
+    }
+
+    /** Returns the matching pairs and the left rows that have had no match, in the order of the left input. */
+    private Batch withUnmatchedRows(Batch current, Batch matched) {
+        boolean[] isMatch = new boolean[pairs];
+        for (int row = 0; row < matched.size(); row++) {
+            isMatch[matched.position(row)] = true;
+        }
+        ColumnVector[] columns = newColumns();
+        Batch result = Batch.of(columns, pairs)
+                .filter(pair -> isMatch[pair]
+                        || (pairRight[pair] == NULL_ROW && !leftMatched.values()[pairLeft[pair]]));
+        Batch unmatched = result.filter(pair -> !isMatch[pair]);
+        int width = join.leftTypes().size();
+        for (int c = 0; c < width; c++) {
+            columns[c] = current.column(c).gather(pairLeft, result);
+        }
+        for (int c = width; c < columns.length; c++) {
+            columns[c] = table.rows().column(c - width).gather(pairRight, matched);
+            for (int row = 0; row < unmatched.size(); row++) {
+                columns[c].setNull(unmatched.position(row));
+            }
+        }
+        return result;
     }
 
     private ColumnVector[] newColumns() {
@@ -198,7 +245,7 @@ final class JoinProbe implements Operator {
             }
         }
     }
-    /** Returns the rows that depend on all candidates of a left batch: the results of semi and anti joins, and the unmatched rows of outer joins. */
+    /** Ends a left batch, and returns its rows in the result of a semi or anti join. */
     private @Nullable Batch finish(Batch current) {
         leftBatch = null;
         boolean[] matched = leftMatched.values();
@@ -209,16 +256,7 @@ final class JoinProbe implements Operator {
         if (kind == JoinKind.SEMI) {
             return current.filter(position -> matched[position]);
         }
-        if (nextPass != null || !kind.emitsUnmatchedLeft()) {
-            return null;
-        }
-        Batch unmatched = current.filter(position -> !matched[position]);
-        if (kind.outputsRight()) {
-            for (SqlType type : join.rightTypes()) {
-                unmatched = unmatched.withColumn(nulls(type, current));
-            }
-        }
-        return unmatched;
+        return nextPass != null || kind.outputsRight() ? null : current.filter(position -> !matched[position]);
     }
 
     private static ColumnVector nulls(SqlType type, Batch batch) {

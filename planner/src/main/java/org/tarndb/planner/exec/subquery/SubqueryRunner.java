@@ -10,6 +10,8 @@ import org.tarndb.planner.exec.KeySet;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.RowSpool;
 import org.tarndb.planner.expr.AnyMatcher;
+import org.tarndb.planner.expr.CorrelationRef;
+import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Subquery;
 import org.tarndb.planner.function.ComparisonType;
 import org.tarndb.planner.function.EvaluationContext;
@@ -20,8 +22,8 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.ArrayBuilder;
 
 /**
- * The evaluation of a subquery that was not turned into a join. A correlated subquery runs for each row that needs its
- * value, and an uncorrelated one at most once per execution.
+ * The evaluation of a subquery that was not turned into a join. One that uses the current row runs for each row that
+ * needs its value. Any other runs at most once for each row of the queries further out on which it depends.
  *
  * @param correlationId the variable through which the plan reads the outer values
  * @param outerValues the number of outer values
@@ -51,21 +53,75 @@ public record SubqueryRunner(
         ANY
     }
 
-    private record Cached(@Nullable Object value) {}
+    /** The column and the row from which an outer value comes. Rewrites can copy a subquery to other columns. */
+    private record Origin(int column, ExecutionContext.Binding row, long rowNumber) {}
+
+    /** The latest result, which for ANY is the {@link AnyMatcher.Candidates}. */
+    private static final class Cache {
+        private final Origin[] origins;
+        private boolean isValid;
+        private @Nullable Object result;
+        private @Nullable Runnable cleanup;
+
+        Cache(int outerValues, ExecutionContext context) {
+            origins = new Origin[outerValues];
+            context.onCloseShared(this::discard);
+        }
+
+        /** Discards the result if an outer value has another origin than before. */
+        void follow(int outerValue, CorrelationRef reference, ExecutionContext context) {
+            ExecutionContext.Binding row = context.binding(reference.correlationId());
+            Origin origin = new Origin(reference.index(), row, row.rowNumber());
+            if (!origin.equals(origins[outerValue])) {
+                origins[outerValue] = origin;
+                discard();
+            }
+        }
+
+        private void discard() {
+            isValid = false;
+            if (cleanup != null) {
+                cleanup.run();
+                cleanup = null;
+            }
+        }
+    }
 
     @Override
-    public @Nullable Object evaluate(@Nullable Object[] values, EvaluationContext evaluation) {
+    public @Nullable Object evaluate(List<Expr> children, @Nullable Object[] values, EvaluationContext evaluation) {
         ExecutionContext context = ((ExecutionContext) evaluation).current();
-        if (outerValues > 0 || hasHiddenInputs) {
-            context.cancellation().throwIfCancelled();
-            context.bind(correlationId, index -> values[index]);
+        boolean usesCurrentRow = hasHiddenInputs;
+        for (int i = 0; i < outerValues; i++) {
+            usesCurrentRow |= !(children.get(i) instanceof CorrelationRef);
+        }
+        if (usesCurrentRow) {
+            bind(values, context);
             return run(values, context);
         }
-        return kind == Kind.ANY
-                ? context.shared(plan, AnyMatcher.Candidates.class, () -> materialize(context))
-                        .match(values)
-                : context.shared(plan, Cached.class, () -> new Cached(run(values, context)))
-                        .value();
+        Cache cache = context.shared(plan, Cache.class, () -> new Cache(outerValues, context));
+        for (int i = 0; i < outerValues; i++) {
+            cache.follow(i, (CorrelationRef) children.get(i), context);
+        }
+        if (!cache.isValid) {
+            cache.discard(); // An earlier run may have failed.
+            bind(values, context);
+            cache.result = kind == Kind.ANY ? materialize(cache, context) : run(values, context);
+            cache.isValid = true;
+        }
+        return cache.result instanceof AnyMatcher.Candidates candidates
+                ? candidates.match(operands(values))
+                : cache.result;
+    }
+
+    private void bind(@Nullable Object[] values, ExecutionContext context) {
+        context.cancellation().throwIfCancelled();
+        if (outerValues > 0) {
+            context.bind(correlationId, index -> values[index]);
+        }
+    }
+
+    private @Nullable Object[] operands(@Nullable Object[] values) {
+        return outerValues == 0 ? values : Arrays.copyOfRange(values, outerValues, values.length);
     }
 
     private @Nullable Object run(@Nullable Object[] values, ExecutionContext context) {
@@ -74,9 +130,7 @@ public record SubqueryRunner(
                 case SCALAR -> singleValue(rows);
                 case EXISTS -> rows.next() != null;
                 case ARRAY -> array(rows);
-                case ANY ->
-                    Objects.requireNonNull(matcher)
-                            .scan(Arrays.copyOfRange(values, outerValues, values.length), rows::next, context);
+                case ANY -> Objects.requireNonNull(matcher).scan(operands(values), rows::next, context);
             };
         }
     }
@@ -102,13 +156,13 @@ public record SubqueryRunner(
         return array.elements();
     }
 
-    private AnyMatcher.Candidates materialize(ExecutionContext context) {
+    private AnyMatcher.Candidates materialize(Cache cache, ExecutionContext context) {
         AnyMatcher test = Objects.requireNonNull(matcher);
         ComparisonType type = test.equalityType();
         try (Operator rows = plan.open(context)) {
             if (type != null) {
                 KeySet keys = new KeySet(List.of(type.target()), context);
-                context.onCloseShared(keys::close);
+                cache.cleanup = keys::close;
                 return test.hash(
                         rows::next,
                         value -> keys.add(key(type, value), 0),
@@ -116,7 +170,7 @@ public record SubqueryRunner(
                         context);
             }
             RowSpool spool = new RowSpool(plan.outputTypes(), context.memory());
-            context.onCloseShared(spool::close);
+            cache.cleanup = spool::close;
             spool.addAll(rows);
             return operands -> test.scan(operands, spool.scan(context.cancellation())::next, context);
         }

@@ -21,6 +21,7 @@ import org.tarndb.planner.algebra.Rexes;
 import org.tarndb.planner.exec.aggregate.AggregateCall;
 import org.tarndb.planner.exec.scan.KeyBounds;
 import org.tarndb.planner.expr.Call;
+import org.tarndb.planner.expr.Case;
 import org.tarndb.planner.expr.Coalesce;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.CorrelationRef;
@@ -31,6 +32,7 @@ import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.Logical;
 import org.tarndb.planner.expr.Subquery;
 import org.tarndb.planner.function.Intrinsic;
+import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
 /**
@@ -53,6 +55,9 @@ public final class Decorrelator {
     private final int leftWidth;
     private final BiConsumer<RelNode, RelNode> fallbacks;
 
+    /** Whether a condition has moved above a projection that can fail for the rows that it rejects. */
+    private boolean mayFailForOtherRows;
+
     /** An uncorrelated relation and the correlated conditions removed from its filters. */
     private record PullResult(RelNode rel, List<Expr> conditions) {
         ImmutableBitSet conditionColumns() {
@@ -67,7 +72,7 @@ public final class Decorrelator {
     }
 
     /**
-     * Returns an equivalent uncorrelated join, or null if the rewrite does not apply.
+     * Returns an equivalent uncorrelated join, possibly below projections, or null if the rewrite does not apply.
      *
      * @param fallbacks receives a join whose right input can fail for a group that no outer row uses, and a correlated
      *     replacement for that input
@@ -76,12 +81,18 @@ public final class Decorrelator {
         if (!isMovable(correlate)) {
             return null;
         }
+
         Decorrelator decorrelator = new Decorrelator(correlate, fallbacks);
         if (correlate.getJoinType().projectsRight() && Rels.hasOneRow(correlate.getRight())) {
             return decorrelator.joinAggregate(correlate.getRight());
         }
+        if (correlate.getJoinType().projectsRight()
+                && correlate.getRight() instanceof Project project
+                && canFailForSomeRows(Rexes.toExpr(project.getProjects()))) {
+            return decorrelator.joinAndProject(project);
+        }
         PullResult pulled = decorrelator.pull(correlate.getRight());
-        return pulled == null ? null : decorrelator.joinFiltered(pulled);
+        return pulled == null || decorrelator.mayFailForOtherRows ? null : decorrelator.joinFiltered(pulled);
     }
 
     /**
@@ -96,6 +107,7 @@ public final class Decorrelator {
         Decorrelator decorrelator = new Decorrelator(correlate, (join, perRow) -> {});
         PullResult pulled = decorrelator.pull(correlate.getRight());
         return pulled != null
+                        && !decorrelator.mayFailForOtherRows
                         && Lists.anyMatch(pulled.conditions, Decorrelator::isKeyEquality)
                         && Lists.noneMatch(pulled.conditions, Exprs::canFail)
                 ? decorrelator.joinFiltered(pulled)
@@ -113,6 +125,28 @@ public final class Decorrelator {
         Expr condition = overJoin(Logical.and(pulled.conditions), IntUnaryOperator.identity());
         return Rels.firstColumns(
                 Rels.join(correlate.getLeft(), pulled.rel, condition, correlate.getJoinType()), Rels.width(correlate));
+    }
+
+    /** Joins the input of a projection, and then evaluates the projection only for the rows that have matched. */
+    private @Nullable RelNode joinAndProject(Project project) {
+        PullResult input = pull(project.getInput());
+        if (input == null || mayFailForOtherRows) {
+            return null;
+        }
+        RelNode marked = Rels.project(input.rel, Lists.concat(Rels.columns(input.rel), List.of(Literal.TRUE)));
+        Expr condition = overJoin(Logical.and(input.conditions), IntUnaryOperator.identity());
+        RelNode join = Rels.join(correlate.getLeft(), marked, condition, correlate.getJoinType());
+        Expr hasMatch = new ColumnRef(Rels.width(join) - 1, SqlType.BOOLEAN, true);
+        List<Expr> outputs = Rels.columns(correlate.getLeft());
+        for (Expr output : Rexes.toExpr(project.getProjects())) {
+            Case.When matched = new Case.When(hasMatch, overJoin(output, IntUnaryOperator.identity()));
+            outputs.add(new Case(List.of(matched), Literal.ofNull(output.type()), output.type()));
+        }
+        return Rels.project(join, outputs);
+    }
+
+    private static boolean canFailForSomeRows(List<Expr> outputs) {
+        return Lists.anyMatch(outputs, output -> Exprs.usesColumns(output) && Exprs.canFail(output));
     }
 
     /** Rewrites a correlated expression to refer to the left columns followed by the right columns. */
@@ -198,6 +232,7 @@ public final class Decorrelator {
         if (Lists.anyMatch(exprs, expr -> Exprs.contains(expr, this::isVariable))) {
             return null;
         }
+        mayFailForOtherRows |= canFailForSomeRows(outputs);
         ImmutableBitSet needed = input.conditionColumns();
         exprs.addAll(Lists.map(needed.toList(), Rels.columns(input.rel)::get));
         return new PullResult(

@@ -367,6 +367,13 @@ public final class Rels {
         return node;
     }
 
+    /** Returns whether a query may rely on the order of a relation's rows, as on that of a sort or a function. */
+    public static boolean mayBeOrdered(RelNode rel) {
+        return (rel instanceof Sort sort && !sortKeys(sort).isEmpty())
+                || (rel instanceof OperatorRel operator && !operator.isStreaming())
+                || (!(rel instanceof LogicalAggregate) && Lists.anyMatch(rel.getInputs(), Rels::mayBeOrdered));
+    }
+
     /** Returns whether two plans for a relation might return different rows, as for a limit without a unique order. */
     public static boolean dependsOnInputOrder(RelNode rel) {
         boolean depends = rel instanceof LogicalAggregate aggregate
