@@ -676,10 +676,10 @@ UPDATE tags SET extra = id
 CREATE TABLE unrelated (); UPDATE c SET s = NULL WHERE s = 'bad'
 CREATE INDEX ON c ((s::int))
 
--- delete a writer's row that a new index would reject
+-- repair a writer's row that a new index would reject
 -- before: CREATE TABLE c (a int, b int); INSERT INTO c VALUES (1, 2)
 -- during: INSERT INTO c VALUES (9, 3)
-CREATE TABLE unrelated (); DELETE FROM c WHERE a > b
+CREATE TABLE unrelated (); UPDATE c SET a = b, b = a WHERE a > b
 ALTER TABLE c ADD EXCLUDE USING gist (int4range(a, b) WITH &&)
 
 -- validate a foreign key on a new column whose default has lost its referenced row
@@ -688,3 +688,11 @@ ALTER TABLE c ADD EXCLUDE USING gist (int4range(a, b) WITH &&)
 -- during: DELETE FROM p
 ALTER TABLE tags ADD p int DEFAULT 5, ADD CONSTRAINT k FOREIGN KEY (p) REFERENCES p NOT VALID
 ALTER TABLE tags VALIDATE CONSTRAINT k
+
+-- correlated, materialized WITH query
+ALTER TABLE users ADD spent int
+UPDATE users u SET spent = (WITH c AS MATERIALIZED (SELECT total FROM orders WHERE user_id = u.id) SELECT sum(total) FROM c)
+
+-- correlated WITH query with a limit and two readers
+ALTER TABLE users ADD spent int
+UPDATE users u SET spent = (WITH c AS (SELECT * FROM orders WHERE user_id = u.id ORDER BY id LIMIT 2) SELECT sum(total) + (SELECT max(n) FROM c) FROM c)

@@ -122,3 +122,15 @@ SELECT sum(x) FROM b, LATERAL (WITH c AS MATERIALIZED (WITH d AS (SELECT w x) TA
 SELECT sum(x ORDER BY x), sum(x ORDER BY x DESC), avg(x ORDER BY x), sum(x ORDER BY x) FILTER (WHERE false)
 FROM (VALUES (0.3::float8), (0.2), (NULL), (0.1)) v (x);
 --> 0.6000000000000001|0.6|0.20000000000000004|NULL
+
+-- Two readers of a query do not share the rows of its correlated WITH query.
+WITH u AS NOT MATERIALIZED (SELECT id, x FROM a, LATERAL (
+    WITH c AS MATERIALIZED (SELECT id * 10000 + g x FROM generate_series(1, 300) g) TABLE c UNION ALL TABLE c) s WHERE id < 4)
+SELECT count(*) FROM u WHERE x / 10000 <> id * (SELECT sign(w.x) FROM u w WHERE w.x <= u.x LIMIT 1);
+--> 0
+
+-- A correlated ANY stops at its first match, and a volatile one is the same for all rows of the middle query.
+SELECT (SELECT id <= ANY (WITH RECURSIVE r (n) AS (SELECT id UNION ALL SELECT n * 2 FROM r) TABLE r)) FROM a WHERE id = 1;
+--> true
+SELECT DISTINCT (SELECT count(*) FROM a WHERE id IN (SELECT id FROM a WHERE id <> o.k ORDER BY random() LIMIT 2)) FROM o;
+--> 2

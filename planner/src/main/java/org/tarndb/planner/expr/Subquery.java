@@ -18,7 +18,7 @@ public record Subquery(Body body, List<Expr> children, SqlType type, Volatility 
     public interface Body {
         /** Returns the result for one row of values of the children. */
         @Nullable
-        Object evaluate(List<Expr> children, @Nullable Object[] values, EvaluationContext context);
+        Object evaluate(Subquery call, @Nullable Object[] values, EvaluationContext context);
 
         /** Returns whether the query also depends on outer rows through a common table expression. */
         boolean hasHiddenInputs();
@@ -55,7 +55,7 @@ public record Subquery(Body body, List<Expr> children, SqlType type, Volatility 
 
     @Override
     public CompiledExpr compile() {
-        return new RowWiseEvaluator(this, (values, context) -> body.evaluate(children, values, context));
+        return new RowWiseEvaluator(this, (values, context) -> body.evaluate(this, values, context));
     }
 
     @Override

@@ -509,7 +509,7 @@ final class DataStage extends Stage {
                     .skip(inserts ? 1 : 0)
                     .map(source -> source.table().id())
                     .toList();
-            // A function can raise any error. Only conflicts, interruptions and failures of the system are certain.
+            // A function can raise any error. Only conflicts, cancellations and system errors are independent of rows.
             if (e.code().sqlState().matches("(40|53|57|58|XX)...")
                     || Set.copyOf(readIds).size() == readIds.size()) {
                 throw e;

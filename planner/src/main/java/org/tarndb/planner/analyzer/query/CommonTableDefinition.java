@@ -28,7 +28,9 @@ import org.tarndb.planner.exec.setop.WorkTableScan;
 import org.tarndb.planner.exec.subquery.CteScan;
 import org.tarndb.planner.exec.subquery.SubPlan;
 import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Lists;
+import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.optimizer.rewrite.Rels;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -38,8 +40,8 @@ import org.tarndb.storage.type.TypeKind;
 
 /**
  * A common table expression. Its query is analyzed once. As in PostgreSQL, it is inlined if it is read once and has no
- * side effects. Otherwise it is materialized, unless it only selects rows and columns of a table. Materialized rows
- * last for the whole execution, or until an outer row or a work table on which they depend changes.
+ * side effects. Otherwise it is materialized, unless it only selects rows and columns of a table, or is correlated and
+ * deterministic. Materialized rows last until an outer row or a work table on which they depend changes.
  */
 final class CommonTableDefinition {
     private static final double WORK_TABLE_ROWS = 10;
@@ -57,7 +59,6 @@ final class CommonTableDefinition {
     private boolean recursive;
     private boolean correlated;
     private boolean materialized;
-
     private int reads;
 
     private CommonTableDefinition(CommonTable node, Environment environment, boolean mayRecurse) {
@@ -107,10 +108,7 @@ final class CommonTableDefinition {
         List<Expr> expressions = new ArrayList<>();
         for (CommonTableDefinition table : tables) {
             // An outer reference can also be in another table that this one reads.
-            boolean unused = inside.compilation().anyQuery(table.rel(), rel -> {
-                collectExpressions(rel, expressions);
-                return false;
-            });
+            inside.compilation().forEachQuery(table.rel(), rel -> collectExpressions(rel, expressions));
         }
         List<SubPlan> subPlans =
                 tables.stream().map(CommonTableDefinition::subPlan).toList();
@@ -127,8 +125,11 @@ final class CommonTableDefinition {
                 query.columns());
     }
 
+    /** Collects the expressions of a tree without their columns, which would refer to the wrong row. */
     private static void collectExpressions(RelNode rel, List<Expr> expressions) {
-        expressions.addAll(Rels.expressions(rel));
+        for (Expr expr : Rels.expressions(rel)) {
+            expressions.add(Exprs.replaceColumns(expr, column -> Literal.ofNull(column.type())));
+        }
         rel.getInputs().forEach(input -> collectExpressions(input, expressions));
     }
 
@@ -147,7 +148,15 @@ final class CommonTableDefinition {
     boolean isInlined() {
         // A data-modifying statement has a subplan of its own.
         return node.query() instanceof ModifyingQuery
-                || (!materialized && (reads == 1 || Boolean.FALSE.equals(node.materialized()) || isCheap()));
+                || (!materialized && (reads == 1 || isCheap() || hasCopyForEachReader()));
+    }
+
+    private boolean hasCopyForEachReader() {
+        QueryCompilation compilation = environment.compilation();
+        boolean prefersCopies = Boolean.FALSE.equals(node.materialized())
+                || (correlated && !compilation.anyQuery(rel(), Rels::dependsOnInputOrder));
+        // The copies of a CteScan.Scope would discard each other's rows.
+        return prefersCopies && !compilation.anyQuery(rel(), query -> !Rels.isRepeatable(query));
     }
 
     /** Returns whether repeating the query costs little more than storing its rows. Each reader can then use an index. */

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.apache.calcite.plan.RelOptCluster;
 import org.apache.calcite.rel.RelNode;
@@ -322,6 +323,14 @@ public final class QueryCompilation implements QueryPlanner {
     /** Returns whether a test holds for a query, or for that of a common table expression that it reads. */
     boolean anyQuery(RelNode query, Predicate<RelNode> test) {
         return test.test(query) || anyCommonTable(query, test, new HashSet<>());
+    }
+
+    /** Visits a query, and those of the common table expressions that it reads. */
+    void forEachQuery(RelNode query, Consumer<RelNode> action) {
+        boolean unused = anyQuery(query, rel -> {
+            action.accept(rel);
+            return false;
+        });
     }
 
     private boolean anyCommonTable(RelNode rel, Predicate<RelNode> test, Set<CommonTableDefinition> seen) {

@@ -286,7 +286,7 @@ final class Subqueries {
         int outerValues = definition.runner.outerValues();
         List<Expr> operands = operands(subquery);
         if (outerValues > 0
-                && !operands.isEmpty()
+                && Lists.anyMatch(operands, Subqueries::isConstant)
                 && Lists.anyMatch(OutputColumn.exprs(definition.query.columns()), Exprs::canFail)) {
             return null; // A join might compare the rows that the subquery's correlated conditions reject.
         }

@@ -43,11 +43,9 @@ public final class Accumulators {
         return switch (call.function()) {
             case COUNT_STAR, COUNT, REGR_COUNT -> new CountAccumulator();
             case SUM, AVG ->
-                call.type().kind().isApproximate() && !call.order().isEmpty()
-                        ? orderedSum(call, inputTypes, context)
-                        : types.get(0).kind() == TypeKind.EXTENSION
-                                ? new TotalAccumulator(call, memory)
-                                : SumAccumulator.of(call, types.get(0));
+                types.get(0).kind() == TypeKind.EXTENSION
+                        ? new TotalAccumulator(call, memory)
+                        : sum(call, inputTypes, context);
             case MIN -> minMax(types.get(0), -1, memory);
             case MAX -> minMax(types.get(0), 1, memory);
             case STDDEV_POP, STDDEV_SAMP, VAR_POP, VAR_SAMP ->
@@ -95,8 +93,11 @@ public final class Accumulators {
         };
     }
 
-    /** Creates a floating-point SUM or AVG with ORDER BY, which determines the rounding. */
-    private static Accumulator orderedSum(AggregateCall call, List<SqlType> inputTypes, ExecutionContext context) {
+    /** Creates the accumulator of SUM or AVG. For floating-point values, ORDER BY determines the rounding. */
+    private static Accumulator sum(AggregateCall call, List<SqlType> inputTypes, ExecutionContext context) {
+        if (call.order().isEmpty() || !call.type().kind().isApproximate()) {
+            return SumAccumulator.of(call, inputTypes.get(call.arguments().get(0)));
+        }
         return new BufferingAccumulator(call, inputTypes, context) {
             @Override
             @Nullable

@@ -23,7 +23,7 @@ import org.tarndb.storage.type.SqlType;
 final class JoinProbe implements Operator {
     private static final int INITIAL_PAIRS = 32;
 
-    /** The right row of a pair that follows the candidates of a left row, and is returned only if none of them matches. */
+    /** Marks the null-extended pair that is returned if the left row has no match. */
     private static final int NULL_ROW = JoinTable.NONE - 1;
 
     private final JoinSpec join;

@@ -17,13 +17,14 @@ import org.tarndb.planner.function.ComparisonType;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
+import org.tarndb.storage.catalog.Volatility;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.ArrayBuilder;
 
 /**
  * The evaluation of a subquery that was not turned into a join. One that uses the current row runs for each row that
- * needs its value. Any other runs at most once for each row of the queries further out on which it depends.
+ * needs its value. Most others cache their result until a referenced outer row changes.
  *
  * @param correlationId the variable through which the plan reads the outer values
  * @param outerValues the number of outer values
@@ -54,26 +55,26 @@ public record SubqueryRunner(
     }
 
     /** The column and the row from which an outer value comes. Rewrites can copy a subquery to other columns. */
-    private record Origin(int column, ExecutionContext.Binding row, long rowNumber) {}
+    private record OuterValueSource(int column, ExecutionContext.Binding row, long rowNumber) {}
 
     /** The latest result, which for ANY is the {@link AnyMatcher.Candidates}. */
     private static final class Cache {
-        private final Origin[] origins;
+        private final OuterValueSource[] sources;
         private boolean isValid;
         private @Nullable Object result;
         private @Nullable Runnable cleanup;
 
         Cache(int outerValues, ExecutionContext context) {
-            origins = new Origin[outerValues];
+            sources = new OuterValueSource[outerValues];
             context.onCloseShared(this::discard);
         }
 
-        /** Discards the result if an outer value has another origin than before. */
-        void follow(int outerValue, CorrelationRef reference, ExecutionContext context) {
+        /** Discards the result if an outer value has another source than before. */
+        void invalidateIfChanged(int outerValue, CorrelationRef reference, ExecutionContext context) {
             ExecutionContext.Binding row = context.binding(reference.correlationId());
-            Origin origin = new Origin(reference.index(), row, row.rowNumber());
-            if (!origin.equals(origins[outerValue])) {
-                origins[outerValue] = origin;
+            OuterValueSource source = new OuterValueSource(reference.index(), row, row.rowNumber());
+            if (!source.equals(sources[outerValue])) {
+                sources[outerValue] = source;
                 discard();
             }
         }
@@ -88,19 +89,22 @@ public record SubqueryRunner(
     }
 
     @Override
-    public @Nullable Object evaluate(List<Expr> children, @Nullable Object[] values, EvaluationContext evaluation) {
+    public @Nullable Object evaluate(Subquery call, @Nullable Object[] values, EvaluationContext evaluation) {
         ExecutionContext context = ((ExecutionContext) evaluation).current();
-        boolean usesCurrentRow = hasHiddenInputs;
+        List<Expr> children = call.children();
+        // Running a correlated ANY again can stop at the first match, but a volatile one must keep its rows.
+        boolean runsForEachRow =
+                hasHiddenInputs || (kind == Kind.ANY && outerValues > 0 && call.volatility() != Volatility.VOLATILE);
         for (int i = 0; i < outerValues; i++) {
-            usesCurrentRow |= !(children.get(i) instanceof CorrelationRef);
+            runsForEachRow |= !(children.get(i) instanceof CorrelationRef);
         }
-        if (usesCurrentRow) {
+        if (runsForEachRow) {
             bind(values, context);
             return run(values, context);
         }
         Cache cache = context.shared(plan, Cache.class, () -> new Cache(outerValues, context));
         for (int i = 0; i < outerValues; i++) {
-            cache.follow(i, (CorrelationRef) children.get(i), context);
+            cache.invalidateIfChanged(i, (CorrelationRef) children.get(i), context);
         }
         if (!cache.isValid) {
             cache.discard(); // An earlier run may have failed.
