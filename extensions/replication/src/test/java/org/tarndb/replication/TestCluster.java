@@ -201,7 +201,14 @@ final class TestCluster {
                                             node,
                                             "SELECT concat_ws(' ', node, role, term, applied_index, error) FROM information_schema.tarn_cluster"));
                 }
-                throw new AssertionError(state);
+                AssertionError timeout = new AssertionError(state);
+                // The view reports CANDIDATE also for an unpromoted leader. The threads of Ratis show the actual role.
+                Thread.getAllStackTraces().forEach((thread, frames) -> {
+                    Throwable trace = new Throwable(thread.getName());
+                    trace.setStackTrace(frames);
+                    timeout.addSuppressed(trace);
+                });
+                throw timeout;
             }
             Calls.pause(50, Cancellation.never());
         }
