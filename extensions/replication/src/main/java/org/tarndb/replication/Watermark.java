@@ -3,15 +3,19 @@ package org.tarndb.replication;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicReference;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.statemachine.StateMachine;
 import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCall;
+import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.ServerCall;
 import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
@@ -112,24 +116,51 @@ final class Watermark implements StateMachine.DataApi, ServerInterceptor, AutoCl
         };
     }
 
-    /** Delays a vote until its term is durable, and holds back acknowledgments that the watermark does not cover. */
+    /** Delays a vote until its term is durable, and makes each acknowledgment agree with the watermark. */
     @Override
     public <Q, R> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
-        return next.startCall(
-                new ForwardingServerCall.SimpleForwardingServerCall<>(call) {
-                    @Override
-                    @SuppressWarnings("unchecked") // The reply keeps its type.
-                    public void sendMessage(R message) {
-                        if (message instanceof RequestVoteReplyProto vote
-                                && vote.getServerReply().getSuccess()) {
-                            raiseTerm(vote.getTerm());
-                        }
-                        super.sendMessage(
-                                message instanceof AppendEntriesReplyProto reply ? (R) verify(reply) : message);
-                    }
-                },
-                headers);
+        AtomicReference<AppendEntriesRequestProto> heartbeat =
+                new AtomicReference<>(AppendEntriesRequestProto.getDefaultInstance());
+        ServerCall<Q, R> replies = new ForwardingServerCall.SimpleForwardingServerCall<>(call) {
+            @Override
+            @SuppressWarnings("unchecked") // The reply keeps its type.
+            public void sendMessage(R message) {
+                if (message instanceof RequestVoteReplyProto vote
+                        && vote.getServerReply().getSuccess()) {
+                    raiseTerm(vote.getTerm());
+                }
+                super.sendMessage(
+                        message instanceof AppendEntriesReplyProto reply
+                                ? (R) verify(withMatchIndex(reply, Objects.requireNonNull(heartbeat.get())))
+                                : message);
+            }
+        };
+        return new ForwardingServerCallListener.SimpleForwardingServerCallListener<>(next.startCall(replies, headers)) {
+            @Override
+            public void onMessage(Q message) {
+                if (message instanceof AppendEntriesRequestProto request && request.getEntriesCount() == 0) {
+                    heartbeat.set(request);
+                }
+                super.onMessage(message);
+            }
+        };
+    }
+
+    /**
+     * Makes the reply to a heartbeat acknowledge the durable entries that match the leader's log (Raft paper, 5.3).
+     * Ratis acknowledges only appends, so a lost reply would leave the last entry uncommitted forever.
+     */
+    private AppendEntriesReplyProto withMatchIndex(AppendEntriesReplyProto reply, AppendEntriesRequestProto heartbeat) {
+        if (reply.getResult() != AppendResult.SUCCESS
+                || !heartbeat.hasPreviousLog()
+                || reply.getServerReply().getCallId()
+                        != heartbeat.getServerRequest().getCallId()) {
+            return reply;
+        }
+        return reply.toBuilder()
+                .setMatchIndex(Math.min(heartbeat.getPreviousLog().getIndex(), value.index))
+                .build();
     }
 
     /**
