@@ -534,3 +534,68 @@ a: UPDATE t u SET n = (SELECT sum(n) FROM t WHERE id > u.id) WHERE id = (SELECT 
 --> a: [[1, 8]]
 a: SELECT * FROM t ORDER BY id
 --> a: [[1, 8], [2, 7], [3, 1]]
+
+-- A volatile condition runs again, and sees the newer row even if its arguments are unchanged.
+a: CREATE TABLE t (id int PRIMARY KEY, s text); INSERT INTO t VALUES (1), (2)
+--> a: 2
+a: CREATE FUNCTION is_free(i int) RETURNS bool LANGUAGE sql AS 'SELECT s IS NULL FROM t WHERE id = i'
+a: UPDATE t SET s = NULL
+--> a: 2
+a: BEGIN; UPDATE t SET s = 'a' WHERE id = 1
+--> a: 1
+b: UPDATE t SET s = 'b' WHERE id = 1 AND is_free(id)
+--> b waits
+a: COMMIT
+--> b: 0
+a: UPDATE t SET s = NULL
+--> a: 2
+a: BEGIN; UPDATE t SET s = 'a' WHERE id = 1
+--> a: 1
+b: UPDATE t SET s = 'b' WHERE id = 1 AND is_free(1)
+--> b waits
+a: COMMIT
+--> b: 0
+a: UPDATE t SET s = NULL
+--> a: 2
+a: BEGIN; UPDATE t SET s = 'a' WHERE id = 1
+--> a: 1
+b: DELETE FROM t WHERE id = 1 AND (SELECT is_free(id))
+--> b waits
+a: COMMIT
+--> b: 0
+a: UPDATE t SET s = NULL
+--> a: 2
+a: BEGIN; UPDATE t SET s = 'a' WHERE id = 1
+--> a: 1
+b: SELECT id FROM t WHERE is_free(id) ORDER BY id LIMIT 1 FOR UPDATE
+--> b waits
+a: COMMIT
+--> b: [[2]]
+a: UPDATE t SET s = NULL
+--> a: 2
+a: BEGIN; UPDATE t SET s = 'a' WHERE id = 1
+--> a: 1
+b: UPDATE t SET s = 'b' FROM (VALUES (1), (7)) v (k) WHERE id = k AND is_free(k)
+--> b waits
+a: COMMIT
+--> b: 0
+
+-- NOT EXISTS without a table is an ordinary condition.
+a: CREATE TABLE t (id int PRIMARY KEY, s text); INSERT INTO t VALUES (1), (2)
+--> a: 2
+a: UPDATE t SET s = NULL
+--> a: 2
+a: BEGIN; UPDATE t SET s = 'a' WHERE id = 1
+--> a: 1
+b: UPDATE t SET s = 'b' WHERE id = 1 AND NOT EXISTS (SELECT WHERE s = 'a')
+--> b waits
+a: COMMIT
+--> b: 0
+a: UPDATE t SET s = NULL
+--> a: 2
+a: BEGIN; UPDATE t SET s = 'a' WHERE id = 1
+--> a: 1
+b: UPDATE t SET s = 'b' WHERE id = 1 AND NOT EXISTS (SELECT FROM (VALUES ('a')) v (y) WHERE y = s)
+--> b waits
+a: COMMIT
+--> b: 0

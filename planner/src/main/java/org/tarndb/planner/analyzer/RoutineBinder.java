@@ -41,7 +41,6 @@ import org.tarndb.planner.expr.ParameterRef;
 import org.tarndb.planner.expr.Subquery;
 import org.tarndb.planner.function.AvailableExtension;
 import org.tarndb.planner.function.Coercions;
-import org.tarndb.planner.function.FunctionDefinition;
 import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.planner.function.ResolvedCall;
 import org.tarndb.planner.function.Routine;
@@ -463,7 +462,7 @@ public final class RoutineBinder {
 
     private @Nullable Expr substitute(Expr body, RoutineDef definition, List<Expr> arguments) {
         boolean changesSession = definition.attributes().changesSession();
-        if (changesSession && Exprs.contains(body, RoutineBinder::isStoredCall)) {
+        if (changesSession && Exprs.contains(body, Exprs::isStoredCall)) {
             return null;
         }
         if (changesSession || definition.volatility() == Volatility.IMMUTABLE
@@ -525,13 +524,6 @@ public final class RoutineBinder {
     }
 
     private static boolean isExpensive(Expr node) {
-        return node instanceof Subquery || isStoredCall(node);
-    }
-
-    /** Returns whether a node calls a stored function that has not been inlined. */
-    public static boolean isStoredCall(Expr node) {
-        return node instanceof Call call
-                && call.function() instanceof FunctionDefinition function
-                && function.routine() != null;
+        return node instanceof Subquery || Exprs.isStoredCall(node);
     }
 }

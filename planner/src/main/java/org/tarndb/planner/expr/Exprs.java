@@ -15,6 +15,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.function.Function.Input;
+import org.tarndb.planner.function.FunctionDefinition;
 import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.storage.catalog.Volatility;
 import org.tarndb.storage.type.Casts;
@@ -157,6 +158,13 @@ public final class Exprs {
 
     public static boolean usesColumns(Expr expr) {
         return isLeaf(expr) ? expr instanceof ColumnRef : contains(expr, part -> part instanceof ColumnRef);
+    }
+
+    /** Returns whether a node calls a stored function that has not been inlined. */
+    public static boolean isStoredCall(Expr node) {
+        return node instanceof Call call
+                && call.function() instanceof FunctionDefinition function
+                && function.routine() != null;
     }
 
     /** Returns whether an expression might raise an error, so that it must not be evaluated for additional rows. */

@@ -31,7 +31,6 @@ import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.expr.Literal;
-import org.tarndb.planner.expr.Logical;
 import org.tarndb.planner.optimizer.rewrite.ColumnFacts;
 import org.tarndb.planner.optimizer.rewrite.Decorrelator;
 import org.tarndb.planner.optimizer.rewrite.Rels;
@@ -401,7 +400,7 @@ final class JoinPlanner {
         IntUnaryOperator columns = swap
                 ? field -> field < request.leftFields() ? field + request.rightFields() : field - request.leftFields()
                 : IntUnaryOperator.identity();
-        return Logical.and(Rexes.toExpr(request.condition.residual(), columns));
+        return ProjectFilterPlanner.inEvaluationOrder(Rexes.toExpr(request.condition.residual(), columns));
     }
 
     /** Plans a lookup join, which searches the inner input once for each outer row. Returns null if it cannot win. */

@@ -2,6 +2,7 @@ package org.tarndb.planner.optimizer;
 
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.IntUnaryOperator;
@@ -64,6 +65,23 @@ final class ProjectFilterPlanner {
         return filter(rel, source, conjuncts, required);
     }
 
+    /**
+     * Combines the conjuncts of a filter so that stored functions run for as few rows as possible. Only a conjunct that
+     * cannot fail moves forward, so the new order raises no new error and reveals nothing that a policy hides.
+     */
+    static Expr inEvaluationOrder(List<Expr> conjuncts) {
+        for (int i = 0; i < conjuncts.size() - 1; i++) {
+            if (Exprs.contains(conjuncts.get(i), Exprs::isStoredCall)
+                    && Exprs.usesColumns(conjuncts.get(i))
+                    && Lists.noneMatch(conjuncts, Exprs::isVolatile)) {
+                List<Expr> ordered = new ArrayList<>(conjuncts);
+                ordered.subList(i, ordered.size()).sort(Comparator.comparing(Exprs::canFail));
+                return Logical.and(ordered);
+            }
+        }
+        return Logical.and(conjuncts);
+    }
+
     /** Collects the conjuncts of consecutive filters and returns the first node that is not a filter. */
     static RelNode collectFilters(RelNode rel, List<RexNode> conjuncts) {
         RelNode node = rel;
@@ -88,7 +106,7 @@ final class ProjectFilterPlanner {
         double inputRows = planner.estimator().rows(source);
         double fraction = inputRows <= 0 ? 1 : Math.max(rows / inputRows, 1e-9);
         Candidate input = planner.plan(source, required.with(required.order(), required.rows() / fraction));
-        Expr condition = Logical.and(Rexes.toExpr(conjuncts));
+        Expr condition = inEvaluationOrder(Rexes.toExpr(conjuncts));
         Plan plan = new Filter(input.plan(), ExprCompiler.compile(condition), Math.min(rows, input.rows()));
         return new Candidate(
                 plan, input.cost() + input.rowsRead(required.rows() / fraction) * Cost.EVALUATE, input.ordered());

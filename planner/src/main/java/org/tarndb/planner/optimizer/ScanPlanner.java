@@ -368,7 +368,8 @@ final class ScanPlanner {
     private Plan operators(Request request, KeyAccess access, boolean indexOnly, ScanOrder order, double rows) {
         Expr filter = access.residual().isEmpty()
                 ? null
-                : Exprs.remapColumns(Logical.and(access.residual()), request.fields::indexOf);
+                : Exprs.remapColumns(
+                        ProjectFilterPlanner.inEvaluationOrder(access.residual()), request.fields::indexOf);
         return indexOnly
                 ? access.scan(true, request.columnsUsed(access.residual()), order, filter, rows)
                 : access.plan(columnsToRead(request, access.residual()), order, filter, rows);
@@ -425,7 +426,8 @@ final class ScanPlanner {
     static @Nullable CompiledExpr filter(Request request, List<Expr> conjuncts) {
         return conjuncts.isEmpty()
                 ? null
-                : ExprCompiler.compile(Exprs.remapColumns(Logical.and(conjuncts), request.fields::indexOf));
+                : ExprCompiler.compile(
+                        Exprs.remapColumns(ProjectFilterPlanner.inEvaluationOrder(conjuncts), request.fields::indexOf));
     }
 
     /**

@@ -34,6 +34,7 @@ import org.tarndb.planner.analyzer.Scope.BoundSubquery;
 import org.tarndb.planner.analyzer.query.AnalyzedQuery.Source;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.exec.OneTimeFilter;
+import org.tarndb.planner.exec.scan.ValuesScan;
 import org.tarndb.planner.exec.subquery.SubPlan;
 import org.tarndb.planner.exec.subquery.SubqueryRunner;
 import org.tarndb.planner.exec.subquery.SubqueryRunner.Kind;
@@ -371,6 +372,17 @@ final class Subqueries {
                 && !conditionsContain(source.tree().conjuncts(true), definition::isOuterValue);
     }
 
+    /** Returns whether a FROM clause is absent or one row of VALUES, which PostgreSQL replaces with its values. */
+    private static boolean isSingleRowOfValues(RelNode rel) {
+        if (rel instanceof Project project) {
+            return isSingleRowOfValues(project.getInput());
+        }
+        return rel instanceof OperatorRel leaf
+                && leaf.getInputs().isEmpty()
+                && leaf.implement(List.of()) instanceof ValuesScan values
+                && values.rows().size() == 1;
+    }
+
     /** Returns whether a subquery is an EXISTS that depends on the outer row only through WHERE. */
     private static boolean isSimpleExists(Definition definition) {
         Source source = definition.query.source();
@@ -403,7 +415,7 @@ final class Subqueries {
                 .anyMatch(operand ->
                         Exprs.contains(operand, part -> part instanceof ColumnRef || part instanceof CorrelationRef));
         if (negated || !(exists || compares)) {
-            return exists ? Literal.TRUE : newer;
+            return exists && !isSingleRowOfValues(Objects.requireNonNull(source).from()) ? Literal.TRUE : newer;
         }
         // The variable holds the values of the original row, followed by those of the changed row.
         List<Expr> values = Stream.concat(Exprs.children(original).stream(), subquery.children().stream())

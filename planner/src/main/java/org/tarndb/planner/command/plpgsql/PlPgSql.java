@@ -28,6 +28,7 @@ import org.tarndb.planner.function.RoutineLanguage;
 import org.tarndb.planner.function.Variables;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ObjectName;
+import org.tarndb.storage.catalog.PseudoType;
 import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.error.Cancellation;
@@ -177,8 +178,15 @@ public final class PlPgSql implements RoutineLanguage {
             if (!declared.name().isEmpty()) {
                 scope.requireUndeclared(Identifiers.of(declared.name()));
             }
-            Variable variable =
-                    scope.declare(declared.name().isEmpty() ? number : declared.name(), declared, false, null);
+            boolean isRecord = parameter.pseudo() == PseudoType.RECORD;
+            if (isRecord && parameter.mode().isOutput()) {
+                throw new TarnException(
+                                ErrorCode.FEATURE_NOT_SUPPORTED, "output parameters of type record are not supported")
+                        .withHint("Declare the parameter with a composite type.");
+            }
+            Variable variable = scope.declare(
+                    declared.name().isEmpty() ? number : declared.name(), isRecord ? null : declared, false, null);
+            scope.unit().slots().set(variable.slot(), declared.type());
             scope.alias(number, variable);
             if (parameter.mode().isInput()) {
                 inputs.add(variable);

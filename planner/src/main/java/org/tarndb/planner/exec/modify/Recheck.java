@@ -81,7 +81,7 @@ public final class Recheck {
         BitSet changeable = (BitSet) locked.clone();
         for (Condition condition : allConditions) {
             for (Expr conjunct : Exprs.conjuncts(condition.test)) {
-                if (columnsOf(conjunct).intersects(changeable)) {
+                if (mayChange(conjunct, changeable)) {
                     conditions.add(new Condition(conjunct, condition.nullStart, condition.nullEnd));
                     changeable.set(condition.nullStart, condition.nullEnd);
                 }
@@ -89,7 +89,7 @@ public final class Recheck {
         }
         for (int i = 0; i < allOutputs.size(); i++) {
             Expr output = allOutputs.get(i);
-            if (columnsOf(output).intersects(changeable) || Exprs.isVolatile(output)) {
+            if (mayChange(output, changeable)) {
                 outputs.put(i, output);
             }
         }
@@ -103,10 +103,11 @@ public final class Recheck {
         }
     }
 
-    private static BitSet columnsOf(Expr expr) {
+    /** Returns whether a second evaluation may differ. A volatile function can read the newer row by itself. */
+    private static boolean mayChange(Expr expr, BitSet changedColumns) {
         BitSet columns = new BitSet();
         Exprs.collectColumns(expr, columns);
-        return columns;
+        return columns.intersects(changedColumns) || Exprs.isVolatile(expr);
     }
 
     public List<LockedTable> tables() {
@@ -141,8 +142,12 @@ public final class Recheck {
         @Nullable Object[] before = fromRow(original, rows);
         @Nullable Object[] after = fromRow(newer, rows);
         for (Condition condition : conditions) {
+            BitSet changed = new BitSet();
+            for (int i = 0; i < width; i++) {
+                changed.set(i, !Literal.isSameValue(before[i], after[i]));
+            }
             // Skipping unchanged conditions keeps a subquery from running, and locking rows, a second time.
-            if (columnsOf(condition.test).stream().anyMatch(i -> i < width && !Literal.isSameValue(before[i], after[i]))
+            if (mayChange(condition.test, changed)
                     && !compile(condition.test).test(i -> i < width ? after[i] : before[i - width], context)) {
                 if (condition.nullEnd == 0) {
                     return null;

@@ -69,10 +69,10 @@ final class ArrayFunctions implements FunctionLibrary {
                 "<@(anyarray, anyarray) -> boolean",
                 "Tests whether the second array contains all elements of the first.",
                 a -> array(a, 0).stream().allMatch(memberOf(a, 1)));
-        d.scalar(
-                "&&(anyarray, anyarray) -> boolean",
-                "Tests whether the arrays have a common element.",
-                a -> array(a, 0).stream().anyMatch(memberOf(a, 1)));
+        d.scalar("&&(anyarray, anyarray) -> boolean", "Tests whether the arrays have a common element.", a -> {
+            int smaller = array(a, 0).size() < array(a, 1).size() ? 0 : 1;
+            return array(a, 1 - smaller).stream().anyMatch(memberOf(a, smaller));
+        });
         d.scalar(
                         "|| array_cat(anycompatiblearray, anycompatiblearray) -> anycompatiblearray",
                         "Concatenates arrays along the first dimension.",

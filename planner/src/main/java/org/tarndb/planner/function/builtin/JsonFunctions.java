@@ -299,7 +299,7 @@ final class JsonFunctions implements FunctionLibrary {
 
     /** Returns the strings after the first argument, which are either an array or separate arguments. */
     private static List<?> path(Arguments a) {
-        return a.value(1) instanceof List<?> array
+        return a.count() > 1 && a.value(1) instanceof List<?> array
                 ? array
                 : IntStream.range(1, a.count()).mapToObj(a::value).toList();
     }

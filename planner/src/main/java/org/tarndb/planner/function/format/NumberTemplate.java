@@ -101,7 +101,7 @@ public final class NumberTemplate {
     }
 
     public String format(BigDecimal value) {
-        return format(value, fractionDigits, RoundingMode.HALF_UP);
+        return format(value, fractionDigits, false);
     }
 
     /** Formats a floating-point value, omitting fractional digits beyond its precision. */
@@ -117,20 +117,21 @@ public final class NumberTemplate {
         BigDecimal exact = new BigDecimal(value);
         int remaining =
                 significantDigits - exact.setScale(0, RoundingMode.HALF_EVEN).precision();
-        return format(exact, Math.max(0, Math.min(fractionDigits, remaining)), RoundingMode.HALF_EVEN);
+        return format(exact, Math.max(0, Math.min(fractionDigits, remaining)), true);
     }
 
-    private String format(BigDecimal value, int scale, RoundingMode mode) {
+    private String format(BigDecimal value, int scale, boolean isFloat) {
         if (has("EEEE")) {
             return String.format(
                     Locale.ROOT, "% ." + fractionDigits + "e", value.signum() == 0 ? BigDecimal.ZERO : value);
         }
-        BigDecimal rounded = value.movePointRight(shift).setScale(scale, mode);
+        BigDecimal rounded =
+                value.movePointRight(shift).setScale(scale, isFloat ? RoundingMode.HALF_EVEN : RoundingMode.HALF_UP);
         if (has("RN")) {
             boolean valid = rounded.signum() > 0 && rounded.doubleValue() <= Spelling.MAX_ROMAN;
             return layOut(valid ? Spelling.roman(rounded.intValue()) : "#".repeat(ROMAN_WIDTH), 0, false);
         }
-        return layOut(rounded.abs().toPlainString(), scale, rounded.signum() < 0);
+        return layOut(rounded.abs().toPlainString(), scale, (isFloat ? value : rounded).signum() < 0);
     }
 
     private String layOut(String number, int scale, boolean negative) {
@@ -227,6 +228,10 @@ public final class NumberTemplate {
         tokens.forEach(reader::read);
         BigDecimal number =
                 (BigDecimal) SqlType.NUMERIC.parse((reader.negative ? "-" : "") + reader.digits, ZoneOffset.UTC);
+        if (number.abs().compareTo(BigDecimal.TEN.pow(integerDigits)) >= 0) {
+            throw new TarnException(ErrorCode.NUMERIC_OUT_OF_RANGE, "numeric field overflow")
+                    .withDetail("The format has " + integerDigits + " digits before the decimal point.");
+        }
         // PostgreSQL multiplies by a negative power of ten that has 16 significant digits.
         return shift == 0
                 ? number

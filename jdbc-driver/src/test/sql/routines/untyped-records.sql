@@ -1,0 +1,29 @@
+-- A record without a value is a null row.
+CREATE TABLE t (id int);
+CREATE TABLE audit (before jsonb);
+CREATE FUNCTION log() RETURNS trigger LANGUAGE plpgsql AS $$ DECLARE r record; BEGIN
+    IF tg_op <> 'INSERT' THEN r := old; END IF; --
+    INSERT INTO audit VALUES (to_jsonb(r)); --
+    RETURN NULL; --
+END $$;
+CREATE TRIGGER log AFTER INSERT OR DELETE ON t FOR EACH ROW EXECUTE FUNCTION log();
+INSERT INTO t VALUES (1);
+--> COUNT 1
+SELECT before FROM audit;
+--> NULL
+CREATE FUNCTION unassigned() RETURNS t LANGUAGE plpgsql AS $$ DECLARE r record; q record; v t; BEGIN
+    q := r; --
+    v := q; --
+    ASSERT r IS NULL AND q IS NULL AND v IS NULL AND r::text IS NULL AND row_to_json(r) IS NULL; --
+    RETURN r; --
+END $$;
+SELECT unassigned() IS NULL;
+--> true
+-- A parameter takes the fields of each assigned row.
+CREATE FUNCTION replaced(r record) RETURNS text LANGUAGE plpgsql AS $$ DECLARE first text := to_json(r); BEGIN
+    SELECT 7 AS x, 8 AS y INTO r; --
+    RETURN first || to_json(r); --
+END $$;
+SELECT replaced(ROW(n)) FROM generate_series(1, 2) n;
+--> {"f1":1}{"x":7,"y":8}
+--> {"f1":2}{"x":7,"y":8}
