@@ -153,6 +153,11 @@ public final class PrivilegeCollector {
         return new RequiredPrivileges(
                 List.copyOf(requirements),
                 List.copyOf(schemas),
-                requirements.isEmpty() ? List.copyOf(builtIns) : List.of());
+                requirements.isEmpty() ? List.copyOf(builtIns) : List.of(),
+                Lists.allMatch(
+                        requirements,
+                        required -> required.object() instanceof TableDef
+                                && required.view() == null
+                                && required.policies() == null));
     }
 }

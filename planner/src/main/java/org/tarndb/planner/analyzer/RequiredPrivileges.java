@@ -7,6 +7,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.ResultColumn;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.function.SessionServices;
 import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Catalog;
@@ -23,10 +24,15 @@ import org.tarndb.storage.catalog.ViewDef;
  *
  * @param schemas the schemas that literals name, on which the user needs USAGE if they exist
  * @param builtIns if the statement names no user-defined relation, a test for each name that a catalog does not hide it
+ * @param usesOnlyPlainTables whether each requirement is for a table, without a view or policies. An execution by the
+ *     built-in user then has nothing to check.
  */
 public record RequiredPrivileges(
-        List<Requirement> requirements, List<String> schemas, List<Predicate<Catalog>> builtIns) {
-    public static final RequiredPrivileges NONE = new RequiredPrivileges(List.of(), List.of(), List.of());
+        List<Requirement> requirements,
+        List<String> schemas,
+        List<Predicate<Catalog>> builtIns,
+        boolean usesOnlyPlainTables) {
+    public static final RequiredPrivileges NONE = new RequiredPrivileges(List.of(), List.of(), List.of(), true);
 
     /**
      * One privilege on one object.
@@ -94,6 +100,9 @@ public record RequiredPrivileges(
 
     /** Returns whether the plan applies exactly the policies to which a session is now subject. */
     public boolean hasPoliciesOf(SessionServices session) {
+        if (usesOnlyPlainTables && session.isBuiltInUser()) {
+            return true;
+        }
         Authorizer user = null;
         for (int i = 0; i < requirements.size(); i++) {
             Requirement required = requirements.get(i);
@@ -141,11 +150,6 @@ public record RequiredPrivileges(
 
     /** Returns whether the plan reads a view, whose owner may have fewer privileges than an administrator. */
     public boolean usesViews() {
-        for (int i = 0; i < requirements.size(); i++) {
-            if (requirements.get(i).view != null) {
-                return true;
-            }
-        }
-        return false;
+        return !usesOnlyPlainTables && Lists.anyMatch(requirements, required -> required.view != null);
     }
 }

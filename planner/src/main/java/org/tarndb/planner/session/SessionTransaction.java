@@ -576,6 +576,9 @@ final class SessionTransaction {
 
     /** Opens the views and routines of a plan, except those that AS OF has found in another catalog. */
     void openDefinitions(PlannedStatement planned, boolean isUsed, Cancellation cancellation) {
+        if (planned.privileges().usesOnlyPlainTables()) {
+            return;
+        }
         List<RequiredPrivileges.Requirement> used = planned.privileges().requirements();
         for (int i = 0; i < used.size(); i++) {
             SchemaObject object = used.get(i).object();

@@ -427,8 +427,10 @@ record FromAnalyzer(Environment environment, Environment lateral, Environment ou
         if (node.lateral()) {
             inner.mergeOnlyIf(this::canMergeLateral);
         }
-        AnalyzedQuery query =
-                new QueryAnalyzer(node.lateral() ? lateral : environment, inner).analyzeTyped(node.query());
+        QueryAnalyzer analyzer = node.join() != null
+                ? QueryAnalyzer.ofAliasedJoin(environment, lateral, inner)
+                : new QueryAnalyzer(node.lateral() ? lateral : environment, inner);
+        AnalyzedQuery query = analyzer.analyzeTyped(node.query());
         if (node.join() != null) {
             locks.skip(label, "a join");
         }

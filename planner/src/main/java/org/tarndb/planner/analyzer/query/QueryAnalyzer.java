@@ -49,6 +49,10 @@ final class QueryAnalyzer implements QueryVisitor<AnalyzedQuery> {
     private static final String SET_OPERATIONS = "UNION, INTERSECT or EXCEPT";
 
     private final Environment environment;
+
+    /** The environment of LATERAL items if the query is a join with an alias, and otherwise null. */
+    private final @Nullable Environment lateral;
+
     private final List<@Nullable ColumnDef> targets;
     private final Coercer coercer;
 
@@ -61,15 +65,25 @@ final class QueryAnalyzer implements QueryVisitor<AnalyzedQuery> {
 
     /** Creates an analyzer for a query whose outputs are stored in columns. See {@link QueryPlanner#plan(Query, List)}. */
     QueryAnalyzer(Environment environment, List<@Nullable ColumnDef> targets) {
-        this(environment, targets, LockClauses.none());
+        this(environment, null, targets, LockClauses.none());
     }
 
     /** Creates an analyzer for a subquery or view in FROM. */
     QueryAnalyzer(Environment environment, LockClauses inherited) {
-        this(environment, List.of(), inherited);
+        this(environment, null, List.of(), inherited);
     }
 
-    private QueryAnalyzer(Environment environment, List<@Nullable ColumnDef> targets, LockClauses inherited) {
+    /** Creates an analyzer for a join with an alias, whose LATERAL items also see the items before the join. */
+    static QueryAnalyzer ofAliasedJoin(Environment environment, Environment lateral, LockClauses inherited) {
+        return new QueryAnalyzer(environment, lateral, List.of(), inherited);
+    }
+
+    private QueryAnalyzer(
+            Environment environment,
+            @Nullable Environment lateral,
+            List<@Nullable ColumnDef> targets,
+            LockClauses inherited) {
+        this.lateral = lateral;
         this.inherited = inherited;
         this.environment = environment;
         this.targets = targets;
@@ -103,7 +117,7 @@ final class QueryAnalyzer implements QueryVisitor<AnalyzedQuery> {
 
     private AnalyzedQuery select(Select node, QueryExpression clauses, Environment inner) {
         LockClauses locks = inherited.with(clauses.locks());
-        FromItem from = new FromAnalyzer(inner, locks).analyze(node.from());
+        FromItem from = new FromAnalyzer(inner, lateral == null ? inner : lateral, inner, locks).analyze(node.from());
         return new SelectAnalyzer(inner, node, from, targets, locks).analyze(clauses);
     }
 

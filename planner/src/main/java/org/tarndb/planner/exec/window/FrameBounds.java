@@ -246,7 +246,7 @@ final class FrameBounds {
             return boundary;
         }
 
-        /** Returns the sort key plus or minus the offset, converted for comparison, or null on overflow. */
+        /** Returns the sort key plus or minus the offset, converted for comparison, or null if an exact type overflows. */
         private @Nullable Object target(WindowPartition partition, int row) {
             ColumnVector keyVector = ColumnVector.of(keyType.representation(), 1);
             keyVector.copy(0, partition.vector(row, key.column()), partition.position(row));
@@ -259,7 +259,9 @@ final class FrameBounds {
                                 sum, target.source().type(), context.session().zone());
             } catch (TarnException e) {
                 if (e.code() == ErrorCode.NUMERIC_OUT_OF_RANGE || e.code() == ErrorCode.DATETIME_OVERFLOW) {
-                    return null;
+                    double infinity =
+                            following == key.descending() ? Double.NEGATIVE_INFINITY : Double.POSITIVE_INFINITY;
+                    return keyType.kind().isApproximate() ? infinity : null;
                 }
                 throw e;
             }

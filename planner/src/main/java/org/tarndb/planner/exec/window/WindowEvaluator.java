@@ -20,6 +20,9 @@ final class WindowEvaluator implements CallEvaluator {
     private final Cancellation cancellation;
     private final CountedRows counted;
 
+    /** The first row of the partition whose argument of NTILE is not NULL. */
+    private int firstTiledRow;
+
     WindowEvaluator(WindowCall call, WindowPartition partition, FrameBounds frames, ExecutionContext context) {
         this.cancellation = context.cancellation();
         this.counted = new CountedRows(call, partition, context);
@@ -33,6 +36,7 @@ final class WindowEvaluator implements CallEvaluator {
         cancellation.throwIfCancelled();
         if (row == 0) {
             counted.load();
+            firstTiledRow = 0;
         }
         switch (call.function()) {
             case ROW_NUMBER -> setLong(destination, position, row + 1L);
@@ -78,12 +82,14 @@ final class WindowEvaluator implements CallEvaluator {
     }
 
     /** Computes NTILE. The first {@code size % buckets} buckets get one extra row. */
-    private void ntile(int row, ColumnVector destination, int position) {
-        Object value = partition.value(0, argument(0));
+    private void ntile(int current, ColumnVector destination, int position) {
+        Object value = partition.value(firstTiledRow, argument(0));
         if (value == null) {
+            firstTiledRow++;
             destination.setNull(position);
             return;
         }
+        int row = current - firstTiledRow;
         long buckets = requirePositive(value);
         long bucketSize = partition.size() / buckets;
         long largeBuckets = partition.size() % buckets;
