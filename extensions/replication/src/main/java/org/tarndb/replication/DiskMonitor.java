@@ -41,8 +41,7 @@ final class DiskMonitor {
         this.context = context;
         this.log = log;
         this.watermark = watermark;
-        this.ticksPerTimeout =
-                Math.max(1, context.config().options.electionTimeout().toMillis() / RatisLog.TICK_MILLIS);
+        this.ticksPerTimeout = context.config().ticksPerElectionTimeout();
         this.damaged = isCorruption(context.replica().damage());
     }
 

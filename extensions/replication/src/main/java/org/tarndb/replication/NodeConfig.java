@@ -103,6 +103,10 @@ final class NodeConfig {
         }
     }
 
+    long ticksPerElectionTimeout() {
+        return Math.max(1, options.electionTimeout().toMillis() / RatisLog.TICK_MILLIS);
+    }
+
     Parameters parameters() {
         Parameters parameters = new Parameters();
         if (tls != null) {
@@ -190,6 +194,7 @@ final class NodeConfig {
         // Ratis then waits for the watermark after it has synced the log, instead of before.
         Log.StateMachineData.setSync(properties, false);
         // Ratis 3.3 would acknowledge and discard an append that starts at the same index as an unfinished one.
+        // It would also match a heartbeat against entries that are not in the log yet.
         Log.setAppendEntriesComposeEnabled(properties, false);
         // Logging the commit index would cost a second sync for each entry.
         Log.setLogMetadataEnabled(properties, false);

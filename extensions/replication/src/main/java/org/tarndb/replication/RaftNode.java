@@ -71,6 +71,7 @@ final class RaftNode implements AutoCloseable {
     private final RaftServer server;
     private final RaftServer.Division division;
     private final DiskMonitor disk;
+    private final AppendMonitor appends;
 
     /** The index of the checkpoint before the latest. Later entries are kept for followers that lag. */
     private long previousCheckpointIndex;
@@ -103,6 +104,7 @@ final class RaftNode implements AutoCloseable {
             throw new UncheckedIOException(e);
         }
         this.disk = new DiskMonitor(context, division.getRaftLog(), watermark);
+        this.appends = new AppendMonitor(context, server.getServerRpc());
     }
 
     /** Does the periodic work. Called by one thread. */
@@ -111,6 +113,11 @@ final class RaftNode implements AutoCloseable {
         service.endTransfers(peers);
         truncate(checkpointed);
         machine.tick();
+        appends.tick(
+                division.getInfo().isLeader()
+                        ? others().stream().map(peers::status).toList()
+                        : List.of(),
+                lastIndex());
         disk.tick(division.getInfo().isLeader(), !roleUpdate.isDone());
         boolean yielding = !disk.problem().isEmpty() && successor().isPresent();
         if (roleUpdate.isDone()) {

@@ -36,9 +36,19 @@ record RatisCluster(RatisLog log, NodeContext context) implements Cluster {
             List<Member> members = leader.members();
             member.requireDistinct(members);
             awaitJoined(leader, member, cancellation);
+            // Ratis lets a new node vote only once it has received the change, so no election may depend on that node.
+            if (members.size() > 1 && countReachableExcept(leader, name) <= (members.size() + 1) / 2) {
+                throw new IOException("too few members are reachable; start or remove the others first");
+            }
             leader.changeMembers(
                     members, Stream.concat(members.stream(), Stream.of(member)).toList(), cancellation);
         });
+    }
+
+    private static long countReachableExcept(RaftNode leader, String name) {
+        return leader.statuses().stream()
+                .filter(other -> !other.name().equals(name) && other.role() != NodeStatus.Role.UNREACHABLE)
+                .count();
     }
 
     /** Waits until a node has started and copied the database. The copy has no time limit. */
@@ -66,10 +76,7 @@ record RatisCluster(RatisLog log, NodeContext context) implements Cluster {
             if (removed.equals(context.config().self)) {
                 throw new IOException("it is the leader; transfer the leadership first");
             }
-            long reachable = leader.statuses().stream()
-                    .filter(other -> !other.name().equals(name) && other.role() != NodeStatus.Role.UNREACHABLE)
-                    .count();
-            if (reachable <= (members.size() - 1) / 2) {
+            if (countReachableExcept(leader, name) <= (members.size() - 1) / 2) {
                 throw new IOException("the remaining nodes would have no quorum");
             }
             leader.changeMembers(

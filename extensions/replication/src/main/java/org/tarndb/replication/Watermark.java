@@ -51,6 +51,12 @@ final class Watermark implements StateMachine.DataApi, ServerInterceptor, AutoCl
 
     private volatile @Nullable TarnException failure;
 
+    /**
+     * Held while Ratis handles an append. It checks the term and changes the log in separate steps, between which a
+     * deposed leader's append must not be overtaken by one of its successor.
+     */
+    private final Object appendLock = new Object();
+
     Watermark(LogDirectory directory) {
         this.directory = directory;
         this.value = directory.readWatermark();
@@ -139,10 +145,16 @@ final class Watermark implements StateMachine.DataApi, ServerInterceptor, AutoCl
         return new ForwardingServerCallListener.SimpleForwardingServerCallListener<>(next.startCall(replies, headers)) {
             @Override
             public void onMessage(Q message) {
-                if (message instanceof AppendEntriesRequestProto request && request.getEntriesCount() == 0) {
+                if (!(message instanceof AppendEntriesRequestProto request)) {
+                    super.onMessage(message);
+                } else if (request.getEntriesCount() == 0) {
                     heartbeat.set(request);
+                    super.onMessage(message);
+                } else {
+                    synchronized (appendLock) {
+                        super.onMessage(message);
+                    }
                 }
-                super.onMessage(message);
             }
         };
     }

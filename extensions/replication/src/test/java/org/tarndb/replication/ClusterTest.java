@@ -691,6 +691,14 @@ class ClusterTest {
         cluster.stop(leader);
         cluster.run(cluster.leader(), "DELETE FROM t WHERE id > 7");
         assertEquals("7", cluster.run("d", "SELECT count(v) FROM t"));
+
+        // Two of three members run, so an election among four would depend on the new node.
+        String last = cluster.leader();
+        cluster.start("e", last + "e", options);
+        assertFails(
+                "55000",
+                "too few members",
+                () -> cluster.run(last, "SELECT tarn_cluster_add('e', '" + cluster.address("e") + "')"));
     }
 
     @Test

@@ -32,7 +32,7 @@ class LostAcknowledgmentTest {
     private volatile long appendingThreadId;
 
     LostAcknowledgmentTest(@TempDir Path directory) {
-        this.cluster = new TestCluster(directory, "4s");
+        this.cluster = new TestCluster(directory, "6s");
     }
 
     @AfterEach
@@ -67,6 +67,10 @@ class LostAcknowledgmentTest {
             }
         });
         inject(BEFORE_APPEND, (node, arguments) -> {
+            AppendEntriesRequestProto request = (AppendEntriesRequestProto) arguments[1];
+            if (!request.getServerRequest().getRequestorId().toStringUtf8().equals(successor)) {
+                return;
+            }
             if (node.equals(old) && hasEntries(arguments)) {
                 finished.join();
             } else if (node.equals(third) && hasEntries(arguments)) {
