@@ -599,3 +599,35 @@ b: UPDATE t SET s = 'b' WHERE id = 1 AND NOT EXISTS (SELECT FROM (VALUES ('a')) 
 --> b waits
 a: COMMIT
 --> b: 0
+
+-- A volatile condition that the row did not have to pass is not tested again, and neither is a volatile FROM item.
+a: CREATE TABLE t (id int PRIMARY KEY, n int); INSERT INTO t VALUES (1, 0); CREATE SEQUENCE s
+a: CREATE TABLE u AS SELECT 1 AS id; CREATE TABLE w (id int PRIMARY KEY); INSERT INTO w VALUES (2)
+--> a: 1
+a: CREATE FUNCTION f(i int) RETURNS bool LANGUAGE sql AS 'SELECT 1 / num_nonnulls(i) = 1 FROM u'
+a: BEGIN; UPDATE t SET n = n + 1
+--> a: 1
+b: UPDATE t SET n = n + 10 FROM u LEFT JOIN w ON w.id = u.id AND f(w.id) WHERE t.id = u.id
+--> b waits
+a: COMMIT
+--> b: 1
+a: BEGIN; UPDATE t SET n = n + 1
+--> a: 1
+b: MERGE INTO t USING u LEFT JOIN w ON w.id = u.id AND f(w.id) ON t.id = u.id WHEN MATCHED THEN UPDATE SET n = n + 10 WHEN NOT MATCHED THEN INSERT VALUES (9)
+--> b waits
+a: COMMIT
+--> b: 1
+a: BEGIN; UPDATE t SET n = n + 1
+--> a: 1
+b: SELECT t.id FROM t LEFT JOIN w ON w.id = t.id AND f(w.id) FOR UPDATE OF t
+--> b waits
+a: COMMIT
+--> b: [[1]]
+a: BEGIN; UPDATE t SET n = n + 1
+--> a: 1
+b: UPDATE t SET n = n + 10 WHERE EXISTS (SELECT FROM nextval('s') v WHERE v = t.id)
+--> b waits
+a: COMMIT
+--> b: 1
+a: SELECT * FROM t
+--> a: [[1, 34]]

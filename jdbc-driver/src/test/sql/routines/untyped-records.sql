@@ -27,3 +27,12 @@ END $$;
 SELECT replaced(ROW(n)) FROM generate_series(1, 2) n;
 --> {"f1":1}{"x":7,"y":8}
 --> {"f1":2}{"x":7,"y":8}
+-- An unassigned record can be compared and combined with a row, and an INOUT record can be changed.
+CREATE PROCEDURE renumber(INOUT r record) LANGUAGE plpgsql AS 'BEGIN r.id := 7; END';
+DO $$ DECLARE previous record; r record; BEGIN
+    SELECT * INTO r FROM t; --
+    ASSERT r IS DISTINCT FROM previous; --
+    previous := coalesce(previous, r); --
+    CALL renumber(previous); --
+    ASSERT previous.id = 7; --
+END $$;

@@ -622,8 +622,8 @@ public final class BindContext {
 
     /** Chooses the overload of a function that the SQL names. {@code argumentNames} names the trailing arguments. */
     public ResolvedCall resolve(QualifiedName name, List<Expr> arguments, List<String> argumentNames) {
-        ResolvedCall call =
-                extensions().function(schemaOf(name), name.last().text(), Exprs.types(arguments), argumentNames);
+        List<SqlType> types = variables == null ? Exprs.types(arguments) : VariableBinder.typesOf(arguments);
+        ResolvedCall call = extensions().function(schemaOf(name), name.last().text(), types, argumentNames);
         use(call);
         tree.record(name).call = call;
         return checked(call, arguments, argumentNames);

@@ -215,7 +215,11 @@ public final class JoinTree {
         List<Recheck.Condition> tests = new ArrayList<>();
         for (Condition condition : conditions) {
             Side side = nullExtends && !condition.nullable.isEmpty() ? condition.nullable.get(0) : new Side(0, 0);
-            tests.add(new Recheck.Condition(expand(condition.test), side.start, side.end));
+            // A side with a locked row has not been extended with NULLs.
+            boolean required = Lists.allMatch(
+                    condition.nullable,
+                    nullable -> Lists.anyMatch(tables, table -> nullable.contains(table.firstColumn())));
+            tests.add(new Recheck.Condition(expand(condition.test), side.start, side.end, required));
         }
         return new Recheck(width, tables, tests, Lists.map(outputs.expressions(), this::expand), outputs::add);
     }

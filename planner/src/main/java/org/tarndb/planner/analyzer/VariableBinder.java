@@ -10,10 +10,12 @@ import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.Parameter;
 import org.tarndb.planner.expr.Case;
 import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.ParameterRef;
 import org.tarndb.planner.expr.RowField;
 import org.tarndb.planner.expr.RowValue;
+import org.tarndb.planner.function.ResolvedCall;
 import org.tarndb.planner.function.Variables;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.TableDef;
@@ -25,6 +27,17 @@ import org.tarndb.storage.type.TypeKind;
 
 /** The binder for references to the variables of a routine, which become parameters of the statement. */
 record VariableBinder(Variables variables, BindContext context) {
+    /** The value of a record that has no row type yet. It is untyped, so that it takes the type of another operand. */
+    private static final Literal UNASSIGNED_RECORD = new Literal(SqlType.UNKNOWN, null);
+
+    /** Returns the types of a function's arguments. An unassigned record without other arguments has no fields. */
+    @SuppressWarnings("ReferenceEquality") // A written NULL is equal, but is not a record.
+    static List<SqlType> typesOf(List<Expr> arguments) {
+        return arguments.size() == 1 && arguments.get(0) == UNASSIGNED_RECORD
+                ? List.of(ResolvedCall.UNDEFINED_RECORD)
+                : Exprs.types(arguments);
+    }
+
     Expr parameter(Parameter node) {
         String name = "$" + (node.index() + 1);
         OutputColumn variable = find(List.of(name));
@@ -111,7 +124,7 @@ record VariableBinder(Variables variables, BindContext context) {
         ColumnDef declared =
                 variables.declarations().get(index).refresh(context.names().catalog());
         Expr value = declared.type().kind() == TypeKind.UNKNOWN
-                ? Literal.ofNull(SqlType.UNKNOWN)
+                ? UNASSIGNED_RECORD
                 : withAddedColumns(
                         new ParameterRef(index, declared.type()),
                         variables.declarations().get(index).type());

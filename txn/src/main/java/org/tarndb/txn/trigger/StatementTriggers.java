@@ -8,6 +8,7 @@ import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.IntFunction;
@@ -383,15 +384,25 @@ public final class StatementTriggers {
             return () -> {
                 Iterator<SpillQueue.Item<Batch>> items = source.rows.iterator();
                 return new Iterator<>() {
+                    private byte @Nullable [] row;
+
                     @Override
                     public boolean hasNext() {
-                        return items.hasNext();
+                        // A moved row has no new version if a trigger of its new partition has skipped it.
+                        while (row == null && items.hasNext()) {
+                            row = items.next().getOrNull(field);
+                        }
+                        return row != null;
                     }
 
                     @Override
                     public List<@Nullable Object> next() {
-                        return Arrays.asList(
-                                Objects.requireNonNull(valuesOf(items.next().get(field))));
+                        if (!hasNext()) {
+                            throw new NoSuchElementException();
+                        }
+                        @Nullable Object[] values = Objects.requireNonNull(valuesOf(row));
+                        row = null;
+                        return Arrays.asList(values);
                     }
                 };
             };

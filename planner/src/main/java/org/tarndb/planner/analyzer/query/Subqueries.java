@@ -343,6 +343,19 @@ final class Subqueries {
         }
     }
 
+    /** Marks an EXISTS as stable unless its WHERE is volatile, because a recheck must not repeat the calls in FROM. */
+    private Expr withStableFrom(Expr conjunct) {
+        if (!(conjunct instanceof Subquery subquery) || subquery.volatility() != Volatility.VOLATILE) {
+            return Exprs.mapChildren(conjunct, this::withStableFrom);
+        }
+        Definition definition = definition(subquery);
+        return isSimpleExists(definition)
+                        && !Exprs.isVolatile(Objects.requireNonNull(definition.query.source())
+                                .where())
+                ? new Subquery(subquery.body(), subquery.children(), subquery.type(), Volatility.STABLE)
+                : subquery;
+    }
+
     /** Searches the conjuncts of a join tree. The query of an IN belongs to the tree only if it is merged. */
     boolean conditionsContain(List<Expr> conjuncts, Predicate<Expr> test) {
         return conjuncts.stream()
@@ -404,7 +417,7 @@ final class Subqueries {
         boolean negated = newer instanceof Call call && call.function() == Intrinsic.NOT;
         if (!((negated ? Exprs.children(newer).get(0) : newer) instanceof Subquery subquery)
                 || Exprs.isVolatile(subquery)) {
-            return newer;
+            return withStableFrom(newer);
         }
         Definition definition = definition(subquery);
         SubqueryRunner runner = definition.runner;

@@ -54,10 +54,13 @@ final class Compiler {
     private final @Nullable Routine routine;
 
     private final List<Variable> outputs;
+    private final List<SqlType> outputTypes;
     private final boolean returnsSet;
     private final boolean returnsNothing;
 
-    Compiler(@Nullable Routine routine, List<Variable> outputs) {
+    Compiler(@Nullable Routine routine, List<Variable> outputs, List<SqlType> slotTypes) {
+        this.outputTypes =
+                outputs.stream().map(output -> slotTypes.get(output.slot())).toList();
         this.routine = routine;
         this.outputs = outputs;
         this.returnsSet = routine != null && routine.definition().returnsSet();
@@ -557,11 +560,15 @@ final class Compiler {
         @Nullable Object[] row = new @Nullable Object[outputs.size()];
         for (int i = 0; i < row.length; i++) {
             Variable output = outputs.get(i);
-            SqlType declared = Objects.requireNonNull(output.type()).type();
+            SqlType declared = outputTypes.get(i);
             SqlType type = frame.types[output.slot()];
             row[i] = frame.values[output.slot()];
             if (type.isVersionOf(declared) && !type.equals(declared)) {
                 row[i] = Casts.cast(row[i], type, declared);
+            } else if (output.type() == null && row[i] != null && !type.fields().equals(declared.fields())) {
+                throw new TarnException(
+                        ErrorCode.FEATURE_NOT_SUPPORTED,
+                        "cannot change the fields of INOUT parameter \"" + output.name() + "\"");
             }
         }
         return row.length == 1 ? row[0] : Arrays.asList(row);

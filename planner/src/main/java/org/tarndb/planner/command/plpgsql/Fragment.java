@@ -31,7 +31,6 @@ import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.expr.CompiledExpr;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
-import org.tarndb.planner.function.ResolvedCall;
 import org.tarndb.planner.function.RoutineLanguage;
 import org.tarndb.planner.function.Variables;
 import org.tarndb.storage.catalog.Catalog;
@@ -108,14 +107,8 @@ final class Fragment {
             SqlType.Domain domain = declared != null
                     ? declared.declaration().domain()
                     : variable.name().equals(PlStatement.CASE_SUBJECT) ? frame.caseDomain : null;
-            boolean unassigned = declared == null
-                    && field == null
-                    && type.kind() == TypeKind.UNKNOWN
-                    && !variable.name().equals(PlStatement.CASE_SUBJECT);
-            declaration = ColumnDef.of(
-                    fieldIndex >= 0
-                            ? type.fields().get(fieldIndex)
-                            : new SqlType.Field("", unassigned ? ResolvedCall.UNDEFINED_RECORD : type, domain));
+            declaration =
+                    ColumnDef.of(fieldIndex >= 0 ? type.fields().get(fieldIndex) : new SqlType.Field("", type, domain));
             return wasField != (fieldIndex >= 0) || !declaration.equals(before);
         }
 

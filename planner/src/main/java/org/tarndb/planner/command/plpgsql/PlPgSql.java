@@ -153,7 +153,7 @@ public final class PlPgSql implements RoutineLanguage {
         if (routine != null) {
             declareParameters(routine, inputs, outputs, scope);
         }
-        Step body = new Compiler(routine, outputs).body(program.block(), scope);
+        Step body = new Compiler(routine, outputs, scope.unit().slots()).body(program.block(), scope);
         SqlType[] types = scope.unit().slots().toArray(SqlType[]::new);
         String signature =
                 routine == null ? "inline_code_block" : routine.definition().signature();
@@ -179,9 +179,9 @@ public final class PlPgSql implements RoutineLanguage {
                 scope.requireUndeclared(Identifiers.of(declared.name()));
             }
             boolean isRecord = parameter.pseudo() == PseudoType.RECORD;
-            if (isRecord && parameter.mode().isOutput()) {
+            if (isRecord && !parameter.mode().isInput()) {
                 throw new TarnException(
-                                ErrorCode.FEATURE_NOT_SUPPORTED, "output parameters of type record are not supported")
+                                ErrorCode.FEATURE_NOT_SUPPORTED, "OUT parameters of type record are not supported")
                         .withHint("Declare the parameter with a composite type.");
             }
             Variable variable = scope.declare(

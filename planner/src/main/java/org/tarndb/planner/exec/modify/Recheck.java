@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BinaryOperator;
+import java.util.function.IntPredicate;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.expr.ColumnRef;
@@ -43,8 +44,18 @@ public final class Recheck {
      * A condition of WHERE or a join. If it fails, an outer join sets the FROM columns in a range to NULL.
      *
      * @param nullEnd the exclusive end of that range, or 0 if the row is rejected instead
+     * @param required whether the original row has passed the test, whereas an outer join may keep a row that fails it
      */
-    public record Condition(Expr test, int nullStart, int nullEnd) {}
+    public record Condition(Expr test, int nullStart, int nullEnd, boolean required) {
+        private Condition withTest(Expr other) {
+            return new Condition(other, nullStart, nullEnd, required);
+        }
+
+        /** Returns whether the test must run again. A volatile function can read the newer row by itself. */
+        private boolean mayChange(IntPredicate isChanged) {
+            return reads(test, isChanged) || (required && Exprs.isVolatile(test));
+        }
+    }
 
     private final int width;
     private final List<LockedTable> tables;
@@ -81,15 +92,16 @@ public final class Recheck {
         BitSet changeable = (BitSet) locked.clone();
         for (Condition condition : allConditions) {
             for (Expr conjunct : Exprs.conjuncts(condition.test)) {
-                if (mayChange(conjunct, changeable)) {
-                    conditions.add(new Condition(conjunct, condition.nullStart, condition.nullEnd));
+                Condition part = condition.withTest(conjunct);
+                if (part.mayChange(changeable::get)) {
+                    conditions.add(part);
                     changeable.set(condition.nullStart, condition.nullEnd);
                 }
             }
         }
         for (int i = 0; i < allOutputs.size(); i++) {
             Expr output = allOutputs.get(i);
-            if (mayChange(output, changeable)) {
+            if (reads(output, changeable::get) || Exprs.isVolatile(output)) {
                 outputs.put(i, output);
             }
         }
@@ -103,11 +115,8 @@ public final class Recheck {
         }
     }
 
-    /** Returns whether a second evaluation may differ. A volatile function can read the newer row by itself. */
-    private static boolean mayChange(Expr expr, BitSet changedColumns) {
-        BitSet columns = new BitSet();
-        Exprs.collectColumns(expr, columns);
-        return columns.intersects(changedColumns) || Exprs.isVolatile(expr);
+    private static boolean reads(Expr expr, IntPredicate columns) {
+        return Exprs.contains(expr, part -> part instanceof ColumnRef column && columns.test(column.index()));
     }
 
     public List<LockedTable> tables() {
@@ -119,10 +128,8 @@ public final class Recheck {
      * this method once, before the plan is shared.
      */
     public void rewriteConditions(BinaryOperator<Expr> rewrite) {
-        conditions.replaceAll(condition -> new Condition(
-                rewrite.apply(Exprs.remapColumns(condition.test, column -> width + column), condition.test),
-                condition.nullStart,
-                condition.nullEnd));
+        conditions.replaceAll(condition -> condition.withTest(
+                rewrite.apply(Exprs.remapColumns(condition.test, column -> width + column), condition.test)));
     }
 
     /** Returns the expressions, whose subqueries need subplans even if the main plan has turned them into joins. */
@@ -142,12 +149,9 @@ public final class Recheck {
         @Nullable Object[] before = fromRow(original, rows);
         @Nullable Object[] after = fromRow(newer, rows);
         for (Condition condition : conditions) {
-            BitSet changed = new BitSet();
-            for (int i = 0; i < width; i++) {
-                changed.set(i, !Literal.isSameValue(before[i], after[i]));
-            }
+
             // Skipping unchanged conditions keeps a subquery from running, and locking rows, a second time.
-            if (mayChange(condition.test, changed)
+            if (condition.mayChange(i -> i < width && !Literal.isSameValue(before[i], after[i]))
                     && !compile(condition.test).test(i -> i < width ? after[i] : before[i - width], context)) {
                 if (condition.nullEnd == 0) {
                     return null;

@@ -69,7 +69,7 @@ public record SubqueryRunner(
             context.onCloseShared(this::discard);
         }
 
-        /** Discards the result if an outer value has another source than before. */
+        /** Discards the result if an outer value has a different source. */
         void invalidateIfChanged(int outerValue, CorrelationRef reference, ExecutionContext context) {
             ExecutionContext.Binding row = context.binding(reference.correlationId());
             OuterValueSource source = new OuterValueSource(reference.index(), row, row.rowNumber());

@@ -1,0 +1,16 @@
+-- A moved row that a trigger of its new partition skips is only in the old transition table.
+CREATE TABLE t (k int) PARTITION BY LIST (k);
+CREATE TABLE t1 PARTITION OF t FOR VALUES IN (1, 2, 3);
+CREATE TABLE t2 PARTITION OF t DEFAULT;
+CREATE TABLE seen (before bigint, after bigint);
+INSERT INTO t VALUES (1), (3), (2), (3);
+--> COUNT 4
+CREATE FUNCTION skip() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN NULL; END';
+CREATE TRIGGER skip BEFORE INSERT ON t2 FOR EACH ROW EXECUTE FUNCTION skip();
+CREATE FUNCTION log() RETURNS trigger LANGUAGE plpgsql AS
+    'BEGIN INSERT INTO seen VALUES ((SELECT sum(k) FROM o), (SELECT sum(k) FROM n)); RETURN NULL; END';
+CREATE TRIGGER log AFTER UPDATE ON t REFERENCING OLD TABLE o NEW TABLE n EXECUTE FUNCTION log();
+UPDATE t SET k = k + 1;
+--> COUNT 2
+TABLE seen;
+--> 9|5
