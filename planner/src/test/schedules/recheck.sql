@@ -579,6 +579,38 @@ b: UPDATE t SET s = 'b' FROM (VALUES (1), (7)) v (k) WHERE id = k AND is_free(k)
 --> b waits
 a: COMMIT
 --> b: 0
+a: UPDATE t SET s = NULL
+--> a: 2
+a: BEGIN; UPDATE t SET s = 'a' WHERE id = 1
+--> a: 1
+b: UPDATE t SET s = 'b' WHERE EXISTS (SELECT FROM t u JOIN t w ON is_free(u.id) WHERE u.id = t.id)
+--> b waits
+a: COMMIT
+--> b: 1
+a: UPDATE t SET s = NULL
+--> a: 2
+a: BEGIN; UPDATE t SET s = 'a' WHERE id = 1
+--> a: 1
+b: MERGE INTO t USING (VALUES (1)) v (k) ON id = k AND is_free(id) WHEN MATCHED THEN UPDATE SET s = 'b'
+--> b waits
+a: COMMIT
+--> b: 0
+a: UPDATE t SET s = NULL
+--> a: 2
+a: BEGIN; UPDATE t SET s = 'a' WHERE id = 1
+--> a: 1
+b: MERGE INTO t USING (VALUES (1)) v (k) ON id = k AND is_free(id) WHEN MATCHED THEN UPDATE SET s = 'b' WHEN NOT MATCHED BY SOURCE THEN DO NOTHING
+--> b waits
+a: COMMIT
+--> b: 0
+a: UPDATE t SET s = NULL
+--> a: 2
+a: BEGIN; UPDATE t SET s = 'a' WHERE id = 1
+--> a: 1
+b: MERGE INTO t USING (VALUES (1)) v (k) ON id = k AND is_free(id) WHEN MATCHED THEN UPDATE SET s = 'b' WHEN NOT MATCHED BY SOURCE THEN DO NOTHING WHEN NOT MATCHED AND k = 0 THEN INSERT VALUES (9)
+--> b waits
+a: COMMIT
+--> b: 0
 
 -- NOT EXISTS without a table is an ordinary condition.
 a: CREATE TABLE t (id int PRIMARY KEY, s text); INSERT INTO t VALUES (1), (2)

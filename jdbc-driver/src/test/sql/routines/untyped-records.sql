@@ -36,3 +36,5 @@ DO $$ DECLARE previous record; r record; BEGIN
     CALL renumber(previous); --
     ASSERT previous.id = 7; --
 END $$;
+CREATE PROCEDURE capitalize(INOUT r record) LANGUAGE plpgsql AS 'BEGIN SELECT upper(r.s) AS s INTO r; END';
+DO $$ DECLARE r record; BEGIN SELECT 'a'::varchar(9) AS s INTO r; CALL capitalize(r); ASSERT r.s = 'A'; END $$;

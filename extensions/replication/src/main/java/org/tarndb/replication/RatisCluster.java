@@ -37,18 +37,28 @@ record RatisCluster(RatisLog log, NodeContext context) implements Cluster {
             member.requireDistinct(members);
             awaitJoined(leader, member, cancellation);
             // Ratis lets a new node vote only once it has received the change, so no election may depend on that node.
-            if (members.size() > 1 && countReachableExcept(leader, name) <= (members.size() + 1) / 2) {
-                throw new IOException("too few members are reachable; start or remove the others first");
+            if (members.size() > 1 && countReachable(members) <= (members.size() + 1) / 2) {
+                throw new IOException("too few members are reachable; start or remove the unreachable ones first");
             }
             leader.changeMembers(
                     members, Stream.concat(members.stream(), Stream.of(member)).toList(), cancellation);
         });
     }
 
-    private static long countReachableExcept(RaftNode leader, String name) {
-        return leader.statuses().stream()
-                .filter(other -> !other.name().equals(name) && other.role() != NodeStatus.Role.UNREACHABLE)
-                .count();
+    /** Asks the members directly, because the periodic polls may not have reached a new one yet. */
+    private int countReachable(List<Member> members) {
+        int count = 0;
+        for (Member member : members) {
+            try {
+                if (!member.equals(context.config().self)) {
+                    context.client().report(member, Objects.requireNonNull(id()));
+                }
+                count++;
+            } catch (IOException e) {
+                // The member is unreachable.
+            }
+        }
+        return count;
     }
 
     /** Waits until a node has started and copied the database. The copy has no time limit. */
@@ -76,13 +86,12 @@ record RatisCluster(RatisLog log, NodeContext context) implements Cluster {
             if (removed.equals(context.config().self)) {
                 throw new IOException("it is the leader; transfer the leadership first");
             }
-            if (countReachableExcept(leader, name) <= (members.size() - 1) / 2) {
+            List<Member> remaining =
+                    members.stream().filter(member -> !member.equals(removed)).toList();
+            if (countReachable(remaining) <= remaining.size() / 2) {
                 throw new IOException("the remaining nodes would have no quorum");
             }
-            leader.changeMembers(
-                    members,
-                    members.stream().filter(member -> !member.equals(removed)).toList(),
-                    cancellation);
+            leader.changeMembers(members, remaining, cancellation);
         });
     }
 

@@ -52,8 +52,8 @@ final class Watermark implements StateMachine.DataApi, ServerInterceptor, AutoCl
     private volatile @Nullable TarnException failure;
 
     /**
-     * Held while Ratis handles an append. It checks the term and changes the log in separate steps, between which a
-     * deposed leader's append must not be overtaken by one of its successor.
+     * Serializes appends. Ratis checks the term and changes the log in separate steps, so a new leader's append could
+     * otherwise run between them.
      */
     private final Object appendLock = new Object();
 

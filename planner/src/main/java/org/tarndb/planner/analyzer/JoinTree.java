@@ -212,14 +212,17 @@ public final class JoinTree {
      * @param nullExtends whether an outer join keeps a row that no longer matches
      */
     public Recheck recheck(int width, List<Recheck.LockedTable> tables, Projection outputs, boolean nullExtends) {
+        // A locked row exists. So does the source row of MERGE, which is the only side with all other columns.
+        Predicate<Side> isPresent = side -> Lists.anyMatch(
+                tables,
+                table -> side.contains(table.firstColumn())
+                        || (!nullExtends
+                                && side.end - side.start == width - (table.endColumn() - table.firstColumn())));
         List<Recheck.Condition> tests = new ArrayList<>();
         for (Condition condition : conditions) {
             Side side = nullExtends && !condition.nullable.isEmpty() ? condition.nullable.get(0) : new Side(0, 0);
-            // A side with a locked row has not been extended with NULLs.
-            boolean required = Lists.allMatch(
-                    condition.nullable,
-                    nullable -> Lists.anyMatch(tables, table -> nullable.contains(table.firstColumn())));
-            tests.add(new Recheck.Condition(expand(condition.test), side.start, side.end, required));
+            boolean passed = Lists.allMatch(condition.nullable, isPresent);
+            tests.add(new Recheck.Condition(expand(condition.test), side.start, side.end, passed));
         }
         return new Recheck(width, tables, tests, Lists.map(outputs.expressions(), this::expand), outputs::add);
     }

@@ -30,7 +30,7 @@ record VariableBinder(Variables variables, BindContext context) {
     /** The value of a record that has no row type yet. It is untyped, so that it takes the type of another operand. */
     private static final Literal UNASSIGNED_RECORD = new Literal(SqlType.UNKNOWN, null);
 
-    /** Returns the types of a function's arguments. An unassigned record without other arguments has no fields. */
+    /** Returns the types of a function's arguments. If the only one is an unassigned record, its type is record. */
     @SuppressWarnings("ReferenceEquality") // A written NULL is equal, but is not a record.
     static List<SqlType> typesOf(List<Expr> arguments) {
         return arguments.size() == 1 && arguments.get(0) == UNASSIGNED_RECORD

@@ -343,15 +343,18 @@ final class Subqueries {
         }
     }
 
-    /** Marks an EXISTS as stable unless its WHERE is volatile, because a recheck must not repeat the calls in FROM. */
+    /** Marks an EXISTS as stable unless a condition is volatile, because a recheck must not repeat its FROM items. */
     private Expr withStableFrom(Expr conjunct) {
         if (!(conjunct instanceof Subquery subquery) || subquery.volatility() != Volatility.VOLATILE) {
             return Exprs.mapChildren(conjunct, this::withStableFrom);
         }
         Definition definition = definition(subquery);
         return isSimpleExists(definition)
-                        && !Exprs.isVolatile(Objects.requireNonNull(definition.query.source())
-                                .where())
+                        && Lists.noneMatch(
+                                Objects.requireNonNull(definition.query.source())
+                                        .tree()
+                                        .conjuncts(false),
+                                Exprs::isVolatile)
                 ? new Subquery(subquery.body(), subquery.children(), subquery.type(), Volatility.STABLE)
                 : subquery;
     }

@@ -565,13 +565,24 @@ final class Compiler {
             row[i] = frame.values[output.slot()];
             if (type.isVersionOf(declared) && !type.equals(declared)) {
                 row[i] = Casts.cast(row[i], type, declared);
-            } else if (output.type() == null && row[i] != null && !type.fields().equals(declared.fields())) {
+            } else if (output.type() == null && row[i] != null && !haveSameFields(type.fields(), declared.fields())) {
                 throw new TarnException(
                         ErrorCode.FEATURE_NOT_SUPPORTED,
                         "cannot change the fields of INOUT parameter \"" + output.name() + "\"");
             }
         }
         return row.length == 1 ? row[0] : Arrays.asList(row);
+    }
+
+    /** Returns whether a row can be returned unchanged. Its types may differ as text and varchar do. */
+    private static boolean haveSameFields(List<SqlType.Field> actual, List<SqlType.Field> declared) {
+        boolean same = actual.size() == declared.size();
+        for (int i = 0; same && i < actual.size(); i++) {
+            same = actual.get(i).name().equals(declared.get(i).name())
+                    && Casts.isIdentity(
+                            actual.get(i).type(), declared.get(i).type().unconstrained());
+        }
+        return same;
     }
 
     private Step returnValue(PlStatement.Return node, BlockScope scope) {

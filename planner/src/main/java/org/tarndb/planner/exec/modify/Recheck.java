@@ -35,7 +35,7 @@ public final class Recheck {
      * @param rowOutput the output with the encoded row
      */
     public record LockedTable(TableDef table, int firstColumn, int keyOutput, int rowOutput) {
-        private int endColumn() {
+        public int endColumn() {
             return firstColumn + table.columns().size() + 2;
         }
     }
@@ -44,16 +44,16 @@ public final class Recheck {
      * A condition of WHERE or a join. If it fails, an outer join sets the FROM columns in a range to NULL.
      *
      * @param nullEnd the exclusive end of that range, or 0 if the row is rejected instead
-     * @param required whether the original row has passed the test, whereas an outer join may keep a row that fails it
+     * @param passed whether the original row is known to have passed the test, which an outer join does not require
      */
-    public record Condition(Expr test, int nullStart, int nullEnd, boolean required) {
+    public record Condition(Expr test, int nullStart, int nullEnd, boolean passed) {
         private Condition withTest(Expr other) {
-            return new Condition(other, nullStart, nullEnd, required);
+            return new Condition(other, nullStart, nullEnd, passed);
         }
 
         /** Returns whether the test must run again. A volatile function can read the newer row by itself. */
         private boolean mayChange(IntPredicate isChanged) {
-            return reads(test, isChanged) || (required && Exprs.isVolatile(test));
+            return reads(test, isChanged) || (passed && Exprs.isVolatile(test));
         }
     }
 
@@ -149,7 +149,6 @@ public final class Recheck {
         @Nullable Object[] before = fromRow(original, rows);
         @Nullable Object[] after = fromRow(newer, rows);
         for (Condition condition : conditions) {
-
             // Skipping unchanged conditions keeps a subquery from running, and locking rows, a second time.
             if (condition.mayChange(i -> i < width && !Literal.isSameValue(before[i], after[i]))
                     && !compile(condition.test).test(i -> i < width ? after[i] : before[i - width], context)) {
