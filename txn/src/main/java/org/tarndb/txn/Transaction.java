@@ -34,6 +34,7 @@ import org.tarndb.txn.constraint.ForeignKeyEnforcer;
 import org.tarndb.txn.ddl.BlockingRequiredException;
 import org.tarndb.txn.ddl.DdlPlan;
 import org.tarndb.txn.isolation.IsolationLevel;
+import org.tarndb.txn.isolation.ReadSet;
 import org.tarndb.txn.job.Job;
 import org.tarndb.txn.job.JobSettings;
 import org.tarndb.txn.job.JobStatus;
@@ -857,6 +858,10 @@ public final class Transaction {
         state.restore(savepoint.mark());
         removeUndoneJobs();
         state.releaseLocksAfter(savepoint.lockCount());
+        ReadSet reads = state.reads();
+        if (reads != null) {
+            reads.onLocksReleased();
+        }
         if (!savepoint.isInMigration()) {
             state.migration().onDdlUndone();
         }

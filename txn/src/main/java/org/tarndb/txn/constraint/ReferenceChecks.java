@@ -9,6 +9,7 @@ import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.constraint.RowLookup.FoundRow;
 import org.tarndb.txn.isolation.IsolationLevel;
+import org.tarndb.txn.isolation.ReadSet;
 import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.statement.RunningStatement;
@@ -36,7 +37,7 @@ final class ReferenceChecks {
      */
     void requireKeyExists(ForeignKeyMapping mapping, byte[] referencedKey) {
         RowLookup rows = mapping.rowsWith(referencedKey, statement);
-        rows.count(statement, 1);
+        rows.record(statement, 1);
         byte[] lockedRow = rows.index() == null ? lockRow(rows, rows.prefixes().get(0)) : null;
         while (rows.firstInWriteSet(statement) == null) {
             DatabaseVersion confirmed = statement.confirmed();
@@ -58,7 +59,7 @@ final class ReferenceChecks {
                 return; // The statement has since removed the reference.
             }
             if (!isConfirmed && statement.recordViolation(rows.table(), tip)) {
-                throw mapping.missingKeyError(referencedKey);
+                throw violation(rows, mapping.missingKeyError(referencedKey));
             }
             statement.awaitConfirmed(tip);
         }
@@ -82,7 +83,7 @@ final class ReferenceChecks {
                 }
                 if (referencingRow != null) {
                     throw visible == null
-                            ? mapping.missingKeyError(referencedKey)
+                            ? violation(rows, mapping.missingKeyError(referencedKey))
                             : RunningStatement.concurrentUpdate(rows.table(), visible.key());
                 }
             }
@@ -164,14 +165,15 @@ final class ReferenceChecks {
      * Checks that no row references a removed key. The caller's lock on the referenced row prevents new references.
      *
      * @param restrict whether a reference is a violation even if another row now has the key
-     * @throws TarnException FOREIGN_KEY_VIOLATION or RESTRICT_VIOLATION
+     * @throws TarnException FOREIGN_KEY_VIOLATION or RESTRICT_VIOLATION, or SERIALIZATION_FAILURE if the reference
+     *     is newer than the read snapshot and the read set is outdated
      */
     void requireUnreferenced(ForeignKeyMapping mapping, byte[] referencedKey, boolean restrict) {
         RowLookup rows = mapping.rowsReferencing(referencedKey);
         if (rows == null) {
             return;
         }
-        rows.count(statement, 0);
+        rows.record(statement, 0);
         byte[] waitedFor = null;
         while (true) {
             DatabaseVersion tip = statement.tip();
@@ -195,9 +197,19 @@ final class ReferenceChecks {
             } else if (own == null && !Arrays.equals(waitedFor, found.key())) {
                 waitedFor = lockRow(rows, found.key());
             } else if (statement.recordViolation(rows.table(), tip)) {
-                throw mapping.stillReferencedError(referencedKey, restrict);
+                ReadSet reads = statement.transaction().reads();
+                if (own == null && reads != null && findInSnapshot(rows) == null) {
+                    reads.validateSoFar(tip); // The error places this transaction after the one that added the row.
+                }
+                throw violation(rows, mapping.stillReferencedError(referencedKey, restrict));
             }
         }
+    }
+
+    /** Records a failed check as a read, because the transaction can catch the error and act on it. */
+    private TarnException violation(RowLookup rows, TarnException error) {
+        rows.addTo(statement.transaction().reads());
+        return error;
     }
 
     private boolean exists(ForeignKeyMapping mapping, byte[] referencedKey, DatabaseVersion tip) {

@@ -208,7 +208,7 @@ final class ReferentialActions {
                 }
             });
         }
-        rows.count(statement, visited[0]);
+        rows.record(statement, visited[0]);
     }
 
     private boolean isMatching(ForeignKeyMapping mapping, KeyRemoval removal, byte[] key, byte[] current) {

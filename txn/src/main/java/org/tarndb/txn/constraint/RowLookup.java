@@ -18,6 +18,8 @@ import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.storage.version.LargeValues;
 import org.tarndb.storage.version.TableVersion;
+import org.tarndb.txn.isolation.ReadSet;
+import org.tarndb.txn.isolation.TableReads;
 import org.tarndb.txn.statement.RunningStatement;
 import org.tarndb.txn.view.WriteSet;
 
@@ -44,9 +46,20 @@ record RowLookup(
                 (index == null ? table.keyCodec() : index.codec()).keyOf(table.layout(), row), prefixes.get(0));
     }
 
-    /** Adds this lookup to the activity counters, once however often it was repeated. */
-    void count(RunningStatement statement, long rows) {
+    /** Adds this lookup to the activity counters and to the locked reads, once however often it was repeated. */
+    void record(RunningStatement statement, long rows) {
         statement.transaction().activity().onIndexScan(table, index == null ? null : index.index(), 1, rows, rows);
+        ReadSet reads = statement.transaction().reads();
+        addTo(reads == null ? null : reads.locked());
+    }
+
+    /** Adds the searched ranges to a read set, which is null below SERIALIZABLE. */
+    void addTo(@Nullable ReadSet reads) {
+        TableReads read = reads == null ? null : reads.table(table.id());
+        for (int i = 0; read != null && i < prefixes.size(); i++) {
+            KeyRange range = KeyRange.prefix(prefixes.get(i));
+            (index == null ? read.scan(range, false) : read.scan(index.index().id(), range, false)).markExhausted();
+        }
     }
 
     /** Returns the first match in the write set, or null. */

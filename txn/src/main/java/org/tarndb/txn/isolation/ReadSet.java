@@ -29,6 +29,8 @@ public final class ReadSet {
 
     private boolean open = true;
 
+    private @Nullable ReadSet locked;
+
     public ReadSet(DatabaseVersion snapshot) {
         this.snapshot = snapshot;
         this.validated = snapshot;
@@ -50,6 +52,25 @@ public final class ReadSet {
             tables.add(reads);
         }
         return reads;
+    }
+
+    /** Returns the set for the reads that locks protect. They are validated only after {@link #onLocksReleased}. */
+    public ReadSet locked() {
+        if (locked == null) {
+            locked = new ReadSet(snapshot);
+        }
+        return locked;
+    }
+
+    /** Adds all {@link #locked} reads to this set, because their results remain known after a partial rollback. */
+    public void onLocksReleased() {
+        if (locked != null) {
+            locked.flushScans();
+            for (TableReads read : locked.tables) {
+                Objects.requireNonNull(table(read.tableId())).addAll(read);
+            }
+            locked = null;
+        }
     }
 
     boolean isOpen() {
@@ -81,6 +102,12 @@ public final class ReadSet {
      */
     public void validate(DatabaseVersion version) {
         check(version, false);
+    }
+
+    /** Acts like {@link #validate} for a transaction that may still read from its snapshot. */
+    public void validateSoFar(DatabaseVersion version) {
+        validate(version);
+        validated = snapshot;
     }
 
     /**
@@ -146,6 +173,7 @@ public final class ReadSet {
     /** Stops tracking. Result sets may still be read after the transaction has ended. */
     public void close() {
         open = false;
+        locked = null;
         tables.clear();
         openScans.clear();
     }

@@ -44,6 +44,15 @@ public final class TableReads {
         }
     }
 
+    void addAll(TableReads other) {
+        other.rows.toList().forEach(rows::add);
+        for (IndexReads index : other.indexes) {
+            index.entries
+                    .toList()
+                    .forEach(range -> scan(index.indexId, range, false).markExhausted());
+        }
+    }
+
     /** Starts tracking a table scan. */
     public ScanReads scan(KeyRange range, boolean descending) {
         return new ScanReads(reads, rows, range, descending);

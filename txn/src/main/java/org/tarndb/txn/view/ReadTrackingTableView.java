@@ -39,9 +39,7 @@ final class ReadTrackingTableView implements TableView {
 
     @Override
     public byte @Nullable [] get(byte[] key) {
-        if (!table.isChanged(key)) {
-            reads.addRow(key);
-        }
+        reads.addRow(key); // A rollback to a savepoint may undo an own change and release its lock.
         return table.get(key);
     }
 

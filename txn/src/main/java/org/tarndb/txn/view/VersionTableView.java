@@ -67,7 +67,7 @@ final class VersionTableView implements TableView {
     }
 
     /** Returns whether the transaction has written or deleted the row. */
-    boolean isChanged(byte[] key) {
+    private boolean isChanged(byte[] key) {
         return writes.get(key) != null;
     }
 
