@@ -114,3 +114,16 @@ a: BEGIN ISOLATION LEVEL SERIALIZABLE; DELETE FROM p
 --> a waits
 b: COMMIT
 --> a: error 23503
+
+-- A rollback that undoes no check adds no reads, and neither do lookups of the transaction's own rows.
+a: CREATE TABLE p (id int PRIMARY KEY, n int); CREATE TABLE c (p int REFERENCES p); INSERT INTO p VALUES (1)
+--> a: 1
+a: BEGIN ISOLATION LEVEL SERIALIZABLE; INSERT INTO c VALUES (1); INSERT INTO p SELECT generate_series(2, 2000, 2)
+--> a: 1000
+a: CREATE FUNCTION f(k int) RETURNS int LANGUAGE sql AS 'SELECT id FROM p WHERE id = k'
+a: SELECT count(f(k)) FROM generate_series(2, 2000, 2) k
+--> a: [[1000]]
+a: SAVEPOINT s; ROLLBACK TO s
+b: UPDATE p SET n = 1; INSERT INTO p VALUES (101), (501), (1001)
+--> b: 3
+a: COMMIT

@@ -1,6 +1,7 @@
 package org.tarndb.txn;
 
 import org.jspecify.annotations.Nullable;
+import org.tarndb.txn.isolation.ReadSet;
 import org.tarndb.txn.statement.StatementFrame;
 import org.tarndb.txn.statement.TransactionState;
 
@@ -9,6 +10,7 @@ public final class Savepoint {
     private final Transaction transaction;
     private final TransactionState.Mark mark;
     private final int lockCount;
+    private final long lockedReadCount;
     private final @Nullable StatementFrame frame;
     private final boolean inMigration;
 
@@ -16,6 +18,8 @@ public final class Savepoint {
         this.transaction = transaction;
         this.mark = mark;
         this.lockCount = lockCount;
+        ReadSet reads = transaction.state().reads();
+        this.lockedReadCount = reads == null ? 0 : reads.lockedCount();
         this.frame = transaction.state().frame();
         this.inMigration = transaction.migration().isActive();
     }
@@ -40,5 +44,9 @@ public final class Savepoint {
 
     int lockCount() {
         return lockCount;
+    }
+
+    long lockedReadCount() {
+        return lockedReadCount;
     }
 }

@@ -860,7 +860,7 @@ public final class Transaction {
         state.releaseLocksAfter(savepoint.lockCount());
         ReadSet reads = state.reads();
         if (reads != null) {
-            reads.onLocksReleased();
+            reads.onRollback(savepoint.lockedReadCount());
         }
         if (!savepoint.isInMigration()) {
             state.migration().onDdlUndone();

@@ -212,7 +212,7 @@ public final class JoinTree {
      * @param nullExtends whether an outer join keeps a row that no longer matches
      */
     public Recheck recheck(int width, List<Recheck.LockedTable> tables, Projection outputs, boolean nullExtends) {
-        // A locked row exists. So does the source row of MERGE, which is the only side with all other columns.
+        // A side has a row if it contains a locked table, or is the source of MERGE, which spans all other columns.
         Predicate<Side> isPresent = side -> Lists.anyMatch(
                 tables,
                 table -> side.contains(table.firstColumn())

@@ -198,7 +198,9 @@ final class ReferenceChecks {
                 waitedFor = lockRow(rows, found.key());
             } else if (statement.recordViolation(rows.table(), tip)) {
                 ReadSet reads = statement.transaction().reads();
-                if (own == null && reads != null && findInSnapshot(rows) == null) {
+                if (own == null
+                        && reads != null
+                        && (isNewerThanSnapshot(rows.table()) || findInSnapshot(rows) == null)) {
                     reads.validateSoFar(tip); // The error places this transaction after the one that added the row.
                 }
                 throw violation(rows, mapping.stillReferencedError(referencedKey, restrict));
@@ -208,7 +210,7 @@ final class ReferenceChecks {
 
     /** Records a failed check as a read, because the transaction can catch the error and act on it. */
     private TarnException violation(RowLookup rows, TarnException error) {
-        rows.addTo(statement.transaction().reads());
+        rows.addToReadSet(statement, false);
         return error;
     }
 

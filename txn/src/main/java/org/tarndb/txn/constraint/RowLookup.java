@@ -49,13 +49,16 @@ record RowLookup(
     /** Adds this lookup to the activity counters and to the locked reads, once however often it was repeated. */
     void record(RunningStatement statement, long rows) {
         statement.transaction().activity().onIndexScan(table, index == null ? null : index.index(), 1, rows, rows);
-        ReadSet reads = statement.transaction().reads();
-        addTo(reads == null ? null : reads.locked());
+        addToReadSet(statement, true);
     }
 
-    /** Adds the searched ranges to a read set, which is null below SERIALIZABLE. */
-    void addTo(@Nullable ReadSet reads) {
-        TableReads read = reads == null ? null : reads.table(table.id());
+    /** Records the searched ranges at SERIALIZABLE, unless the transaction has replaced all rows of the table. */
+    void addToReadSet(RunningStatement statement, boolean locked) {
+        ReadSet reads = statement.transaction().reads();
+        if (reads == null || statement.changes().writeSet().hasOwnBase(table.id())) {
+            return;
+        }
+        TableReads read = (locked ? reads.forLockedRead() : reads).table(table.id());
         for (int i = 0; read != null && i < prefixes.size(); i++) {
             KeyRange range = KeyRange.prefix(prefixes.get(i));
             (index == null ? read.scan(range, false) : read.scan(index.index().id(), range, false)).markExhausted();

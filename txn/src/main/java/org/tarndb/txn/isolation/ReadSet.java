@@ -30,6 +30,7 @@ public final class ReadSet {
     private boolean open = true;
 
     private @Nullable ReadSet locked;
+    private long lockedCount;
 
     public ReadSet(DatabaseVersion snapshot) {
         this.snapshot = snapshot;
@@ -54,17 +55,23 @@ public final class ReadSet {
         return reads;
     }
 
-    /** Returns the set for the reads that locks protect. They are validated only after {@link #onLocksReleased}. */
-    public ReadSet locked() {
+    /** Returns the set for a read that a lock protects. That set is validated only after {@link #onRollback}. */
+    public ReadSet forLockedRead() {
+        lockedCount++;
         if (locked == null) {
             locked = new ReadSet(snapshot);
         }
         return locked;
     }
 
-    /** Adds all {@link #locked} reads to this set, because their results remain known after a partial rollback. */
-    public void onLocksReleased() {
-        if (locked != null) {
+    /** Returns the number of locked reads so far, which a savepoint passes to {@link #onRollback}. */
+    public long lockedCount() {
+        return lockedCount;
+    }
+
+    /** Adds all locked reads to this set if any follows a savepoint, because their results outlast their locks. */
+    public void onRollback(long lockedCountAtSavepoint) {
+        if (locked != null && lockedCount > lockedCountAtSavepoint) {
             locked.flushScans();
             for (TableReads read : locked.tables) {
                 Objects.requireNonNull(table(read.tableId())).addAll(read);

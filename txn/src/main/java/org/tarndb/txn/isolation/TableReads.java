@@ -2,6 +2,7 @@ package org.tarndb.txn.isolation;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.tree.KeyRange;
@@ -34,6 +35,13 @@ public final class TableReads {
     public void addRow(byte[] key) {
         if (reads.isOpen()) {
             rows.add(key);
+        }
+    }
+
+    /** Records a lookup of a row that the transaction has changed. */
+    public void addLockedRow(byte[] key) {
+        if (reads.isOpen()) {
+            Objects.requireNonNull(reads.forLockedRead().table(tableId)).addRow(key);
         }
     }
 

@@ -39,7 +39,11 @@ final class ReadTrackingTableView implements TableView {
 
     @Override
     public byte @Nullable [] get(byte[] key) {
-        reads.addRow(key); // A rollback to a savepoint may undo an own change and release its lock.
+        if (table.isChanged(key)) {
+            reads.addLockedRow(key);
+        } else {
+            reads.addRow(key);
+        }
         return table.get(key);
     }
 

@@ -67,7 +67,7 @@ final class VersionTableView implements TableView {
     }
 
     /** Returns whether the transaction has written or deleted the row. */
-    private boolean isChanged(byte[] key) {
+    boolean isChanged(byte[] key) {
         return writes.get(key) != null;
     }
 
