@@ -37,7 +37,8 @@ final class ReferenceChecks {
      */
     void requireKeyExists(ForeignKeyMapping mapping, byte[] referencedKey) {
         RowLookup rows = mapping.rowsWith(referencedKey, statement);
-        rows.record(statement, 1);
+        rows.count(statement, 1);
+        rows.addToReadSet(statement, true);
         byte[] lockedRow = rows.index() == null ? lockRow(rows, rows.prefixes().get(0)) : null;
         while (rows.firstInWriteSet(statement) == null) {
             DatabaseVersion confirmed = statement.confirmed();
@@ -173,7 +174,8 @@ final class ReferenceChecks {
         if (rows == null) {
             return;
         }
-        rows.record(statement, 0);
+        rows.count(statement, 0);
+        rows.addToReadSet(statement, true);
         byte[] waitedFor = null;
         while (true) {
             DatabaseVersion tip = statement.tip();

@@ -193,6 +193,7 @@ final class ReferentialActions {
             StatementTriggers.@Nullable Operation triggers) {
         TableDef table = mapping.referencing();
         LockMode mode = removal.deletesRows() ? LockMode.KEY_WRITE : LockMode.WRITE;
+        rows.addToReadSet(statement, true); // An action that fails also reveals its row.
         long[] visited = {0};
         // A row that has changed during the wait may now reference the key under a new primary key.
         for (AtomicBoolean search = new AtomicBoolean(true); search.getAndSet(false); ) {
@@ -208,7 +209,7 @@ final class ReferentialActions {
                 }
             });
         }
-        rows.record(statement, visited[0]);
+        rows.count(statement, visited[0]);
     }
 
     private boolean isMatching(ForeignKeyMapping mapping, KeyRemoval removal, byte[] key, byte[] current) {

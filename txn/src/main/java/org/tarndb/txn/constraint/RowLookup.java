@@ -46,13 +46,16 @@ record RowLookup(
                 (index == null ? table.keyCodec() : index.codec()).keyOf(table.layout(), row), prefixes.get(0));
     }
 
-    /** Adds this lookup to the activity counters and to the locked reads, once however often it was repeated. */
-    void record(RunningStatement statement, long rows) {
+    /** Adds this lookup to the activity counters, once however often it was repeated. */
+    void count(RunningStatement statement, long rows) {
         statement.transaction().activity().onIndexScan(table, index == null ? null : index.index(), 1, rows, rows);
-        addToReadSet(statement, true);
     }
 
-    /** Records the searched ranges at SERIALIZABLE, unless the transaction has replaced all rows of the table. */
+    /**
+     * Records the searched ranges at SERIALIZABLE, unless the transaction has replaced all rows of the table.
+     *
+     * @param locked whether a lock keeps the result valid until a rollback releases it
+     */
     void addToReadSet(RunningStatement statement, boolean locked) {
         ReadSet reads = statement.transaction().reads();
         if (reads == null || statement.changes().writeSet().hasOwnBase(table.id())) {

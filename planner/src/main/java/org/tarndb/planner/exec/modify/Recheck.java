@@ -35,6 +35,7 @@ public final class Recheck {
      * @param rowOutput the output with the encoded row
      */
     public record LockedTable(TableDef table, int firstColumn, int keyOutput, int rowOutput) {
+        /** Returns the exclusive end of the table's FROM columns, which include its encoded key and row. */
         public int endColumn() {
             return firstColumn + table.columns().size() + 2;
         }
@@ -51,7 +52,7 @@ public final class Recheck {
             return new Condition(other, nullStart, nullEnd, passed);
         }
 
-        /** Returns whether the test must run again. A volatile function can read the newer row by itself. */
+        /** Returns whether the test must run again. A volatile function may query the changed row. */
         private boolean mayChange(IntPredicate isChanged) {
             return reads(test, isChanged) || (passed && Exprs.isVolatile(test));
         }
