@@ -68,3 +68,56 @@ b: INSERT INTO log (k) SELECT 0 UNION ALL SELECT k FROM t RETURNING k
 --> b waits
 a: COMMIT
 --> b: [[0], [2]]
+
+-- A referential action does not move a row into a table that has been detached meanwhile.
+a: CREATE TABLE r (k int PRIMARY KEY); CREATE TABLE t (k int REFERENCES r ON UPDATE CASCADE ON DELETE CASCADE) PARTITION BY LIST (k)
+a: CREATE TABLE m PARTITION OF t FOR VALUES IN (1) PARTITION BY LIST (k); CREATE TABLE a PARTITION OF m FOR VALUES IN (1)
+a: CREATE TABLE b PARTITION OF t FOR VALUES IN (2); CREATE TABLE d PARTITION OF t DEFAULT; INSERT INTO r VALUES (1); INSERT INTO t VALUES (1)
+--> a: 1
+a: BEGIN; ALTER TABLE t DETACH PARTITION b
+b: UPDATE r SET k = 2
+--> b waits
+a: COMMIT
+--> b: 1
+a: TABLE d
+--> a: [[2]]
+
+-- A referential action that waits for a detach does not deadlock with the drop.
+a: CREATE TABLE r (k int PRIMARY KEY); CREATE TABLE t (k int REFERENCES r ON UPDATE CASCADE ON DELETE CASCADE) PARTITION BY LIST (k)
+a: CREATE TABLE m PARTITION OF t FOR VALUES IN (1) PARTITION BY LIST (k); CREATE TABLE a PARTITION OF m FOR VALUES IN (1)
+a: CREATE TABLE b PARTITION OF t FOR VALUES IN (2); CREATE TABLE d PARTITION OF t DEFAULT; INSERT INTO r VALUES (1); INSERT INTO t VALUES (1)
+--> a: 1
+a: BEGIN; ALTER TABLE t DETACH PARTITION b
+b: DELETE FROM r
+--> b waits
+a: DROP TABLE b
+a: COMMIT
+--> b: 1
+
+-- An insert that waits for the default partition does not deadlock with an attach.
+a: CREATE TABLE t (k int, n serial) PARTITION BY LIST (k); CREATE TABLE d PARTITION OF t DEFAULT; CREATE TABLE x (LIKE t)
+a: BEGIN; LOCK d
+b: INSERT INTO t VALUES (5), (6)
+--> b waits
+a: ALTER TABLE t ATTACH PARTITION x FOR VALUES IN (1)
+a: COMMIT
+--> b: 2
+a: SELECT k FROM t ORDER BY k
+--> a: [[5], [6]]
+
+-- A statement that has waited to insert into a partition reads its newest rows.
+a: CREATE TABLE t (k int, v int) PARTITION BY LIST (k); CREATE TABLE a PARTITION OF t FOR VALUES IN (2, 5); CREATE TABLE d PARTITION OF t DEFAULT
+a: BEGIN; LOCK a; INSERT INTO a VALUES (2, 0)
+--> a: 1
+b: WITH i AS (INSERT INTO t VALUES (5) RETURNING k) UPDATE t SET v = 1 WHERE k = (SELECT k - 3 FROM i)
+--> b waits
+a: COMMIT
+--> b: 1
+
+-- An upsert reaches a subtree that is newer than its plan.
+a: CREATE TABLE t (k int PRIMARY KEY) PARTITION BY LIST (k); CREATE TABLE m PARTITION OF t DEFAULT PARTITION BY LIST (k)
+a: BEGIN; CREATE TABLE n PARTITION OF m DEFAULT PARTITION BY LIST (k); CREATE TABLE a PARTITION OF n DEFAULT
+b: INSERT INTO t VALUES (1), (1) ON CONFLICT (k) DO NOTHING
+--> b waits
+a: COMMIT
+--> b: 1

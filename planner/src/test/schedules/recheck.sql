@@ -663,3 +663,83 @@ a: COMMIT
 --> b: 1
 a: SELECT * FROM t
 --> a: [[1, 34]]
+
+-- A volatile condition of a simple subquery or view runs again, for the joined row only.
+a: CREATE TABLE t (id int PRIMARY KEY, s text); INSERT INTO t VALUES (1), (2); CREATE TABLE u AS SELECT id FROM t; ALTER TABLE u ADD PRIMARY KEY (id)
+a: CREATE FUNCTION is_free(i int) RETURNS bool LANGUAGE sql AS 'SELECT s IS NULL FROM t WHERE id = i'
+a: CREATE VIEW free AS SELECT id FROM u WHERE is_free(id)
+a: UPDATE t SET s = NULL
+--> a: 2
+a: BEGIN; UPDATE t SET s = 'a' WHERE id = 1
+--> a: 1
+b: UPDATE t SET s = 'b' WHERE id IN (SELECT id FROM t WHERE id > 0 AND is_free(id))
+--> b waits
+a: COMMIT
+--> b: 1
+a: UPDATE t SET s = NULL
+--> a: 2
+a: BEGIN; UPDATE t SET s = 'a' WHERE id = 1
+--> a: 1
+b: SELECT id FROM t WHERE id IN (SELECT id FROM u WHERE is_free(id)) FOR UPDATE
+--> b waits
+a: COMMIT
+--> b: [[2]]
+a: UPDATE t SET s = NULL
+--> a: 2
+a: BEGIN; UPDATE t SET s = 'a' WHERE id = 1
+--> a: 1
+b: UPDATE t SET s = 'b' FROM (SELECT id FROM u WHERE is_free(id)) f WHERE t.id = f.id
+--> b waits
+a: COMMIT
+--> b: 1
+a: UPDATE t SET s = NULL
+--> a: 2
+a: BEGIN; UPDATE t SET s = 'a' WHERE id = 1
+--> a: 1
+b: UPDATE t SET s = 'b' FROM (SELECT id FROM free) f WHERE t.id = f.id
+--> b waits
+a: COMMIT
+--> b: 1
+a: UPDATE t SET s = NULL
+--> a: 2
+a: BEGIN; UPDATE t SET s = 'a' WHERE id = 1
+--> a: 1
+b: SELECT id FROM t JOIN free USING (id) FOR UPDATE OF t
+--> b waits
+a: COMMIT
+--> b: [[2]]
+a: UPDATE t SET s = NULL
+--> a: 2
+a: BEGIN; UPDATE t SET s = 'a' WHERE id = 1
+--> a: 1
+b: MERGE INTO t USING free f ON t.id = f.id WHEN MATCHED THEN UPDATE SET s = 'b'
+--> b waits
+a: COMMIT
+--> b: 1
+a: UPDATE t SET s = NULL
+--> a: 2
+a: BEGIN; UPDATE t SET s = 'a' WHERE id = 1
+--> a: 1
+b: UPDATE t SET s = 'b' WHERE id IN (SELECT id FROM u WHERE is_free(id) LIMIT 1)
+--> b waits
+a: COMMIT
+--> b: 1
+a: UPDATE t SET s = NULL
+--> a: 2
+a: BEGIN; UPDATE t SET s = 'a' WHERE id = 1
+--> a: 1
+b: UPDATE t SET s = 'b' FROM (SELECT id FROM u WHERE is_free(id) LIMIT 1) f WHERE t.id = f.id
+--> b waits
+a: COMMIT
+--> b: 1
+
+-- A recheck does not evaluate the select list of an IN for the rows that a volatile condition has rejected.
+a: CREATE TABLE t (id int PRIMARY KEY, v int); INSERT INTO t VALUES (1, 0); CREATE TABLE u (s text PRIMARY KEY); INSERT INTO u VALUES ('!'), ('1')
+--> a: 2
+a: CREATE FUNCTION is_number(text) RETURNS bool LANGUAGE plpgsql AS $$BEGIN RETURN $1 ~ '[0-9]';END$$
+a: BEGIN; UPDATE t SET v = 1
+--> a: 1
+b: UPDATE t SET v = v + 10 WHERE id IN (SELECT s::int FROM u WHERE is_number(s)) RETURNING v
+--> b waits
+a: COMMIT
+--> b: [[11]]

@@ -50,3 +50,52 @@ a: COMMIT
 --> b: error 0A000
 b: SELECT id, row_number() OVER () FROM (SELECT * FROM t FOR UPDATE) s LIMIT 1
 --> b: error 0A000
+
+-- Dropping a partition does not deadlock with a writer of the referenced table.
+a: CREATE TABLE r (k int PRIMARY KEY); CREATE TABLE t (k int REFERENCES r ON UPDATE CASCADE ON DELETE CASCADE) PARTITION BY LIST (k)
+a: CREATE TABLE m PARTITION OF t FOR VALUES IN (1) PARTITION BY LIST (k); CREATE TABLE a PARTITION OF m DEFAULT
+a: CREATE TABLE b PARTITION OF t FOR VALUES IN (2); CREATE TABLE d PARTITION OF t DEFAULT; INSERT INTO r VALUES (1); INSERT INTO t VALUES (1)
+--> a: 1
+b: BEGIN; INSERT INTO r VALUES (5)
+--> b: 1
+a: DROP TABLE b
+--> a waits
+b: INSERT INTO t VALUES (5)
+--> b: 1
+b: COMMIT
+--> a: 0
+
+-- A statement that has moved an older cursor does not restart to resolve a deadlock.
+a: CREATE TABLE p (i int PRIMARY KEY); CREATE TABLE c (i int, p int REFERENCES p); INSERT INTO p VALUES (1)
+--> a: 1
+a: CREATE FUNCTION f(k refcursor, OUT i int) LANGUAGE plpgsql AS $$BEGIN FETCH k INTO i;END$$
+a: BEGIN; LOCK p
+b: BEGIN; DECLARE k CURSOR FOR VALUES (1), (2)
+b: INSERT INTO c VALUES (f('k'), 1) RETURNING i
+--> b waits
+a: LOCK c
+--> a: error 40P01
+--> b: [[1]]
+
+-- A restart closes the cursors that the statement has opened.
+a: CREATE TABLE p (i int PRIMARY KEY); CREATE TABLE c (i int, p int REFERENCES p); INSERT INTO p VALUES (1)
+--> a: 1
+a: CREATE FUNCTION f(k refcursor, OUT i int) LANGUAGE plpgsql AS $$BEGIN OPEN k FOR VALUES (1), (2);FETCH k INTO i;END$$
+a: BEGIN; LOCK p
+b: BEGIN; INSERT INTO c VALUES (f('k'), 1) RETURNING i
+--> b waits
+a: LOCK c
+a: COMMIT
+--> b: [[1]]
+
+-- DDL backs off from writers that use its tables in opposite orders.
+a: CREATE TABLE x (i int); CREATE TABLE y (i int)
+b: BEGIN; DELETE FROM y
+a: TRUNCATE x, y
+--> a waits
+b: DELETE FROM x
+c: BEGIN; DELETE FROM x
+b: COMMIT
+c: DELETE FROM y
+c: COMMIT
+--> a: 0

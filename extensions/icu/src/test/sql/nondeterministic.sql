@@ -157,3 +157,9 @@ CREATE EXTENSION btree_gist;
 CREATE TABLE booking (room text COLLATE ci, during int4range, EXCLUDE USING gist (room WITH =, during WITH &&));
 INSERT INTO booking VALUES ('a', '[1,3)'), ('A', '[2,4)');
 --> ERROR 23P01
+
+-- A comparison with citext keeps the collation of the other operand.
+CREATE EXTENSION IF NOT EXISTS citext;
+CREATE COLLATION caseless (provider = icu, locale = 'und-u-ks-level2', deterministic = false);
+SELECT v = 'É'::citext, v IN ('É'::citext, 'x'::citext) FROM (VALUES ('é' COLLATE caseless)) s (v);
+--> true|true

@@ -164,3 +164,32 @@ INSERT INTO cell VALUES (2, 3, 1);
 --> COUNT 1
 INSERT INTO cell VALUES (1, 2, 3);
 --> ERROR 23503
+
+-- Keys that the referencing type represents differently, or not at all.
+CREATE TABLE term (days interval day PRIMARY KEY, rate numeric UNIQUE);
+CREATE TABLE loan (days interval REFERENCES term ON UPDATE CASCADE, rate int REFERENCES term (rate));
+INSERT INTO term VALUES ('1 day', 1), ('2 days', 'NaN'), ('3 days', 'Infinity');
+--> COUNT 3
+INSERT INTO loan VALUES ('24 hours', 1);
+--> COUNT 1
+INSERT INTO loan VALUES ('25 hours', 1);
+--> ERROR 23503
+DELETE FROM term WHERE rate > 1;
+--> COUNT 2
+UPDATE term SET days = '5 days';
+--> COUNT 1
+SELECT days::text FROM loan;
+--> 5 days
+CREATE TABLE period (length interval PRIMARY KEY);
+CREATE TABLE lease (days interval day REFERENCES period ON UPDATE CASCADE);
+CREATE INDEX ON lease (days);
+INSERT INTO period VALUES ('24 hours'), ('25 hours');
+--> COUNT 2
+INSERT INTO lease VALUES ('1 day');
+--> COUNT 1
+DELETE FROM period WHERE length = '24 hours';
+--> ERROR 23503
+DELETE FROM period WHERE length = '25 hours';
+--> COUNT 1
+UPDATE period SET length = '49 hours';
+--> ERROR 23503

@@ -211,3 +211,9 @@ DELETE FROM k WHERE id = 2;
 --> COUNT 1
 SELECT tableoid::regclass::text FROM f WHERE id IS NULL;
 --> f2
+
+-- A space before a final line break is not padding.
+CREATE TABLE padded (v char(5)) PARTITION BY HASH (v);
+CREATE TABLE padded_0 PARTITION OF padded FOR VALUES WITH (MODULUS 5, REMAINDER 0);
+INSERT INTO padded VALUES (E'abc \n');
+--> COUNT 1

@@ -127,6 +127,12 @@ final class TarnConnection
         }
     }
 
+    /** Ends the transaction if a fetch error requires that, and returns the error. Called under the session lock. */
+    SQLException onFetchError(SQLException error) {
+        SqlErrors.unwrap(error).ifPresent(session::onFetchError);
+        return error;
+    }
+
     /** Releases the session lock after an operation that may have ended the transaction. */
     void finishAndUnlockSession() throws SQLException {
         try {

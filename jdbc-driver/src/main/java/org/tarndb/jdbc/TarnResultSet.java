@@ -145,7 +145,7 @@ final class TarnResultSet implements ResultSet, JdbcWrapper {
             return onRow;
         } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
             onRow = false;
-            failure = report(SqlErrors.of(e));
+            failure = connection.onFetchError(report(SqlErrors.of(e)));
             throw failure;
         } finally {
             connection.unlockSession();
@@ -269,7 +269,8 @@ final class TarnResultSet implements ResultSet, JdbcWrapper {
             }
             return peek();
         } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
-            throw report(SqlErrors.of(e));
+            failure = connection.onFetchError(report(SqlErrors.of(e)));
+            throw failure;
         } finally {
             connection.unlockSession();
         }

@@ -146,7 +146,7 @@ class TarnStatement implements Statement, JdbcWrapper, JobWatcher, CopyStreams {
             }
             return resultSet == null && updateCount == 1 ? ONE_ROW : new Outcome(resultSet, updateCount);
         } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
-            throw tookEffect ? lostResult(SqlErrors.of(e)) : SqlErrors.of(e);
+            throw tookEffect ? lostResult(SqlErrors.of(e)) : connection.onFetchError(SqlErrors.of(e));
         } finally {
             // An idle session must not keep this statement and its rows reachable.
             connection.session().setJobListener(JobListener.NONE);

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
 import java.sql.Statement;
@@ -281,5 +282,20 @@ class DatabaseLifecycleTest {
             }
         }
         assertState("08001", () -> connect("jdbc:tarn:mem:;nosuch=1"));
+    }
+
+    @Test
+    void staleConnectionKeepsSpillFilesOfReopenedDatabase(@TempDir Path files) throws SQLException {
+        String url = "jdbc:tarn:" + files + ";sync=off;memory_limit=1MB";
+        String query = "SELECT md5(i::text), count(*) FROM generate_series(1, 20000) i GROUP BY 1";
+        Connection stale = DriverManager.getConnection(url);
+        assertTrue(stale.createStatement().executeQuery(query).next());
+        Sql.run(DriverManager.getConnection(url), "SHUTDOWN");
+        try (Connection current = DriverManager.getConnection(url)) {
+            ResultSet rows = current.createStatement().executeQuery(query);
+            assertTrue(rows.next());
+            stale.close();
+            assertEquals(19_999, Sql.column(rows, 1).size());
+        }
     }
 }

@@ -8,6 +8,7 @@ import static org.tarndb.jdbc.Sql.assertState;
 import static org.tarndb.jdbc.Sql.column;
 import static org.tarndb.jdbc.Sql.run;
 
+import java.io.StringReader;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
@@ -20,10 +21,13 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests isolation, locking reads and their errors through JDBC. */
 class LockingTest {
@@ -68,6 +72,23 @@ class LockingTest {
         assertEquals(List.of(41L), column(b, "SELECT COUNT(*) FROM job"));
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {1, 5000})
+    void conflictWhileFetchingEndsTransaction(int row) throws SQLException {
+        run(a, "CREATE TABLE step (id int PRIMARY KEY, job int REFERENCES job ON UPDATE CASCADE)");
+        run(a, "INSERT INTO step SELECT i, CASE i WHEN " + row + " THEN 1 END FROM generate_series(1, 5000) i");
+        a.commit();
+        a.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
+        assertEquals(List.of(40), column(a, "SELECT max(id) FROM job"));
+        run(b, "ALTER TABLE step ADD note text");
+        b.commit();
+        // The cascade writes a row with a layout that is newer than the read snapshot.
+        run(a, "UPDATE job SET id = 41 WHERE id = 1");
+        assertState("40001", () -> column(a, "SELECT job FROM step ORDER BY id"));
+        a.commit();
+        assertEquals(List.of(40), column(a, "SELECT max(id) FROM job"));
+    }
+
     @Test
     void preparedLockingReadLocksRows() throws SQLException {
         try (PreparedStatement select = a.prepareStatement("SELECT * FROM job WHERE id = ? FOR UPDATE WAIT ?")) {
@@ -90,6 +111,20 @@ class LockingTest {
             e = assertState("55P03", () -> column(b, sql + "WAIT 0"));
             assertTrue(String.valueOf(e.getMessage()).contains("running SELECT * FROM job WHERE id = ?"), e::toString);
         }
+    }
+
+    @Test
+    void copyNeverRestartsWithoutItsInput() throws Exception {
+        run(a, "CREATE TABLE step (job int REFERENCES job); COMMIT");
+        run(a, "LOCK job");
+        b.unwrap(CopyStreams.class).setCopyInput(new StringReader("1\n2\n"));
+        FutureTask<Integer> copy = new FutureTask<>(() -> run(b, "COPY step FROM STDIN"));
+        new Thread(copy).start();
+        Sql.await(() -> !column(a, "SELECT 1 FROM information_schema.tarn_locks WHERE is_granted = 'NO'")
+                .isEmpty());
+        assertState("40P01", () -> run(a, "LOCK step"));
+        a.rollback();
+        assertEquals(2, copy.get());
     }
 
     @Test

@@ -805,6 +805,64 @@ class LsmEngineTest {
     }
 
     @Test
+    void spillsDeletesOfWideIndexEntries() throws SQLException {
+        run("CREATE INDEX ON t (pad)");
+        run("INSERT INTO t SELECT i, i, repeat(md5(i::text), 150) FROM generate_series(1, 400) i", "CHECKPOINT");
+        scheduler.runUntilIdle();
+        background().hold();
+        run("DELETE FROM t WHERE id <= 300");
+        long bytes = metric("lsm.memtable.size");
+        SimulatedFileSystem crashed = files.crash(1);
+        background().release();
+        assertTrue(bytes < 300 << 10, bytes + " bytes");
+        reopen(crashed);
+        assertEquals(100, number("SELECT count(*) FROM t"));
+        assertEquals("OK", column("CHECK TABLE t").get(0));
+    }
+
+    @Test
+    void countsIndexEntriesOfSmallDeletes() throws SQLException {
+        close();
+        open("memtable_size=1MB");
+        run("CREATE TABLE g (id int PRIMARY KEY, v int[])", "CREATE INDEX ON g USING gin (v)");
+        run(
+                "INSERT INTO g SELECT i, ARRAY(SELECT generate_series(i, i + 499)) FROM generate_series(1, 100) i",
+                "VACUUM");
+        for (int id = 1; id < 100; id++) {
+            run("DELETE FROM g WHERE id = " + id);
+            assertTrue(metric("lsm.memtable.size") < 2 << 20, "after row " + id);
+        }
+    }
+
+    @Test
+    void rollbackInMemoryDeletesSpilledRows() throws Exception {
+        SimulatedFileSystem temporary = new SimulatedFileSystem();
+        temporary.createDirectories(
+                Path.of(System.getProperty("java.io.tmpdir")).toAbsolutePath());
+        Env env = new Env(temporary, scheduler, scheduler, scheduler, Entropy.system());
+        DatabaseRegistry.registerInMemory("swept", (address, options) -> Database.openInMemory(address, env, options));
+        try (Connection memory = DriverManager.getConnection(
+                "jdbc:tarn:mem:swept;keep_open=false;default_engine=lsm;memtable_size=64KB")) {
+            Sql.run(memory, "CREATE TABLE t (id int PRIMARY KEY)");
+            Sql.run(memory, "BEGIN; INSERT INTO t SELECT generate_series(1, 20000)");
+            assertFalse(temporary.allFiles().isEmpty());
+            Sql.run(memory, "ROLLBACK");
+            assertEquals(List.of(), temporary.allFiles());
+        }
+    }
+
+    @Test
+    void freesDroppedTableBesideTemporaryTable() throws SQLException {
+        run("INSERT INTO t SELECT i, i, md5(i::text) FROM generate_series(1, 12000) i");
+        run("CREATE TEMP TABLE u (LIKE t INCLUDING ALL)", "INSERT INTO u TABLE t", "VACUUM");
+        scheduler.runUntilIdle();
+        int before = runs().size();
+        run("DROP TABLE t");
+        scheduler.runUntilIdle();
+        assertTrue(runs().size() < before);
+    }
+
+    @Test
     void slowsWritersBeforeStallingAndTimesOut() throws SQLException {
         background().hold();
         int loaded = 0;

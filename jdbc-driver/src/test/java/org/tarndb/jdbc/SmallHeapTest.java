@@ -97,6 +97,41 @@ class SmallHeapTest {
 
     @Test
     @Tag("slow")
+    void cachedPlansNeverExhaustHeap(@TempDir Path directory) throws Exception {
+        runChild(CachedPlans.class, "-XX:+ExitOnOutOfMemoryError", directory);
+    }
+
+    /** A program whose connections each compile more routines than the shared plan cache holds. */
+    static final class CachedPlans {
+        public static void main(String[] args) throws Exception {
+            List<Connection> pool = new ArrayList<>();
+            for (int i = 0; i < 8; i++) {
+                pool.add(DriverManager.getConnection(args[0]));
+            }
+            Sql.run(pool.get(0), "CREATE TABLE t (id int PRIMARY KEY, v int)");
+            for (int f = 0; f < 60; f++) {
+                StringBuilder body = new StringBuilder();
+                for (int i = 20 * f; i < 20 * f + 20; i++) {
+                    body.append("UPDATE t SET v = v + 1 WHERE id = x + ")
+                            .append(i)
+                            .append(';');
+                }
+                Sql.run(pool.get(0), "CREATE PROCEDURE p" + f + "(x int) LANGUAGE plpgsql AS 'BEGIN " + body + " END'");
+            }
+            for (Connection connection : pool) {
+                for (int f = 0; f < 60; f++) {
+                    Sql.run(connection, "CALL p" + f + "(1)");
+                }
+            }
+            for (Connection connection : pool) {
+                connection.close();
+            }
+            System.out.println("done");
+        }
+    }
+
+    @Test
+    @Tag("slow")
     void backfillsOfFewLargeRowsNeverExhaustHeap(@TempDir Path directory) throws Exception {
         runChild(LargeBackfills.class, "-XX:+ExitOnOutOfMemoryError", directory);
     }

@@ -158,10 +158,12 @@ final class DatabaseRuntime {
                 env.clock(),
                 env.waits(),
                 key -> CatalogLocks.describe(pipeline.tip().catalog(), key));
+        // A session that outlives this database must not delete the files of the next one in the directory.
+        String sortPrefix = Long.toHexString(env.clock().nanoTime()) + "-";
         SortSpace sorts = new SortSpace(
                 files == null
                         ? SortFiles.inSystemDirectory(env.files(), env.entropy()::nextUuid)
-                        : SortFiles.in(env.files(), files.temporaryDirectory()),
+                        : SortFiles.in(env.files(), files.temporaryDirectory(), sortPrefix),
                 memory,
                 stores);
         this.backups = new Backups(env, pipeline, sorts, nodeId, archiver);
@@ -336,13 +338,8 @@ final class DatabaseRuntime {
 
     private void awaitPrepared() {
         PendingCommit last = pipeline.lastPendingUpTo(pipeline.tip().csn());
-        while (last != null && !last.isDecided()) {
-            try {
-                env.waits().await(last.decided(), Waits.NO_DEADLINE);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                return; // Closing the journal still makes the prepared commits durable.
-            }
+        if (last != null) {
+            env.waits().awaitUninterruptibly(last.decided(), Waits.NO_DEADLINE);
         }
     }
 

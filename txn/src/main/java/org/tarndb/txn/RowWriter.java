@@ -136,6 +136,11 @@ public final class RowWriter {
         return Objects.requireNonNull(view.catalog().table(id));
     }
 
+    /** Returns the parent of a locked partition. Both can be newer than the statement's view. */
+    public TableDef parentOf(TableDef partition) {
+        return Objects.requireNonNull(statement.catalog().parentOf(partition));
+    }
+
     /** Returns whether the rows of a table go to its partitions. A stage keeps them in a private copy of the table. */
     public boolean routes(TableDef table) {
         return table.isPartitioned() && !transaction.isInSandbox();
@@ -150,8 +155,10 @@ public final class RowWriter {
         if (!table.isPartitioned()) {
             return table;
         }
+        // A referential action passes the newest definition, whose partitions may differ from those in the view.
+        Catalog catalog = view.catalog().table(table.id()) == table ? view.catalog() : statement.catalog();
         return Objects.requireNonNull(lockedPartitions()
-                .get(Partitions.requireLeaf(table, row, id -> id == table.id() ? view.catalog() : lockPartition(id))
+                .get(Partitions.requireLeaf(table, row, id -> id == table.id() ? catalog : lockPartition(id))
                         .id()));
     }
 

@@ -86,6 +86,7 @@ public final class StatementScope {
     public void lockPartition(TableDef parent, long id, boolean withPartitions) {
         TableDef partition = rows.partition(id);
         try {
+            statement.requireCurrent(partition);
             if (statement.writesTo(parent.id())) {
                 statement.lockForWriting(partition);
             } else {

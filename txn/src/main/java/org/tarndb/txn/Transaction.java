@@ -660,7 +660,7 @@ public final class Transaction {
     /** Fails the transaction if the error is of SQLSTATE class 40, and returns the error. */
     private TarnException onError(TarnException thrown, Cancellation cancellation) {
         TarnException error = rootCause(thrown);
-        if (error.code().sqlState().startsWith("40")) {
+        if (error.code().isTransactionRollback()) {
             fatalError = error;
             rollBackIfFailed(cancellation);
         }
@@ -719,6 +719,9 @@ public final class Transaction {
             return result;
         } catch (TarnException e) {
             throw onError(e, scope.statement().cancellation());
+        } catch (StatementRestart e) {
+            throw onError(
+                    RunningStatement.concurrentBulkChange(), scope.statement().cancellation());
         } finally {
             endStatement(frame, outer, done, scope.statement().cancellation());
         }
@@ -751,9 +754,7 @@ public final class Transaction {
                 && context.pipeline.tip().catalog() != statement.readVersion().catalog()) {
             return restart(StatementRestart.INSTANCE, scope, frame); // An online build has just started.
         }
-        if (error.code() == ErrorCode.MIGRATION_CONFLICT
-                && !statement.hadLastingSideEffects()
-                && yieldToMigration(scope, frame, sessionLockCount)) {
+        if (statement.canRestartAfter(error) && undoAndWait(scope, frame, sessionLockCount)) {
             return state.versionForAttempt(true);
         }
         state.migration().onError(statement, error);
@@ -784,14 +785,8 @@ public final class Transaction {
         return version;
     }
 
-    /**
-     * Undoes an outermost statement that conflicts with a migration, and waits without its locks until the migration
-     * has ended. Returns whether the statement can run again.
-     */
-    private boolean yieldToMigration(StatementScope scope, StatementFrame frame, int sessionLockCount) {
-        if (!frame.isOutermost() || isolation() != IsolationLevel.READ_COMMITTED) {
-            return false;
-        }
+    /** Calls {@link RunningStatement#undoAndWait} for an outermost statement, and returns whether it can run again. */
+    private boolean undoAndWait(StatementScope scope, StatementFrame frame, int sessionLockCount) {
         Runnable undo = () -> {
             state.restore(frame);
             removeUndoneJobs();
@@ -799,7 +794,7 @@ public final class Transaction {
                 sessionLocks.releaseTransactionLocksAfter(sessionLockCount);
             }
         };
-        if (!scope.statement().yieldToMigration(undo)) {
+        if (!scope.statement().undoAndWait(undo)) {
             return false;
         }
         fatalError = null;
@@ -1091,6 +1086,7 @@ public final class Transaction {
                 state.releaseMemory();
             }
             count(context.aborts);
+            context.afterRollback();
         }
     }
 

@@ -38,6 +38,8 @@ import org.tarndb.txn.view.WriteSet;
  * takes the lock, and also waits for any writer of the conflicting row.
  */
 final class UniqueChecks {
+    private static final int MAX_SKIPPED_RANGES = 64;
+
     private record AddedKey(TableDef table, IndexEntries index, byte[] key, byte[] rowKey) {}
 
     private final TransactionState transaction;
@@ -261,7 +263,8 @@ final class UniqueChecks {
         TableVersion data = transaction.changes().writeSet().baseIn(database, added.table.id());
         IndexVersion index = data.index(indexId);
         if (index == null) {
-            return findIn(transaction.changes().builtIndexes().getOrDefault(indexId, SortedStore.empty()), added, own);
+            return findInBuilt(
+                    transaction.changes().builtIndexes().getOrDefault(indexId, SortedStore.empty()), added, own);
         }
 
         byte[] holder = findIn(index.entries(), added, own);
@@ -279,8 +282,23 @@ final class UniqueChecks {
         return hints.findHolder(entries, data.rows(entries), added.key, rowKey -> own.get(rowKey) != null);
     }
 
+    /**
+     * Searches an index that the transaction has built, which includes the rows that it had already replaced. A conflict
+     * that many replaced ranges hide is left to the commit.
+     */
+    private static byte @Nullable [] findInBuilt(SortedStore store, AddedKey added, TableWrites own) {
+        int[] skipped = {0};
+        Predicate<byte[]> skips =
+                entry -> own.get(added.index.rowKey(entry)) != null && skipped[0]++ < MAX_SKIPPED_RANGES;
+        return firstHolder(added.index.conflicting(store, added.key, skips), added, own);
+    }
+
     private static byte @Nullable [] findIn(SortedStore store, AddedKey added, TableWrites own) {
-        for (Cursor<byte[]> entries = added.index.conflicting(store, added.key); entries.next(); ) {
+        return firstHolder(added.index.conflicting(store, added.key), added, own);
+    }
+
+    private static byte @Nullable [] firstHolder(Cursor<byte[]> entries, AddedKey added, TableWrites own) {
+        while (entries.next()) {
             byte[] holder = added.index.rowKey(entries);
             if (!Arrays.equals(holder, added.rowKey) && own.get(holder) == null) {
                 return holder;

@@ -1,6 +1,7 @@
 package org.tarndb.txn;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -11,6 +12,7 @@ import static org.tarndb.txn.BackupFixture.LOCATION;
 import static org.tarndb.txn.BackupFixture.REPOSITORY;
 import static org.tarndb.txn.BackupFixture.atCsn;
 
+import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.storage.env.Encryption;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.FileHandle;
@@ -174,7 +177,10 @@ class BackupTest {
     @Test
     void retentionDeletesOnlyAbandonedPuts() {
         try (BackupFixture source = archiving(1, LSM)) {
-            Path laterMark = REPOSITORY.resolve("archived/999999.999999999999999999.1.tmp");
+            source.pass(10);
+            source.write(1, 60);
+            // The backup includes this commit, but the archiver has yet to finish it.
+            Path laterMark = REPOSITORY.resolve("archived/" + source.csn() + ".1.1.tmp");
             Path otherLock = REPOSITORY.resolve("locks/other.1.tmp");
             for (Path file : List.of(
                     laterMark,
@@ -359,7 +365,11 @@ class BackupTest {
                             && !done.getAndSet(true)) {
                         action.run();
                     }
-                    return called.getName().equals("plain") ? proxy : called.invoke(source.files, arguments);
+                    try {
+                        return called.getName().equals("plain") ? proxy : called.invoke(source.files, arguments);
+                    } catch (InvocationTargetException e) {
+                        throw e.getTargetException();
+                    }
                 });
         Env env = source.files.keyedEnv(1);
         Encryption encryption = env.files().encryption();
@@ -393,6 +403,38 @@ class BackupTest {
                                     warning -> {},
                                     ALL,
                                     Cancellation.never()));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"check", "restore"})
+    void expiredRunsAreNotReportedAsDamage(String operation) {
+        try (BackupFixture source = archiving(1, LSM);
+                Database other = intercepting(
+                        source,
+                        "open",
+                        REPOSITORY.resolve("runs").toString(),
+                        () -> source.backUp(new RetentionPolicy(1, null)))) {
+            source.write(1000, 1000);
+            source.backUp(new RetentionPolicy(1, null));
+            assertFalse(filesIn(source, "runs").isEmpty());
+            source.write(5000, 1000);
+            source.pass(10);
+            assertFails(ErrorCode.BACKUP_NOT_FOUND, "deleted during the " + operation, () -> {
+                if (operation.equals("check")) {
+                    other.backups().check(LOCATION, ALL, Cancellation.never());
+                } else {
+                    other.backups()
+                            .restore(
+                                    LOCATION,
+                                    RecoveryTarget.LATEST,
+                                    "/target",
+                                    EncryptionChange.KEEP,
+                                    warning -> {},
+                                    ALL,
+                                    Cancellation.never());
+                }
+            });
         }
     }
 

@@ -273,10 +273,7 @@ class CutOverTest {
         submit(() -> insert(writer, Alteration.PARENT, 20L)).result();
         Job job = start(Alteration.REFERENCE_B::apply, JobSettings.DEFAULT);
         assertEquals(JobWait.Reason.LOCK, job.status().waitReason());
-        Call<?> insert = submit(() -> insert(writer, 5, 20L));
-        assertTrue(insert.isBlocked());
-        pass(50);
-        insert.result();
+        submit(() -> insert(writer, 5, 20L)).result();
         submit(writer::commit).result();
         assertEquals(JobPhase.DONE, job.status().phase());
     }

@@ -86,6 +86,11 @@ public final class JoinTree {
                 .toList();
     }
 
+    /** Returns whether a condition of WHERE or a join is volatile. */
+    public boolean hasVolatileCondition() {
+        return Lists.anyMatch(conditions, condition -> Exprs.isVolatile(condition.test));
+    }
+
     void addLock(Lock lock) {
         locks.add(lock);
     }

@@ -45,26 +45,39 @@ public final class LockClauses {
     /** A clause as it applies to one item, or to all items if the name is null. */
     private record Request(LockClause clause, @Nullable QualifiedName name) {}
 
+    /** The condition under which a simple subquery is merged into the enclosing query. */
+    private enum Merging {
+        NEVER,
+        /** Only if it has a volatile condition, which a recheck must test even for an unchanged row. */
+        IF_VOLATILE,
+        ALWAYS
+    }
+
     private final List<Request> requests;
 
     /** The requests whose name has matched an item. An aliased join shares them with its query. */
     private final Set<Request> matched;
 
-    private final boolean mergeable;
+    private final Merging merging;
     private final boolean inView;
     private boolean hasLockedItem;
     private BiPredicate<JoinTree, List<Expr>> mergeTest = (tree, outputs) -> true;
 
-    private LockClauses(List<Request> requests, Set<Request> matched, boolean mergeable, boolean inView) {
+    private LockClauses(List<Request> requests, Set<Request> matched, Merging merging, boolean inView) {
         this.requests = requests;
         this.matched = matched;
-        this.mergeable = mergeable;
+        this.merging = merging;
         this.inView = inView;
     }
 
     /** Returns the clauses of a query that no enclosing query locks. */
     public static LockClauses none() {
-        return new LockClauses(List.of(), Set.of(), false, false);
+        return new LockClauses(List.of(), Set.of(), Merging.NEVER, false);
+    }
+
+    /** Returns the clauses of the source of UPDATE, DELETE or MERGE, which locks the target's rows itself. */
+    public static LockClauses forModification() {
+        return new LockClauses(List.of(), Set.of(), Merging.IF_VOLATILE, false);
     }
 
     /** Adds the query's own clauses to those of the enclosing queries. */
@@ -88,7 +101,7 @@ public final class LockClauses {
             }
         }
         all.addAll(requests);
-        return new LockClauses(all, Collections.newSetFromMap(new IdentityHashMap<>()), false, inView);
+        return new LockClauses(all, Collections.newSetFromMap(new IdentityHashMap<>()), Merging.NEVER, inView);
     }
 
     public boolean isEmpty() {
@@ -97,7 +110,8 @@ public final class LockClauses {
 
     /** Returns whether the enclosing query wants to merge this one, if it is simple enough. */
     public boolean isMergeable(JoinTree tree, List<Expr> outputs) {
-        return mergeable && outputs.stream().noneMatch(Exprs::isVolatile) && mergeTest.test(tree, outputs);
+        boolean wanted = merging == Merging.ALWAYS || (merging == Merging.IF_VOLATILE && tree.hasVolatileCondition());
+        return wanted && outputs.stream().noneMatch(Exprs::isVolatile) && mergeTest.test(tree, outputs);
     }
 
     /** Allows merging only if the query's join tree and outputs pass a test. */
@@ -162,7 +176,7 @@ public final class LockClauses {
 
     /** Returns the clauses for a subquery. Even an unlocked one is merged, because it may refer to a locked row. */
     public LockClauses forSubquery(@Nullable String item) {
-        return inherit(take(item), mergeable || !isEmpty(), inView);
+        return inherit(take(item), isEmpty() ? merging : Merging.ALWAYS, inView);
     }
 
     /** Returns the clauses for the query of a view. */
@@ -171,20 +185,23 @@ public final class LockClauses {
         if (!taken.isEmpty()) {
             context.privileges().add(view, Privilege.UPDATE);
         }
-        return inherit(taken, !taken.isEmpty() && !view.isSecurityBarrier(), true);
+        if (view.isSecurityBarrier() || (isEmpty() && merging == Merging.NEVER)) {
+            return inherit(taken, Merging.NEVER, true);
+        }
+        return inherit(taken, taken.isEmpty() ? Merging.IF_VOLATILE : Merging.ALWAYS, true);
     }
 
     /** Returns the clauses for a join whose alias hides its items from everything but OF. */
     public LockClauses forAliasedJoin() {
         hasLockedItem = true;
-        return new LockClauses(requests, matched, mergeable || !isEmpty(), inView);
+        return new LockClauses(requests, matched, isEmpty() ? merging : Merging.ALWAYS, inView);
     }
 
-    private LockClauses inherit(List<Request> taken, boolean mayMerge, boolean belowView) {
+    private LockClauses inherit(List<Request> taken, Merging inner, boolean belowView) {
         hasLockedItem |= !taken.isEmpty();
         List<Request> inherited =
                 taken.stream().map(request -> new Request(request.clause, null)).toList();
-        return new LockClauses(inherited, Set.of(), mayMerge, belowView);
+        return new LockClauses(inherited, Set.of(), inner, belowView);
     }
 
     /** Records in the scope of this query's FROM item that the query has not been merged. */

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TextStyle;
 
@@ -52,9 +53,18 @@ public interface Session extends AutoCloseable {
         return execute(statement, parameters, timeoutNanos, newCancellation());
     }
 
-    /** Reads a result into memory or a temporary file, and closes the source. The copy is independent of any transaction and lasts until it or the session is closed.
+    /**
+     * Reports an error from reading a result before the client receives it. An error of SQLSTATE class 40 rolls back
+     * the open transaction, as it does in {@link #execute}.
+     */
+    void onFetchError(TarnException error);
+
+    /**
+     * Reads a result into memory or a temporary file, and closes the source. The copy is independent of any transaction
+     * and lasts until it or the session is closed.
      *
-     * @param maxRows the maximum number of rows, or 0 for all */
+     * @param maxRows the maximum number of rows, or 0 for all
+     */
     ScrollableRows materialize(Rows source, long maxRows);
 
     /** Creates an empty buffer that lasts until it or the session is closed. */

@@ -58,7 +58,7 @@ public record ComparisonType(SqlType target) {
             return SqlType.of(TypeKind.INET);
         }
         if ((a.isCharacter() && ExtensionType.isString(right)) || (b.isCharacter() && ExtensionType.isString(left))) {
-            return SqlType.TEXT;
+            return collated(SqlType.TEXT, left, right);
         }
         if (a.isBitString() && b.isBitString()) {
             return SqlType.of(TypeKind.VARBIT);

@@ -1,5 +1,6 @@
 package org.tarndb.planner.prepare;
 
+import java.lang.ref.SoftReference;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import java.util.Collections;
@@ -35,7 +36,10 @@ public final class ParsedStatement {
     private final boolean isCursor;
     private final SessionLiterals literals;
     private volatile @Nullable ParsedStatement forCursor;
-    private volatile @Nullable PlannedStatement cachedPlan;
+
+    /** Soft, because the cache weighs only the text, while a plan also retains a catalog and the plans of partitions. */
+    private volatile @Nullable SoftReference<PlannedStatement> cachedPlan;
+
     private volatile @Nullable Boolean readsReplicatedData;
 
     /** Creates an entry whose unqualified names resolve in {@code path}. */
@@ -139,20 +143,26 @@ public final class ParsedStatement {
 
     /** Returns the cached plan if it is valid for this execution, or else null. */
     public @Nullable PlannedStatement planFor(ReadView view, StatementContext context) {
-        PlannedStatement planned = cachedPlan;
+        PlannedStatement planned = cachedPlan();
         return planned != null && planned.isValidFor(view, context) ? planned : null;
     }
 
     /** Makes a variant of the cached plan the first one that later executions try. */
+    @SuppressWarnings("ReferenceEquality") // It only saves an allocation.
     public void preferVariant(PlannedStatement variant) {
-        PlannedStatement cached = cachedPlan;
-        if (cached != null && cached.variants() == variant.variants()) {
-            cachedPlan = variant;
+        PlannedStatement cached = cachedPlan();
+        if (cached != null && cached != variant && cached.variants() == variant.variants()) {
+            setPlan(variant);
         }
     }
 
     public void setPlan(PlannedStatement planned) {
-        cachedPlan = planned;
+        cachedPlan = new SoftReference<>(planned);
+    }
+
+    private @Nullable PlannedStatement cachedPlan() {
+        SoftReference<PlannedStatement> reference = cachedPlan;
+        return reference == null ? null : reference.get();
     }
 
     /** Returns whether a query's syntax tree reads more than this node's monitoring views, which need no quorum. */

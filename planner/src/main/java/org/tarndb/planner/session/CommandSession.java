@@ -142,7 +142,7 @@ final class CommandSession implements SessionControl {
                 transaction.cutOver(cancellation);
             }
             return transaction.execute(sql, cancellation, scope -> {
-                session.sentNotices().rewind(notices);
+                session.executor().beforeAttempt(notices);
                 return attempt.run(scope);
             });
         });

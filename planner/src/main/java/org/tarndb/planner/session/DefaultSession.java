@@ -187,6 +187,13 @@ public final class DefaultSession implements Session {
     }
 
     @Override
+    public void onFetchError(TarnException error) {
+        if (inTransaction()) {
+            executor.afterError(error);
+        }
+    }
+
+    @Override
     public ScrollableRows materialize(Rows source, long maxRows) {
         return ResultBuffer.copyOf(source, maxRows, memory);
     }

@@ -14,7 +14,8 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.view.ReadView;
 
 /** A cursor of the session, as a routine uses it during the statement that {@code cancellation} belongs to. */
-record PortalCursor(SessionObjects objects, String name, DefaultPortal portal, Cancellation cancellation)
+record PortalCursor(
+        SessionObjects objects, String name, DefaultPortal portal, Cancellation cancellation, Runnable beforeChange)
         implements NestedStatements.Cursor {
     @Override
     public List<ResultColumn> columns() {
@@ -44,6 +45,7 @@ record PortalCursor(SessionObjects objects, String name, DefaultPortal portal, C
                     ErrorCode.INVALID_CURSOR_STATE, "cursor \"" + name + "\" was closed during its loop");
         }
         SessionCommands.requireFetchable(portal.statement());
+        beforeChange.run();
         try (Cancellation.Registration link = portal.cancellation().follow(cancellation)) {
             return portal.moveTo(row);
         }
@@ -63,6 +65,7 @@ record PortalCursor(SessionObjects objects, String name, DefaultPortal portal, C
     @Override
     public void close() {
         if (objects.isOpen(name, portal)) {
+            beforeChange.run();
             objects.closeCursor(name);
         }
     }

@@ -1,5 +1,6 @@
 package org.tarndb.planner.session;
 
+import java.lang.ref.SoftReference;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -66,16 +67,26 @@ final class RoutineCalls {
     /** The literals of each statement in one version of a routine. */
     private record Literals(@Nullable SchemaObject version, Map<Integer, SessionLiterals> statements) {}
 
-    private final DefaultSession session;
-    private final Map<Key, Compiled> byValue = new HashMap<>();
+    /** The compiled bodies for one catalog. */
+    private static final class Bodies {
+        final Catalog catalog;
+        final Map<Key, Compiled> byValue = new HashMap<>();
 
-    /** A cheaper index of {@link #byValue}, since a plan passes the same instance for every row. */
-    private final Map<Routine, Compiled> byIdentity = new IdentityHashMap<>();
+        /** A cheaper index of {@link #byValue}, since a plan passes the same instance for every row. */
+        final Map<Routine, Compiled> byIdentity = new IdentityHashMap<>();
+
+        Bodies(Catalog catalog) {
+            this.catalog = catalog;
+        }
+    }
+
+    private final DefaultSession session;
+
+    /** Soft, because the bodies retain their plans in each connection of a pool. */
+    private SoftReference<@Nullable Bodies> cached = new SoftReference<>(null);
 
     /** The kept literals, least recently compiled routine first. Unlike the bodies, they survive catalog changes. */
     private final Map<Instance, Literals> literals = new LinkedHashMap<>(16, 0.75f, true);
-
-    private @Nullable Catalog cachedFor;
 
     /** The running routines, innermost first. */
     private final Deque<RoutineDef> running = new ArrayDeque<>();
@@ -307,7 +318,7 @@ final class RoutineCalls {
     /** Drops the compiled bodies and the values of their literals. */
     void discard() {
         literals.clear();
-        cachedFor = null;
+        cached.clear();
     }
 
     @SuppressWarnings("ReferenceEquality") // Replacing a routine with an equal one also counts as a change.
@@ -326,26 +337,28 @@ final class RoutineCalls {
 
     private Compiled compile(Routine routine, Invocation call) {
         Catalog catalog = session.transaction().latestCatalog();
-        if (catalog != cachedFor || Math.max(byIdentity.size(), byValue.size()) >= MAX_CACHED) {
-            byValue.clear();
-            byIdentity.clear();
-            cachedFor = catalog;
+        Bodies bodies = cached.get();
+        if (bodies == null
+                || bodies.catalog != catalog
+                || Math.max(bodies.byIdentity.size(), bodies.byValue.size()) >= MAX_CACHED) {
+            bodies = new Bodies(catalog);
+            cached = new SoftReference<>(bodies);
         }
-        Compiled compiled = byIdentity.get(routine);
+        Compiled compiled = bodies.byIdentity.get(routine);
         SearchPath path = session.searchPath();
         if (compiled == null || !compiled.path.equals(path)) {
             String trigger = call.trigger() == null ? null : call.trigger().name();
             Key key = new Key(routine, trigger, path);
-            compiled = byValue.get(key);
+            compiled = bodies.byValue.get(key);
             if (compiled == null) {
                 compiled = new Compiled(
                         path,
                         language(routine.definition().language())
                                 .compile(routine, literalsOf(routine, trigger, catalog), call.context()),
                         routine.inputs());
-                byValue.put(key, compiled);
+                bodies.byValue.put(key, compiled);
             }
-            byIdentity.put(routine, compiled);
+            bodies.byIdentity.put(routine, compiled);
         }
         return compiled;
     }

@@ -239,10 +239,15 @@ final class SessionObjects {
         return lastPortalNumber;
     }
 
+    boolean isOpenedAfter(DefaultPortal portal, long number) {
+        Origin origin = origins.get(portal);
+        return origin != null && origin.number > number;
+    }
+
     void closePortalsAfter(long number) {
         for (var portal : Map.copyOf(portals).entrySet()) {
-            Origin origin = origins.get(portal.getValue()); // Closing one portal can close another.
-            if (origin != null && origin.number > number) {
+            if (isOpenedAfter(portal.getValue(), number)) { // Closing one portal can close another.
+
                 closePortal(portal.getKey());
             }
         }

@@ -214,11 +214,8 @@ final class SessionTransaction {
     /** Updates the state if an error has ended the transaction. Must be called after every failed statement. */
     void afterError(TarnException error) {
         Transaction transaction = open;
-        // These errors can arise outside the transaction, from an explicit lock or planning, but must still end it.
-        boolean fatal = error.code() == ErrorCode.DEADLOCK_DETECTED
-                || error.code() == ErrorCode.MIGRATION_CONFLICT
-                || (error.code() == ErrorCode.SCHEMA_CHANGED && transaction != null && usesSnapshot())
-                || (error.code() == ErrorCode.DEPENDENCY_ROLLED_BACK && transaction != null);
+        // Such an error can arise outside the transaction, from an explicit lock, planning or a query.
+        boolean fatal = error.code().isTransactionRollback() && isOpen();
         if (!fatal && (transaction == null || transaction.isActive())) {
             return;
         }

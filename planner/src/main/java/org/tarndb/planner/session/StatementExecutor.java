@@ -130,6 +130,9 @@ final class StatementExecutor {
     private Phase phase = Phase.IDLE;
     /** The innermost running statement, or null. */
     private @Nullable StatementContext running;
+    /** The number of the newest portal that precedes the running statement. */
+    private long lastEarlierPortal;
+
     /** The number of running statements that a function or a DO block has started. */
     private int calls;
 
@@ -202,12 +205,14 @@ final class StatementExecutor {
             // 2. Push the statement.
             StatementContext context = newContext(prepared.planArguments(parameters), cancellation);
             context.enter(caller, mode.isReadOnly());
+            long outerPortal = lastEarlierPortal;
             StatementContext outer = running;
             SessionSettings.Snapshot settingsBefore = settings.snapshot();
             Pin pin = pinFor(prepared);
             boolean succeeded = false;
             Result outcome;
             try {
+                lastEarlierPortal = session.objects().lastPortalNumber();
                 running = context;
                 if (caller == null) {
                     phase = transaction.isOwnedByNextStatement() ? Phase.NON_ATOMIC : Phase.ATOMIC;
@@ -241,6 +246,7 @@ final class StatementExecutor {
                 succeeded = true;
             } finally {
                 // 5. Pop the statement, and undo it if it has failed.
+                lastEarlierPortal = outerPortal;
                 running = outer;
                 if (!mode.isCursor()) {
                     context.freezeSession(); // A cursor computes each row with the user and settings of its FETCH.
@@ -526,7 +532,8 @@ final class StatementExecutor {
         }
         int notices = session.sentNotices().position();
         return scope -> {
-            session.sentNotices().rewind(notices);
+            beforeAttempt(notices);
+
             StatementPlan plan = lockedPlan(prepared, scope, context);
             Result result = plan instanceof DmlPlan dml
                     ? dml.run(scope, context)
@@ -536,6 +543,14 @@ final class StatementExecutor {
             }
             return result;
         };
+    }
+
+    /** Rewinds the notices to a position, and closes the cursors that earlier attempts of the statement have opened. */
+    void beforeAttempt(int notices) {
+        session.sentNotices().rewind(notices);
+        if (session.objects().lastPortalNumber() != lastEarlierPortal) {
+            session.objects().closePortalsAfter(lastEarlierPortal);
+        }
     }
 
     /** Locks only the rows that the client reads, unless the query also writes. */
@@ -1041,7 +1056,12 @@ final class StatementExecutor {
 
         @Override
         public Cursor cursor(String name) {
-            return new PortalCursor(session.objects(), name, session.objects().portal(name), caller.cancellation());
+            DefaultPortal portal = session.objects().portal(name);
+            return new PortalCursor(session.objects(), name, portal, caller.cancellation(), () -> {
+                if (!session.objects().isOpenedAfter(portal, lastEarlierPortal)) {
+                    transaction.onSideEffect(false); // A restart would not move the cursor back.
+                }
+            });
         }
 
         @Override

@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -562,13 +563,29 @@ public sealed class IndexEntries permits TaskEntries {
      * conflict of adjacent entries is found from both sides.
      */
     public Cursor<byte[]> conflicting(SortedStore entries, byte[] key) {
+        return conflicting(entries, key, entry -> false);
+    }
+
+    /**
+     * Searches a store that also has the entries of replaced rows, which may overlap the others if they predate the
+     * constraint. The caller must skip them in the result.
+     *
+     * @param skips whether to continue past an entry that starts before the key
+     */
+    public Cursor<byte[]> conflicting(SortedStore entries, byte[] key, Predicate<byte[]> skips) {
         if (!excludesOverlaps) {
             return entries.lookup(key);
         }
         Span span = span(key);
-        Cursor<byte[]> earlier =
-                entries.cursor(new KeyRange(codec().prefix(key, codec().parts() - 1), true, span.from, false), true);
-        byte[] from = earlier.next() && conflict(earlier.key(), key) ? earlier.key() : span.from;
+        byte[] from = span.from;
+        KeyRange before = new KeyRange(codec().prefix(key, codec().parts() - 1), true, from, false);
+        for (Cursor<byte[]> earlier = entries.cursor(before, true); earlier.next(); ) {
+            byte[] entry = earlier.key();
+            if (!skips.test(entry)) {
+                from = conflict(entry, key) ? entry : from;
+                break;
+            }
+        }
         return entries.cursor(new KeyRange(from, true, span.to, false));
     }
 

@@ -67,7 +67,7 @@ public final class PartitionHash {
             case DECIMAL -> value instanceof BigDecimal number ? ofNumeric(number) : SEED;
             case UUID -> ofBytes(type.encodeKey(value));
             case BYTEA -> ofBytes((byte[]) value);
-            case CHAR -> ofBytes(((String) value).replaceFirst(" +$", "").getBytes(StandardCharsets.UTF_8));
+            case CHAR -> ofBytes(((String) value).replaceFirst(" +\\z", "").getBytes(StandardCharsets.UTF_8));
             case VARCHAR, TEXT -> ofBytes(((String) value).getBytes(StandardCharsets.UTF_8));
             default -> ofInteger((Long) value);
         };

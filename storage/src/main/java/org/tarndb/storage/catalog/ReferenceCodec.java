@@ -8,6 +8,7 @@ import org.tarndb.storage.codec.KeyPart;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Casts;
+import org.tarndb.storage.type.NonFinite;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
@@ -32,6 +33,7 @@ public final class ReferenceCodec {
             same &= (type.kind().isCharacter() && target.kind() != TypeKind.CHAR)
                     ? Casts.isIdentity(type, target.unconstrained())
                     : type.equals(target)
+                            || (type.kind() == TypeKind.INTERVAL && target.kind() == TypeKind.INTERVAL)
                             || (type.kind().isInteger() && target.kind().isInteger());
         }
         this.table = referencing;
@@ -89,7 +91,7 @@ public final class ReferenceCodec {
             Object restored = Casts.cast(converted, to, from);
             return value != null && restored != null && from.compare(value, restored) == 0 ? converted : null;
         } catch (TarnException e) {
-            if (e.code() != ErrorCode.NUMERIC_OUT_OF_RANGE) {
+            if (e.code() != ErrorCode.NUMERIC_OUT_OF_RANGE && !(value instanceof NonFinite)) {
                 throw e;
             }
             return null;

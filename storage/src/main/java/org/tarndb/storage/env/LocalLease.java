@@ -5,12 +5,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
@@ -19,11 +21,13 @@ import org.tarndb.storage.error.TarnException;
  * processes from reading locked bytes.
  *
  * <p>POSIX releases a process's locks when <em>any</em> descriptor for the file is closed. This process must therefore
- * never open a locked file again, so {@link #HELD} is checked first.
+ * never open a locked file again, so {@link #HELD} and the {@linkplain #claim claims} of other class loaders are
+ * checked first.
  */
 final class LocalLease implements FileLease {
     private static final long LOCKED_BYTE = Long.MAX_VALUE - 1;
     private static final int MAX_OWNER_BYTES = 256;
+    private static final String OTHER_LOADER = "this process, through another class loader";
 
     /** The locks of this process, keyed by real path so that symbolic links cannot bypass the check. */
     @GuardedBy("HELD")
@@ -36,8 +40,10 @@ final class LocalLease implements FileLease {
     private final Path key;
     private final String owner;
     private final RandomAccessFile file;
+    private final @Nullable FileChannel claim;
 
-    private LocalLease(Path key, String owner, RandomAccessFile file) {
+    private LocalLease(Path key, String owner, RandomAccessFile file, @Nullable FileChannel claim) {
+        this.claim = claim;
         this.key = key;
         this.owner = owner;
         this.file = file;
@@ -51,12 +57,42 @@ final class LocalLease implements FileLease {
                 if (holder != null) {
                     throw inUse(lockFile, "this process (" + holder.owner + ")");
                 }
-                LocalLease lease = new LocalLease(key, owner, openAndLock(lockFile, owner));
-                HELD.put(key, lease);
-                return lease;
+                FileChannel claim = claim(key);
+                try {
+                    LocalLease lease = new LocalLease(key, owner, openAndLock(lockFile, owner), claim);
+                    HELD.put(key, lease);
+                    return lease;
+                } catch (IOException | RuntimeException e) {
+                    try (claim) {
+                        throw e;
+                    }
+                }
             } catch (IOException e) {
                 throw IoErrors.of("lock", lockFile, e);
             }
+        }
+    }
+
+    /**
+     * Excludes the other class loaders without opening the lock file. The JVM rejects overlapping locks even if they are
+     * shared, so a shared lock on the directory suffices. Returns null if directories cannot be locked, as on Windows.
+     */
+    private static @Nullable FileChannel claim(Path lockFile) {
+        try {
+            FileChannel directory = FileChannel.open(lockFile.getParent());
+            try {
+                // Each file name has its own byte. The JVM's record lasts even if a sync releases the system's lock.
+                directory.tryLock(String.valueOf(lockFile.getFileName()).hashCode() & Integer.MAX_VALUE, 1, true);
+                return directory;
+            } catch (IOException | RuntimeException e) {
+                try (directory) {
+                    throw e;
+                }
+            }
+        } catch (OverlappingFileLockException e) {
+            throw inUse(lockFile, OTHER_LOADER);
+        } catch (IOException e) {
+            return null;
         }
     }
 
@@ -85,10 +121,9 @@ final class LocalLease implements FileLease {
             }
             return file;
         } catch (OverlappingFileLockException e) {
-            // A copy of Tarn in another class loader holds the lock. Leak the file deliberately, because closing it
-            // would release that lock.
+            // The holder has no claim. Leak the file deliberately, because closing it would release the lock.
             LEAKED_FILES.add(file);
-            throw inUse(lockFile, "this process, through another class loader");
+            throw inUse(lockFile, OTHER_LOADER);
         } catch (IOException e) {
             file.close();
             throw e;
@@ -115,7 +150,7 @@ final class LocalLease implements FileLease {
             if (!HELD.remove(key, this)) {
                 return;
             }
-            try {
+            try (claim) {
                 file.close();
             } catch (IOException e) {
                 throw IoErrors.of("unlock", key, e);

@@ -275,6 +275,11 @@ public enum ErrorCode {
         return retryable;
     }
 
+    /** Returns whether this error is of SQLSTATE class 40, which ends its transaction. */
+    public boolean isTransactionRollback() {
+        return sqlState.startsWith("40");
+    }
+
     /** Returns whether this is the violation of a unique key or of an exclusion constraint. */
     public boolean isKeyConflict() {
         return this == UNIQUE_VIOLATION || this == EXCLUSION_VIOLATION;

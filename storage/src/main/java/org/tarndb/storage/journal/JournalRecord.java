@@ -24,7 +24,8 @@ public final class JournalRecord {
 
     private JournalRecord(List<byte[]> parts) {
         long size = 0;
-        for (byte[] part : parts) {
+        for (int i = 0; i < parts.size(); i++) {
+            byte[] part = parts.get(i);
             if (part.length > MAX_PART_BYTES) {
                 throw TarnException.internal("journal record part is too large: " + part.length + " bytes");
             }

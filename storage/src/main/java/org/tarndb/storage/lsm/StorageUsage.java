@@ -9,6 +9,7 @@ import org.tarndb.storage.version.NamedStore;
 /**
  * The totals over the stores of a database version. Except for {@code memoryTableBytes}, they cover only LSM tables.
  *
+ * @param durableBytes the part of {@code diskBytes} that does not belong to temporary tables
  * @param maxLayers the largest number of compactable layers in one store
  * @param dumpDue whether the memtables are full, or a table has changed its engine
  */
@@ -16,6 +17,7 @@ public record StorageUsage(
         long memtableBytes,
         long memoryTableBytes,
         long diskBytes,
+        long durableBytes,
         long runs,
         int maxLayers,
         long compactionDebtBytes,
@@ -29,6 +31,7 @@ public record StorageUsage(
         long memtableBytes = idle.lsmBytes();
         long memoryTableBytes = idle.memoryBytes();
         long diskBytes = 0;
+        long durableBytes = 0;
         long runs = 0;
         int maxLayers = 0;
         long debtBytes = 0;
@@ -45,6 +48,7 @@ public record StorageUsage(
             }
             StoreStatus status = StoreStatus.of(named.store());
             diskBytes += status.diskBytes();
+            durableBytes += named.table().name().isTemporary() ? 0 : status.diskBytes();
             runs += status.runs();
             maxLayers = Math.max(maxLayers, status.compactableLayers());
             debtBytes += status.compactionDebtBytes();
@@ -55,6 +59,7 @@ public record StorageUsage(
                 memtableBytes,
                 memoryTableBytes,
                 diskBytes,
+                durableBytes,
                 runs,
                 maxLayers,
                 debtBytes,

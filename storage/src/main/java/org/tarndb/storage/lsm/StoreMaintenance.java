@@ -354,7 +354,7 @@ public final class StoreMaintenance implements AutoCloseable {
     public boolean checkpointFreesSpace(StorageUsage usage) {
         double keptCopyBytes =
                 copiedBytes * Math.min(1, (double) usage.memoryTableBytes() / Math.max(1, copiedHeapBytes));
-        return isWorthReclaiming(checkpointedBytes - usage.diskBytes(), usage.diskBytes())
+        return isWorthReclaiming(checkpointedBytes - usage.durableBytes(), usage.durableBytes())
                 || isWorthReclaiming(copiedBytes - keptCopyBytes, keptCopyBytes);
     }
 

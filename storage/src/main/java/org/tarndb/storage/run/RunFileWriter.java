@@ -21,6 +21,9 @@ final class RunFileWriter {
     /** Bounds the filter of a partition to about the size of a block. */
     private static final int MAX_FILTER_KEYS = 4096;
 
+    /** The minimum number of data blocks in a partition. Long keys would otherwise fill the root of a tiny run. */
+    private static final int MIN_FAN_OUT = 16;
+
     private static final int MAX_ROOT_BYTES = 128 << 10;
     private static final int BUFFER_BYTES = 64 << 10;
 
@@ -71,7 +74,7 @@ final class RunFileWriter {
             firstKey = Arrays.copyOfRange(batch.keys, batch.keyOffsets[from], batch.keyOffsets[from + 1]);
         } else if (data.contentBytes() >= dataBlockBytes || batch.values[from].length >= BLOCK_BYTES) {
             endBlock();
-            if (index.contentBytes() >= BLOCK_BYTES || hashCount >= MAX_FILTER_KEYS) {
+            if ((index.contentBytes() >= BLOCK_BYTES && index.size() >= MIN_FAN_OUT) || hashCount >= MAX_FILTER_KEYS) {
                 endPartition();
             }
         }

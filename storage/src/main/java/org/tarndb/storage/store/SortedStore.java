@@ -300,6 +300,17 @@ public final class SortedStore {
         return runs;
     }
 
+    /** Returns the mean uncompressed size of an entry in the runs, or 0 if there are none. Reads no file. */
+    public long meanRunEntryBytes() {
+        long bytes = 0;
+        long entries = 0;
+        for (Run run : runs()) {
+            bytes += run.contentBytes();
+            entries += run.entries();
+        }
+        return bytes / Math.max(1, entries);
+    }
+
     /** Returns the estimated size of the memtables, including those that are being dumped. */
     public long heapBytes() {
         Representation current = representation;

@@ -147,6 +147,19 @@ public final class TableVersion {
                         .toArray(IndexVersion[]::new));
     }
 
+    /** Returns by how much the memtables of the indexes have grown since an older version, or 0. */
+    public long indexGrowthBytes(TableVersion older) {
+        return indexes == older.indexes ? 0 : Math.max(0, indexHeapBytes() - older.indexHeapBytes());
+    }
+
+    private long indexHeapBytes() {
+        long bytes = 0;
+        for (IndexVersion index : indexes) {
+            bytes += index.entries().heapBytes();
+        }
+        return bytes;
+    }
+
     /** Estimates the heap size of the rows and entries that this version does not share with another, if any. */
     public long bytesNotIn(@Nullable TableVersion other) {
         long bytes = rows.memtableBytesNotIn(other == null ? SortedStore.empty() : other.rows);

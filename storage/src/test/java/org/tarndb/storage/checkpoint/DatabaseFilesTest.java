@@ -7,6 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,9 +22,11 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.tarndb.storage.env.Env;
+import org.tarndb.storage.env.FileLease;
 import org.tarndb.storage.env.SimulatedFileSystem;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -69,6 +75,33 @@ class DatabaseFilesTest {
             assertTrue(Files.exists(files.directory()));
         }
         DatabaseFiles.open(env, link).close();
+    }
+
+    /** A second descriptor would release the lock when its class loader is collected. */
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void otherClassLoaderNeverOpensLockFile() throws Exception {
+        Path lock = temporary.toRealPath().resolve("lock");
+        URL[] classes = {Env.class.getProtectionDomain().getCodeSource().getLocation()};
+        try (URLClassLoader loader = new URLClassLoader(classes, ClassLoader.getPlatformClassLoader())) {
+            Method acquire = loader.loadClass("org.tarndb.storage.env.LocalLease")
+                    .getDeclaredMethod("acquire", Path.class, String.class);
+            acquire.setAccessible(true);
+            try (FileLease lease = Env.system().files().lock(lock, "first")) {
+                for (int attempt = 0; attempt < 2; attempt++) {
+                    Env.system().files().syncDirectory(temporary);
+                    Throwable error =
+                            assertThrows(InvocationTargetException.class, () -> acquire.invoke(null, lock, "second"));
+                    assertTrue(String.valueOf(error.getCause()).contains("another class loader"));
+                }
+                int descriptors = 0;
+                for (Path descriptor : Env.system().files().list(Path.of("/proc/self/fd"))) {
+                    descriptors += descriptor.toFile().getCanonicalFile().equals(lock.toFile()) ? 1 : 0;
+                }
+                assertEquals(1, descriptors);
+            }
+            ((AutoCloseable) acquire.invoke(null, lock, "second")).close();
+        }
     }
 
     @Test

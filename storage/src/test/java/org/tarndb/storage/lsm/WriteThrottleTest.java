@@ -21,14 +21,14 @@ class WriteThrottleTest {
             WriteThrottle throttle = new WriteThrottle(
                     new Env(new SimulatedFileSystem(), scheduler, scheduler, scheduler, () -> 0),
                     attempts::incrementAndGet);
-            throttle.update(new StorageUsage(0, 0, 0, 0, 100, 0, false), 1);
+            throttle.update(new StorageUsage(0, 0, 0, 0, 0, 100, 0, false), 1);
             Call<?> follower = scheduler.actor("follower").call(() -> throttle.await(0, false, Cancellation.never()));
             throttle.fail(new TarnException(ErrorCode.DISK_FULL, "disk is full"));
             scheduler.advance(2 * WriteThrottle.STALL_TIMEOUT_NANOS);
             scheduler.runUntilIdle();
             assertTrue(follower.isBlocked());
             assertEquals(2, attempts.get());
-            throttle.update(new StorageUsage(0, 0, 0, 0, 1, 0, false), 1);
+            throttle.update(new StorageUsage(0, 0, 0, 0, 0, 1, 0, false), 1);
             scheduler.runUntilIdle();
             follower.result();
         }

@@ -54,6 +54,18 @@ class RunTest {
         files.createDirectories(DIRECTORY);
     }
 
+    @Test
+    void storesManyLongKeysInOneRun() {
+        Random random = new Random(1);
+        NavigableMap<byte[], byte[]> model = StoreFixture.newMap();
+        while (model.size() < 200) {
+            model.put(StoreFixture.randomBytes(random, 8000), new byte[] {1});
+        }
+        List<Run> runs = write(model, null, Long.MAX_VALUE);
+        assertEquals(1, runs.size());
+        model.forEach((key, value) -> assertArrayEquals(value, runs.get(0).get(key)));
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 70, 900, 4000, 15_000})
     void roundTripsRandomMaps(int entries) {

@@ -183,8 +183,34 @@ final class BackupJob implements AutoCloseable {
      * @param copyEnv the environment with the keys of the new database, if any
      */
     CommitPoint restore(RecoveryTarget target, Path directory, Env copyEnv, Consumer<String> warnings) {
+        BackupInfo backup = selectBackup(target);
+        try {
+            return restore(repository.read(backup), target, directory, copyEnv, warnings);
+        } catch (TarnException e) {
+            if (isDamage(e)) {
+                requireRetained(backup, "restore");
+            }
+            throw e;
+        }
+    }
+
+    /** Throws BACKUP_NOT_FOUND if retention has deleted a backup, which readers would otherwise report as damage. */
+    private void requireRetained(BackupInfo backup, String operation) {
+        if (repository.backups().stream().noneMatch(other -> other.id() == backup.id())) {
+            throw new TarnException(
+                            ErrorCode.BACKUP_NOT_FOUND,
+                            "backup " + backup.id() + " was deleted during the " + operation)
+                    .withHint("Repeat the " + operation + ".");
+        }
+    }
+
+    private CommitPoint restore(
+            BackupRepository.Descriptor backup,
+            RecoveryTarget target,
+            Path directory,
+            Env copyEnv,
+            Consumer<String> warnings) {
         FileSystem copyFiles = copyEnv.files();
-        BackupRepository.Descriptor backup = repository.read(selectBackup(target));
         CommitPoint[] reached = new CommitPoint[1];
         DatabaseFiles.createCopy(copyEnv, directory, files -> {
             SortFiles sorts = SortFiles.in(copyFiles, files.temporaryDirectory());
@@ -292,11 +318,7 @@ final class BackupJob implements AutoCloseable {
         long writtenBytes = runs.writtenBytes();
         try (ArchiveReader archive = new ArchiveReader(repository, sorts, backup.point())) {
             // Retention deletes a descriptor first, so the reader has listed all files if the descriptor remains.
-            if (repository.backups().stream().noneMatch(listed -> listed.id() == backup.id())) {
-                throw new TarnException(
-                                ErrorCode.BACKUP_NOT_FOUND, "backup " + backup.id() + " was deleted during the restore")
-                        .withHint("Repeat the restore.");
-            }
+            requireRetained(backup, "restore");
             if (createdAfterTarget && archive.candidates().isEmpty()) {
                 return;
             }
@@ -346,6 +368,9 @@ final class BackupJob implements AutoCloseable {
                 .orElseGet(() -> repository.lastArchived().map(CommitPoint::csn).orElse(-1L));
         if (firstCsn >= 0) {
             checkArchive(backups, firstCsn, results);
+        }
+        if (results.stream().anyMatch(result -> !result.status().equals(CheckResult.OK))) {
+            requireRetained(backups.get(0), "check"); // Retention deletes the oldest descriptor first.
         }
         return results;
     }
@@ -400,12 +425,16 @@ final class BackupJob implements AutoCloseable {
         }
     }
 
+    private static boolean isDamage(TarnException error) {
+        return error.code() == ErrorCode.FILE_CORRUPTED || error.code() == ErrorCode.RECOVERY_TARGET_UNREACHABLE;
+    }
+
     private static String statusOf(Runnable check) {
         try {
             check.run();
             return CheckResult.OK;
         } catch (TarnException e) {
-            if (e.code() != ErrorCode.FILE_CORRUPTED && e.code() != ErrorCode.RECOVERY_TARGET_UNREACHABLE) {
+            if (!isDamage(e)) {
                 throw e;
             }
             return e.primaryMessage();

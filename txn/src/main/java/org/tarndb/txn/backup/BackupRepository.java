@@ -463,11 +463,15 @@ final class BackupRepository implements AutoCloseable {
         deleteIf(RUNS, name -> !neededRuns.contains(name));
         Predicate<CommitPoint> isObsolete =
                 point -> retained.stream().allMatch(backup -> point.isWithin(backup.point()));
+        // The archiver takes no lock, so its puts are abandoned only if it has since reached their commits.
+        Optional<CommitPoint> archived = lastArchived();
+        Predicate<CommitPoint> isAbandoned =
+                isObsolete.and(point -> archived.filter(point::isWithin).isPresent());
         deleteIf(
                 ARCHIVE,
                 name -> ArchiveFile.parse(name)
                         .map(ArchiveFile::last)
-                        .filter(isObsolete)
+                        .filter(name.endsWith(DirectoryStore.TEMPORARY_SUFFIX) ? isAbandoned : isObsolete)
                         .isPresent());
         // Other nodes write to these folders without the lock, so only puts that a crash has abandoned are deleted.
         deleteIf(LOCKS, name -> (LOCKS + "/" + name).startsWith(lockKey + "."));
@@ -475,7 +479,7 @@ final class BackupRepository implements AutoCloseable {
             Matcher point = POINT_NAME.matcher(name);
             return name.endsWith(DirectoryStore.TEMPORARY_SUFFIX)
                     && point.lookingAt()
-                    && isObsolete.test(CommitPoint.parse(point, 1));
+                    && isAbandoned.test(CommitPoint.parse(point, 1));
         });
     }
 

@@ -11,6 +11,7 @@ import org.tarndb.storage.env.FileHandle;
 import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.env.FileSystem.OpenMode;
 import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.format.FileErrors;
 import org.tarndb.storage.sort.SortFiles;
@@ -122,10 +123,13 @@ final class DirectoryStore implements BackupStore {
     @Override
     public void read(String key, Consumer<byte[]> pieces) {
         Path path = root.resolve(key);
-        if (files.status(path).isEmpty()) {
-            throw FileErrors.missing(path, "The file belongs to a backup.");
+        try {
+            readFile(files, path, cancellation, pieces);
+        } catch (TarnException e) {
+            throw e.code() == ErrorCode.IO_ERROR && files.status(path).isEmpty()
+                    ? FileErrors.missing(path, "The file belongs to a backup.")
+                    : e;
         }
-        readFile(files, path, cancellation, pieces);
     }
 
     @Override
@@ -135,9 +139,16 @@ final class DirectoryStore implements BackupStore {
         files.syncDirectory(Objects.requireNonNull(path.getParent()));
     }
 
+    /** Deletes a file that another node may be renaming or deleting. */
     private void deleteIfExists(Path path) {
-        if (files.exists(path)) {
-            files.delete(path);
+        try {
+            if (files.exists(path)) {
+                files.delete(path);
+            }
+        } catch (TarnException e) {
+            if (files.exists(path)) {
+                throw e;
+            }
         }
     }
 

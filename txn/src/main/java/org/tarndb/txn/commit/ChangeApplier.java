@@ -205,13 +205,8 @@ public final class ChangeApplier {
         if (before == null) {
             throw TarnException.internal("table " + table + " is in the catalog but not in the version");
         }
-        if (table.hasInvertedIndex()) {
-            SpilledRows.spillIfManyEntries(
-                    table,
-                    rows.rows(),
-                    SpilledRows.invertedEntries(table, before, rows.rows()),
-                    sorts,
-                    cancellationCheck);
+        if (SpilledRows.mayHaveLargeEntries(table, rows)) {
+            SpilledRows.spillForIndexes(table, before, rows, sorts, cancellationCheck);
         }
         return rows.hasRuns()
                 ? new SpilledRows(table.id(), changes.writeSet(), !follower, sorts, cancellationCheck).prepare(version)

@@ -198,7 +198,8 @@ public record Changes(
     }
 
     public boolean affectsSharedCatalog() {
-        for (CatalogChange change : catalogChanges) {
+        for (int i = 0; i < catalogChanges.size(); i++) {
+            CatalogChange change = catalogChanges.get(i);
             if (change.isShared()) {
                 return true;
             }

@@ -89,7 +89,7 @@ public final class ChangesPreparation implements Preparation {
         this.allRows = all.writeSet();
         this.sorts = transaction == null ? SortSpace.HEAP : transaction.sorts();
         this.cancellation = transaction == null ? Cancellation.never() : transaction.abortSignal();
-        this.invertedEntries = weighInvertedIndexes(pipeline.tip(), all);
+        this.invertedEntries = spillForIndexes(pipeline.tip(), all);
         this.spool = allRows.isSpilled() ? sorts.newSpool() : null;
         this.changes = spool == null
                 ? all
@@ -116,17 +116,16 @@ public final class ChangesPreparation implements Preparation {
         }
     }
 
-    /** Spills the rows that have too many entries in inverted indexes, and returns the entries of the others. */
-    private long weighInvertedIndexes(DatabaseVersion tip, Changes all) {
+    /** Spills the rows whose index entries are too large, and returns the inverted index entries of the others. */
+    private long spillForIndexes(DatabaseVersion tip, Changes all) {
         Catalog catalog = allRows.bytes() > SMALL_INVERTED_ENTRIES ? all.applyTo(tip.catalog()) : tip.catalog();
+
         long total = 0;
         for (int i = 0; i < allRows.tableCount(); i++) {
             TableDef table = catalog.table(allRows.tableId(i));
-            if (table != null && table.hasInvertedIndex()) {
-                long entries = SpilledRows.invertedEntries(table, tip.table(table.id()), allRows.changes(i));
-                SpilledRows.spillIfManyEntries(
-                        table, allRows.changes(i), entries, sorts, cancellation::throwIfCancelled);
-                total += allRows.changes(i).hasRuns() ? 0 : entries;
+            if (table != null && SpilledRows.mayHaveLargeEntries(table, allRows.writes(i))) {
+                total += SpilledRows.spillForIndexes(
+                        table, tip.table(table.id()), allRows.writes(i), sorts, cancellation::throwIfCancelled);
             }
         }
         return total;

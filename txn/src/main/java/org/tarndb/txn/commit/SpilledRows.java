@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexDef;
@@ -19,6 +20,7 @@ import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.DiffCursor;
 import org.tarndb.storage.tree.KeyRange;
+import org.tarndb.storage.tree.Keys;
 import org.tarndb.storage.version.BuildCursor;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.IndexVersion;
@@ -28,6 +30,7 @@ import org.tarndb.txn.index.DuplicateKeys;
 import org.tarndb.txn.index.EntryChange;
 import org.tarndb.txn.index.EntryChangeSorter;
 import org.tarndb.txn.index.SortSpace;
+import org.tarndb.txn.view.TableWrites;
 import org.tarndb.txn.view.WriteSet;
 
 /**
@@ -73,7 +76,7 @@ final class SpilledRows {
     }
 
     /** Estimates the number of entries that the changes to a table write to its inverted indexes. */
-    static long invertedEntries(TableDef table, @Nullable TableVersion before, SortedStore changes) {
+    private static long invertedEntries(TableDef table, @Nullable TableVersion before, SortedStore changes) {
         long entries = 0;
         for (int i = 0; i < table.entries().size(); i++) {
             IndexEntries index = table.entries().get(i);
@@ -89,12 +92,38 @@ final class SpilledRows {
         return entries;
     }
 
-    /** Spills changes that fit on the heap if their {@link #invertedEntries} would not. */
-    static void spillIfManyEntries(
-            TableDef table, SortedStore changes, long entries, SortSpace sorts, Runnable cancellationCheck) {
-        if (entries > 0 && entries * Changes.INDEX_ENTRY_BYTES > 2 * sorts.spillBytes() && !changes.hasRuns()) {
+    /** Returns whether changes on the heap need {@link #spillForIndexes}. */
+    static boolean mayHaveLargeEntries(TableDef table, TableWrites writes) {
+        return (writes.size() > ChangesPreparation.SMALL_ROWS || table.hasInvertedIndex()) && !writes.hasRuns();
+    }
+
+    /**
+     * Spills changes that fit on the heap if their index entries would not. Returns the estimated number of entries
+     * that the changes on the heap write to inverted indexes.
+     */
+    static long spillForIndexes(
+            TableDef table,
+            @Nullable TableVersion before,
+            TableWrites writes,
+            SortSpace sorts,
+            Runnable cancellationCheck) {
+        SortedStore changes = writes.rows();
+        long replacedRows = writes.maxReplacedRows();
+        long entries = invertedEntries(table, before, changes);
+        long bytes = entries * Changes.INDEX_ENTRY_BYTES;
+        if (before != null) {
+            for (IndexVersion index : before.indexes()) {
+                // A deletion holds only the row key, but its tombstones repeat the index keys.
+                long removed = replacedRows
+                        * index.entries().size()
+                        / Math.max(1, before.rows().size());
+                bytes += Math.max(0, removed * index.entries().meanRunEntryBytes() - changes.heapBytes());
+            }
+        }
+        if (bytes > 2 * sorts.spillBytes()) {
             sorts.stores().space(table).forChanges().spill(changes, cancellationCheck);
         }
+        return changes.hasRuns() ? 0 : entries;
     }
 
     /**
@@ -326,6 +355,10 @@ final class SpilledRows {
         private final LargeValues values;
         private byte @Nullable [] previous;
 
+        /** An overlapping range that starts before the previous entry would have conflicted with that one. */
+        private final Predicate<byte[]> skips =
+                entry -> (previous == null || Keys.compare(entry, previous) > 0) && !remains(entry);
+
         UniqueCheck(IndexEntries index, SortedStore existing, LargeValues values) {
             this.values = values;
             this.index = index;
@@ -346,18 +379,21 @@ final class SpilledRows {
         }
 
         private byte @Nullable [] findRemainingEntry(byte[] key) {
-            for (Cursor<byte[]> entries = index.conflicting(existing, key); entries.next(); ) {
-                byte[] entry = entries.key();
-                byte[] row = changes.get(index.rowKey(entry));
-                if (row == null
-                        || (row != WriteSet.DELETED
-                                && Arrays.equals(
-                                        Arrays.copyOf(entry, index.keyLength(entry)),
-                                        index.keyIfComputable(values.attach(index, row))))) {
-                    return entry;
+            for (Cursor<byte[]> entries = index.conflicting(existing, key, skips); entries.next(); ) {
+                if (remains(entries.key())) {
+                    return entries.key();
                 }
             }
             return null;
+        }
+
+        private boolean remains(byte[] entry) {
+            byte[] row = changes.get(index.rowKey(entry));
+            return row == null
+                    || (row != WriteSet.DELETED
+                            && Arrays.equals(
+                                    Arrays.copyOf(entry, index.keyLength(entry)),
+                                    index.keyIfComputable(values.attach(index, row))));
         }
     }
 }

@@ -132,7 +132,7 @@ final class Filler {
         } catch (TarnException e) {
             TableVersion newest = context.pipeline.tip().table(tableId);
             // A sequence position was rolled back or is undecided, the SQL layer is missing, or the row has changed.
-            if (e.code().sqlState().startsWith("40")
+            if (e.code().isTransactionRollback()
                     || e.code() == ErrorCode.OUTCOME_UNKNOWN
                     || e.code() == ErrorCode.LOCK_TIMEOUT
                     || e.code() == ErrorCode.DATABASE_CLOSED

@@ -38,10 +38,10 @@ final class LockErrors {
         }
         detail.append('.');
         LockRequest lost = cycle.get(0);
-        boolean yields = cycle.stream()
-                .anyMatch(
-                        request -> request.owner().deadlockRank() > lost.owner().deadlockRank());
-        if (yields) {
+        boolean isRestartable = lost.owner().deadlockRank() < 0;
+        int rank = isRestartable ? 0 : lost.owner().deadlockRank();
+        boolean yields = cycle.stream().anyMatch(request -> request.owner().deadlockRank() > rank);
+        if (yields || isRestartable) {
             lost.owner().setLostRequest(new LockInfo(lost.entry().key(), lost.owner(), lost.mode(), false, List.of()));
         }
         return (yields

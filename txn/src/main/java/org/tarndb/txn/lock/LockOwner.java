@@ -19,6 +19,7 @@ public abstract class LockOwner {
 
     private volatile @Nullable Instant waitStart;
     private volatile @Nullable LockOwner migrationReader;
+    private volatile boolean restartable;
     private @Nullable LockInfo lostRequest;
 
     /** @param startNanos the {@code Clock.nanoTime} at which the owner began its work */
@@ -68,10 +69,18 @@ public abstract class LockOwner {
      */
     final int deadlockRank() {
         LockOwner reader = group.migrationReader;
-        return reader == null ? 0 : reader == this ? 1 : 2;
+        if (reader != null) {
+            return reader == this ? 1 : 2;
+        }
+        return restartable ? -1 : 0;
     }
 
-    /** Returns and forgets the request with which the owner's group has last yielded to a migration, or returns null. */
+    /** Declares whether the owner can undo and repeat its waiting statement, which gives it the lowest deadlock rank. */
+    public final void setRestartable(boolean value) {
+        restartable = value;
+    }
+
+    /** Returns and forgets the request with which the owner's group has last yielded in a deadlock, or returns null. */
     public final @Nullable LockInfo takeLostRequest() {
         LockInfo lost = group.lostRequest;
         group.lostRequest = null;

@@ -162,15 +162,26 @@ public final class LockTable {
                 return;
             } catch (TarnException e) {
                 releaseAfter(owner, count);
-                boolean retries = e.code() == ErrorCode.DEADLOCK_DETECTED
-                        || e.code() == ErrorCode.MIGRATION_CONFLICT
-                        || (e.code() == ErrorCode.LOCK_TIMEOUT && remaining(deadlineNanos) > 0);
-                if (!retries) {
+                if (e.code() != ErrorCode.LOCK_TIMEOUT || remaining(deadlineNanos) == 0) {
                     throw e;
                 }
             } finally {
                 gates.remove(gate);
             }
+        }
+    }
+
+    /** Locks a table like {@link #acquire}, but returns false if the wait times out or becomes part of a deadlock. */
+    public boolean acquireTableBriefly(
+            LockOwner owner, LockKey key, LockMode mode, long timeoutNanos, Cancellation cancellation) {
+        try {
+            waitFor(owner, key, mode, timeoutNanos, deadline(timeoutNanos), true, cancellation);
+            return true;
+        } catch (TarnException e) {
+            if (e.code() != ErrorCode.LOCK_TIMEOUT) {
+                throw e;
+            }
+            return false;
         }
     }
 
@@ -297,6 +308,7 @@ public final class LockTable {
                 .sum();
     }
 
+    /** Waits for a lock. If the owner backs off, a deadlock ends the wait like a timeout. */
     private void waitFor(
             LockOwner owner,
             LockKey key,
@@ -331,7 +343,7 @@ public final class LockTable {
             throw errors.interrupted(key, blockers, interrupt);
         }
         cancellation.throwIfCancelled();
-        if (!wait.request().lostCycle().isEmpty()) {
+        if (!backsOff && !wait.request().lostCycle().isEmpty()) {
             deadlockCount.increment();
             throw errors.deadlock(wait.request().lostCycle());
         }
@@ -355,7 +367,7 @@ public final class LockTable {
         try {
             return graph.begin(stripeOf(key), owner, key, mode, backsOff);
         } catch (WaitGraph.DeadlockException e) {
-            deadlockCount.add(backsOff ? 0 : 1);
+            deadlockCount.increment();
             throw errors.deadlock(e.cycle());
         }
     }

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * every cycle is found by the wait that closes it.
  *
  * <p>The victim is the owner that closes the cycle. If others have a lower {@linkplain LockOwner#deadlockRank
- * rank}, the victim is the last of those with the lowest.
+ * rank}, the victim is the last of those with the lowest. A wait that backs off ranks below all others.
  *
  * <p>The latch order is this object, then a stripe.
  */
@@ -32,11 +32,11 @@ final class WaitGraph {
     /**
      * A queued request and the stripe that guards it.
      *
-     * @param backsOff whether the owner soon gives up the wait, so that no other owner needs to fail because of it
+     * @param backsOff whether the owner can retry later, so that it gives up the wait before any other owner fails
      */
     record Wait(LockStripe stripe, LockRequest request, boolean backsOff) {
-        boolean isLasting() {
-            return !backsOff && request.lostCycle().isEmpty();
+        int deadlockRank() {
+            return backsOff ? Integer.MIN_VALUE : request.owner().deadlockRank();
         }
     }
 
@@ -44,7 +44,7 @@ final class WaitGraph {
      * Acquires the lock or registers a wait for it.
      *
      * @return the wait, which must be passed to {@link #end}, or null if the lock was acquired
-     * @throws DeadlockException if the owner is the victim of a cycle; the wait is not registered
+     * @throws DeadlockException if the owner is the victim of a cycle and cannot back off; the wait is not registered
      */
     synchronized @Nullable Wait begin(LockStripe stripe, LockOwner owner, LockKey key, LockMode mode, boolean backsOff)
             throws DeadlockException {
@@ -57,19 +57,22 @@ final class WaitGraph {
             Wait wait = new Wait(stripe, request, backsOff);
             waits.put(owner.group(), wait);
             owner.setWaiting(true);
-            for (List<LockRequest> cycle; !(cycle = findCycle(wait)).isEmpty(); ) {
+            for (List<Wait> cycle; !(cycle = findCycle(wait)).isEmpty(); ) {
                 int victim = 0;
                 for (int i = cycle.size() - 1; i > 0; i--) {
-                    if (cycle.get(i).owner().deadlockRank()
-                            < cycle.get(victim).owner().deadlockRank()) {
+                    if (cycle.get(i).deadlockRank() < cycle.get(victim).deadlockRank()) {
                         victim = i;
                     }
                 }
-                if (backsOff || victim == 0) {
-                    throw new DeadlockException(cycle);
-                }
                 Collections.rotate(cycle, -victim);
-                cycle.get(0).lose(cycle);
+                List<LockRequest> requests = cycle.stream().map(Wait::request).toList();
+                if (victim == 0 && !backsOff) {
+                    throw new DeadlockException(requests);
+                }
+                requests.get(0).lose(requests);
+                if (victim == 0) {
+                    break;
+                }
             }
             registered = true;
             return wait;
@@ -101,9 +104,9 @@ final class WaitGraph {
         return waits.size();
     }
 
-    /** Returns the requests on the shortest cycle through {@code start}, or an empty list if there is none. */
+    /** Returns the waits on the shortest cycle through {@code start}, or an empty list if there is none. */
     @GuardedBy("this")
-    private List<LockRequest> findCycle(Wait start) {
+    private List<Wait> findCycle(Wait start) {
         Map<Wait, Wait> reachedFrom = new HashMap<>();
         Queue<Wait> frontier = new ArrayDeque<>(List.of(start));
         for (Wait wait; (wait = frontier.poll()) != null; ) {
@@ -112,7 +115,9 @@ final class WaitGraph {
                     return pathTo(wait, reachedFrom);
                 }
                 Wait next = waits.get(blocker.group());
-                if (next != null && next.isLasting() && reachedFrom.putIfAbsent(next, wait) == null) {
+                if (next != null
+                        && next.request().lostCycle().isEmpty()
+                        && reachedFrom.putIfAbsent(next, wait) == null) {
                     frontier.add(next);
                 }
             }
@@ -120,10 +125,10 @@ final class WaitGraph {
         return List.of();
     }
 
-    private static List<LockRequest> pathTo(Wait last, Map<Wait, Wait> reachedFrom) {
-        List<LockRequest> path = new ArrayList<>();
+    private static List<Wait> pathTo(Wait last, Map<Wait, Wait> reachedFrom) {
+        List<Wait> path = new ArrayList<>();
         for (Wait wait = last; wait != null; wait = reachedFrom.get(wait)) {
-            path.add(0, wait.request());
+            path.add(0, wait);
         }
         return path;
     }

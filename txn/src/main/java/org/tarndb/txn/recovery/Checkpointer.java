@@ -502,7 +502,10 @@ public final class Checkpointer implements MaintenanceScheduler {
         } catch (RuntimeException | Error e) {
             TarnException error = e instanceof TarnException known
                     ? known
-                    : new TarnException(ErrorCode.INTERNAL_ERROR, "checkpoint failed: " + e, e);
+                    : new TarnException(
+                            e instanceof OutOfMemoryError ? ErrorCode.OUT_OF_MEMORY : ErrorCode.INTERNAL_ERROR,
+                            "checkpoint failed: " + e,
+                            e);
             backoffNanos = Math.min(MAX_BACKOFF_NANOS, Math.max(MIN_BACKOFF_NANOS, 2 * backoffNanos));
             retryNanos = env.clock().nanoTime() + backoffNanos;
             retryScheduled = true;

@@ -28,18 +28,22 @@ public final class InlineMaintenance implements MaintenanceScheduler {
     /** Set when the thread that most recently asked for a turn has finished. */
     private final AtomicReference<Signal> lastTurn = new AtomicReference<>(new Signal());
 
+    private volatile boolean sweepDue;
+
     public InlineMaintenance(Waits waits, CommitPipeline pipeline, StoreMaintenance maintenance) {
         this.waits = waits;
         this.pipeline = pipeline;
         this.maintenance = maintenance;
         Objects.requireNonNull(lastTurn.get()).set();
         maintenance.follow(pipeline::openVersions);
+        maintenance.stores().directory().onSweepDue(() -> sweepDue = true);
     }
 
     @Override
     public void afterCommit(long bytes) {
         boolean isLarge = bytes >= LARGE_COMMIT_BYTES;
         if (!isLarge && (bytesUntilMeasure.addAndGet(-bytes) > 0 || !isDumpDue())) {
+            sweepIfDue();
             return;
         }
         try {
@@ -48,11 +52,29 @@ public final class InlineMaintenance implements MaintenanceScheduler {
                     maintenance.dump(false, () -> {});
                     maintenance.compactDeadData();
                 }
+                sweepDue = false;
                 maintenance.compact();
             });
         } catch (TarnException e) {
             // The commit has succeeded and must not appear to fail. The next one tries again.
             LOGGER.log(System.Logger.Level.DEBUG, "Could not write temporary runs", e);
+        }
+    }
+
+    @Override
+    public void afterRollback() {
+        sweepIfDue();
+    }
+
+    /** Deletes obsolete runs, unless another thread has the turn. */
+    private void sweepIfDue() {
+        if (sweepDue && Objects.requireNonNull(lastTurn.get()).isSet()) {
+            sweepDue = false;
+            try {
+                exclusively(maintenance::sweep);
+            } catch (TarnException e) {
+                LOGGER.log(System.Logger.Level.DEBUG, "Could not delete temporary runs", e);
+            }
         }
     }
 

@@ -12,6 +12,9 @@ public interface MaintenanceScheduler extends AutoCloseable {
     /** Starts any work that is due after a commit with the estimated heap size. Usually very cheap. */
     void afterCommit(long bytes);
 
+    /** Deletes the runs that a rolled-back transaction has left, unless a background thread does so. */
+    default void afterRollback() {}
+
     /** Writes all confirmed changes of LSM tables to runs, and waits for that. */
     void dump();
 

@@ -122,11 +122,12 @@ public final class Recovery {
     /** Applies the next record. */
     public void apply(long csn, JournalRecord record) {
         Replay.Commit commit = replay.apply(version, csn, record);
+        unmeasuredBytes += Math.max(record.sizeBytes(), commit.rows().appliedBytes(version, commit.version()));
         version = commit.version();
         if (commit.id() != null) {
             properties.outcomes().markCommitted(commit.id());
         }
-        unmeasuredBytes += record.sizeBytes();
+
         if (commit.rows().isSpilled()
                 || unmeasuredBytes > maintenance.stores().memtableBytes() / MEASUREMENTS_PER_MEMTABLE) {
             unmeasuredBytes = 0;

@@ -25,6 +25,7 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.sort.SpillQueue;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.store.StoreEditor;
+import org.tarndb.storage.tree.IdMap;
 import org.tarndb.storage.tree.Keys;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.IndexVersion;
@@ -76,6 +77,11 @@ public final class RunningStatement {
     private byte @Nullable [] searchedBound;
 
     private boolean allowsOuterUse;
+
+    /** Stays true if that wait fails, so that {@link #undoAndWait} continues it. */
+    private boolean isInRestartableWait;
+
+    private IdMap<TableDef> outdatedPartitions = IdMap.empty();
     private boolean dropsConcurrently;
     private boolean definesTemporaryObject;
     /** The definitions that {@link #lockForWriting} has accepted, apart from {@link #unchangedTable}. */
@@ -181,7 +187,7 @@ public final class RunningStatement {
         if (current != planned && !keepsLabels(planned, current)) {
             throw concurrentAlteration(planned);
         }
-        if (!isCurrent && transaction.isolation() == IsolationLevel.READ_COMMITTED) {
+        if (!isCurrent && mayChangeReadVersion()) {
             throw StatementRestart.INSTANCE;
         }
         if (current == planned && unchangedIn == null) {
@@ -200,9 +206,23 @@ public final class RunningStatement {
      */
     public TableDef lockToInsert(TableDef planned) {
         transaction.checkSandbox(planned, true);
-        lockBeforeReading(planned.id(), LockMode.ROW_EXCLUSIVE);
+        if (!lockBeforeReading(planned.id(), LockMode.ROW_EXCLUSIVE)) {
+            outdatedPartitions = outdatedPartitions.with(planned.id(), planned);
+        }
         return lockForWriting(
                 transaction.isolation() == IsolationLevel.READ_COMMITTED ? currentTable(planned) : planned);
+    }
+
+    /** Restarts the statement if {@link #lockToInsert} has found its read version too old for a partition. */
+    public void requireCurrent(TableDef partition) {
+        if (outdatedPartitions.get(partition.id()) != null && mayChangeReadVersion()) {
+            throw StatementRestart.INSTANCE;
+        }
+    }
+
+    /** A cursor keeps its read version at any isolation level. */
+    private boolean mayChangeReadVersion() {
+        return transaction.isolation() == IsolationLevel.READ_COMMITTED && transaction.isInStatement();
     }
 
     private boolean isLocked(TableDef planned) {
@@ -252,7 +272,7 @@ public final class RunningStatement {
                 : !planned.equals(current)) {
             throw concurrentAlteration(planned);
         }
-        if (!isCurrent && transaction.isolation() == IsolationLevel.READ_COMMITTED) {
+        if (!isCurrent && mayChangeReadVersion()) {
             throw StatementRestart.INSTANCE;
         }
     }
@@ -324,6 +344,12 @@ public final class RunningStatement {
         if (keyMoves == null) {
             keyMoves = transaction.context().keyMoves.new Reader(keyMovesStart, readVersion.csn());
         }
+        // An escalated transaction records no individual key changes. A cursor that locks a partition late can have
+        // missed its commit.
+        if (transaction.context().exclusiveCommits.requiredCsn(row.objectId(), readVersion.csn()) > readVersion.csn()
+                && keyMoves.mayHaveMoved(LockKey.table(row.objectId()))) {
+            throw restartOr(concurrentBulkChange());
+        }
         KeyMoves.Chain chain = keyMoves.chainOf(row);
         if (chain == null) {
             throw restartOr(new TarnException(ErrorCode.OUT_OF_MEMORY, "out of memory")
@@ -332,11 +358,18 @@ public final class RunningStatement {
         return chain;
     }
 
+    /** Creates the error for a statement that cannot restart, although another transaction has changed a whole table. */
+    public static TarnException concurrentBulkChange() {
+        return new TarnException(ErrorCode.SERIALIZATION_FAILURE, "could not serialize access due to concurrent update")
+                .withDetail("Another transaction has locked a whole table, and has altered it or removed keys.");
+    }
+
     /** Returns a restart, or else the error if the statement is a cursor or a restart would repeat a side effect. */
     public RuntimeException restartOr(TarnException error) {
         return transaction.isInStatement() && !hadSideEffects()
                 ? StatementRestart.INSTANCE
-                : error.withHint("Retry the statement.");
+                : error.withHint(
+                        error.code().isTransactionRollback() ? "Retry the transaction." : "Retry the statement.");
     }
 
     /** Returns whether this attempt has had an effect that a rollback does not undo. */
@@ -457,11 +490,24 @@ public final class RunningStatement {
         lock(key, mode);
     }
 
+    /** Returns whether an error is a conflict that {@link #undoAndWait} and a restart may resolve. */
+    public boolean canRestartAfter(TarnException error) {
+        return error.code() == ErrorCode.MIGRATION_CONFLICT
+                ? canRestartAfterConflict()
+                : error.code() == ErrorCode.DEADLOCK_DETECTED && isInRestartableWait;
+    }
+
+    private boolean canRestartAfterConflict() {
+        return mayChangeReadVersion()
+                && Objects.requireNonNull(transaction.frame()).isOutermost()
+                && !hadLastingSideEffects();
+    }
+
     /**
-     * Undoes a statement that has failed with MIGRATION_CONFLICT, releases its locks, and waits for the migration.
+     * Undoes a statement that has lost a conflict, releases its locks, and waits for the other transaction.
      * Returns whether the statement can now have another outcome, and false after the lock timeout.
      */
-    public boolean yieldToMigration(Runnable undo) {
+    public boolean undoAndWait(Runnable undo) {
         LockTable locks = transaction.context().locks;
         TransactionOwner owner = transaction.owner();
         LockInfo lost = owner.takeLostRequest();
@@ -481,7 +527,7 @@ public final class RunningStatement {
             jobs.forEach(key -> lock(owner, key, LockMode.SHARE));
             return waits || tip().catalog() != readVersion.catalog();
         } catch (TarnException e) {
-            if (e.code() != ErrorCode.LOCK_TIMEOUT) {
+            if (e.code() != ErrorCode.LOCK_TIMEOUT || isInRestartableWait) {
                 throw e;
             }
             return false;
@@ -501,7 +547,9 @@ public final class RunningStatement {
     /**
      * Acquires a lock. Returns false only if the lock is unavailable and the policy is SKIP LOCKED.
      *
-     * <p>To exclude the writers of a second table, a statement waits only briefly, a little longer each time. It then releases its locks for the rest of the wait and restarts, so that it does not stall the writers of the first (S2).
+     * <p>To exclude the writers of a second table, a statement waits only briefly, a little longer each time. It then
+     * {@linkplain #backOff backs off} and restarts, so that it neither stalls nor deadlocks with the writers of the
+     * first (S2).
      */
     // Not split up: the JIT compiler would otherwise compile the lock table again for each caller.
     public boolean lock(LockKey key, LockMode mode, LockWait wait) {
@@ -516,7 +564,7 @@ public final class RunningStatement {
         }
         if (key.kind() != LockKey.Kind.TABLE || !mode.excludesWriters()) {
             return transaction.context().locks.tryAcquire(transaction.owner(), key, mode)
-                    || (wait.rule() != LockWait.Rule.SKIP_LOCKED && await(key, mode, wait, cancellation));
+                    || (wait.rule() != LockWait.Rule.SKIP_LOCKED && awaitRestartably(key, mode, wait));
         }
         if (mode == LockMode.ACCESS_EXCLUSIVE) {
             requireNotWrittenByOuter(key.objectId());
@@ -524,26 +572,67 @@ public final class RunningStatement {
         if (transaction.context().locks.holds(transaction.owner(), key, mode)) {
             return true;
         }
-        long briefNanos = PARTIAL_LOCK_WAIT_NANOS * transaction.statementExclusions();
-        boolean brief = wait.rule() == LockWait.Rule.DEFAULT
-                && briefNanos > 0
-                && briefNanos < transaction.lockTimeoutNanos()
-                && canRestartCheaply();
-        try {
-            if (!await(key, mode, brief ? LockWait.atMost(briefNanos) : wait, cancellation)) {
+        StatementFrame frame = wait.rule() == LockWait.Rule.DEFAULT && canRestartCheaply() ? transaction.frame() : null;
+        long briefNanos = 0;
+        if (frame != null) {
+            frame.wantedTables()
+                    .merge(key.objectId(), mode, (earlier, later) -> earlier.covers(later) ? earlier : later);
+            briefNanos = frame.hasExcludedWriters ? PARTIAL_LOCK_WAIT_NANOS * (1 + frame.backoffs) : 0;
+        }
+        if (frame == null || briefNanos == 0 || briefNanos >= transaction.lockTimeoutNanos()) {
+            if (!await(key, mode, wait, cancellation)) {
                 return false;
             }
-        } catch (TarnException e) {
-            if (!brief || e.code() != ErrorCode.LOCK_TIMEOUT) {
-                throw e;
-            }
-            transaction.releaseStatementLocks();
-            await(key, mode, wait, cancellation);
-            transaction.addExclusiveTable(key.objectId());
+        } else if (!awaitBriefly(key, mode, briefNanos)) {
+            backOff(frame, key, mode);
             throw StatementRestart.AFTER_WAIT;
         }
         transaction.addExclusiveTable(key.objectId());
         return true;
+    }
+
+    /** Releases the statement's locks, and waits for the busy table or, from the second time on, for all tables. */
+    private void backOff(StatementFrame frame, LockKey key, LockMode mode) {
+        SortedMap<Long, LockMode> wanted = frame.wantedTables();
+        boolean locksAll = frame.backoffs++ > 0;
+        transaction.releaseStatementLocks();
+        if (locksAll) {
+            lockTables(wanted);
+        } else {
+            await(key, mode, LockWait.DEFAULT, cancellation);
+            transaction.addExclusiveTable(key.objectId());
+        }
+        Catalog newest = transaction.context().pipeline.tip().catalog();
+        if (wanted.keySet().stream()
+                .anyMatch(id ->
+                        !Objects.equals(newest.object(id), readVersion.catalog().object(id)))) {
+            wanted.clear(); // The next attempt may need other tables.
+            if (locksAll) {
+                transaction.releaseStatementLocks();
+            }
+        }
+    }
+
+    /** Waits for a lock. Returns false if the wait times out or would deadlock. */
+    private boolean awaitBriefly(LockKey key, LockMode mode, long nanos) {
+        Cancellation combined = transaction.abortSignal().newChild();
+        try (Cancellation.Registration registration = combined.follow(cancellation)) {
+            return transaction.context().locks.acquireTableBriefly(transaction.owner(), key, mode, nanos, combined);
+        }
+    }
+
+    /** Waits for a lock. A statement that waits for another table resolves a deadlock by restarting, if it can. */
+    private boolean awaitRestartably(LockKey key, LockMode mode, LockWait wait) {
+        isInRestartableWait =
+                key.kind() == LockKey.Kind.TABLE && transaction.hasStatementLocks() && canRestartAfterConflict();
+        transaction.owner().setRestartable(isInRestartableWait);
+        try {
+            boolean granted = await(key, mode, wait, cancellation);
+            isInRestartableWait = false;
+            return granted;
+        } finally {
+            transaction.owner().setRestartable(false);
+        }
     }
 
     /** Excludes the writers of one or more tables, without making them deadlock with these locks. */

@@ -1,11 +1,14 @@
 package org.tarndb.txn.statement;
 
 import java.lang.ref.SoftReference;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.sort.SortFiles;
 import org.tarndb.txn.commit.Changes;
+import org.tarndb.txn.lock.LockMode;
 
 /**
  * A statement on its transaction's stack of running statements. It marks the state that a failure or a restart
@@ -24,8 +27,14 @@ public final class StatementFrame extends TransactionState.Mark {
     /** Whether the statement takes the read snapshot, so that no earlier result depends on it. */
     final boolean ownsSnapshot;
 
-    /** The number of times that the statement has acquired a lock that excludes writers. */
-    int exclusions;
+    /** Whether any attempt has acquired a lock that excludes writers. */
+    boolean hasExcludedWriters;
+
+    /** The number of times that the statement has released such locks to wait for another. */
+    int backoffs;
+
+    /** The locks that exclude writers, by table ID, for which any attempt was willing to wait. */
+    private @Nullable SortedMap<Long, LockMode> wantedTables;
 
     /** The heap size of the statement's trigger events and transition tables. */
     long eventBytes;
@@ -58,6 +67,11 @@ public final class StatementFrame extends TransactionState.Mark {
     /** Records that a nested statement starts, which must not alter the given tables. */
     public void suspend(LongPredicate tables) {
         tablesInUse = tables;
+    }
+
+    SortedMap<Long, LockMode> wantedTables() {
+        wantedTables = wantedTables == null ? new TreeMap<>() : wantedTables;
+        return wantedTables;
     }
 
     public boolean isOutermost() {

@@ -227,7 +227,7 @@ public final class TransactionContext {
             checkpointer.requestCheckpoint(); // Saves recovery from building the index again.
         }
         if (changes.catalogChanges().isEmpty() && !changes.writeSet().hasTruncations()) {
-            afterCommit(changes.writeSet().writtenBytes());
+            afterCommit(changes.writeSet().appliedBytes(before, pipeline.confirmed()));
         } else {
             afterCommitsSince(before, changes.writeSet().writtenBytes());
         }
@@ -238,6 +238,13 @@ public final class TransactionContext {
         history.trim();
         if (scheduler != null) {
             scheduler.afterCommit(bytes);
+        }
+    }
+
+    /** See {@link MaintenanceScheduler#afterRollback}. */
+    public void afterRollback() {
+        if (scheduler != null) {
+            scheduler.afterRollback();
         }
     }
 

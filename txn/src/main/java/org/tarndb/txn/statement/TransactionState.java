@@ -24,6 +24,7 @@ import org.tarndb.storage.index.KeyDictionary;
 import org.tarndb.storage.sort.SortFiles;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.tree.Cursor;
+import org.tarndb.storage.tree.IdMap;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.LargeValues;
@@ -109,6 +110,10 @@ public final class TransactionState extends ActiveTransaction {
     private KeyMoves.@Nullable Epoch keyMovesEpoch;
     private NotificationQueue.@Nullable Batch notifications;
     private long keyMoveBytes;
+
+    /** The position in {@link #keyMoves} of the entry for a whole table, by table ID. A rollback may have removed it. */
+    private IdMap<Integer> bulkMoves = IdMap.empty();
+
     private boolean tracksRows;
     private long lockReleases;
     private long sideEffects;
@@ -504,12 +509,8 @@ public final class TransactionState extends ActiveTransaction {
         }
         exclusiveTables.add(tableId);
         if (frame != null) {
-            frame.exclusions++;
+            frame.hasExcludedWriters = true;
         }
-    }
-
-    int statementExclusions() {
-        return frame == null ? 0 : frame.exclusions;
     }
 
     /** Returns whether a statement is running, and has neither changed a row nor run a nested statement. */
@@ -544,8 +545,28 @@ public final class TransactionState extends ActiveTransaction {
 
     /** Records simultaneous primary key changes, as a map from each row to its new key. */
     public void addKeyMoves(Map<LockKey, byte[]> newKeys) {
-        ownKeyMoves().add(newKeys);
-        keyMoveBytes += KEY_MOVE_BYTES * (newKeys.size() + 2);
+        boolean isNew = false;
+        for (LockKey key : newKeys.keySet()) {
+            if (key.kind() != LockKey.Kind.TABLE) {
+                isNew = true;
+                break;
+            }
+            if (!isBulkMoveLogged(key)) {
+                bulkMoves = bulkMoves.with(key.objectId(), keyMoves.size());
+                isNew = true;
+            }
+        }
+        if (isNew) {
+            ownKeyMoves().add(newKeys);
+            keyMoveBytes += KEY_MOVE_BYTES * (newKeys.size() + 2);
+        }
+    }
+
+    private boolean isBulkMoveLogged(LockKey table) {
+        Integer position = bulkMoves.get(table.objectId());
+        return position != null
+                && position < keyMoves.size()
+                && keyMoves.get(position).containsKey(table);
     }
 
     /** Starts following the rows of a cursor that is about to choose its read version. */

@@ -67,6 +67,11 @@ public final class TableWrites {
         this.heapBytes = heapBytes;
     }
 
+    /** Returns an upper bound of the number of existing rows that are updated or deleted. */
+    public long maxReplacedRows() {
+        return size() - Math.max(0, addedRows);
+    }
+
     static int addedRows(byte @Nullable [] oldRow, byte[] row) {
         return (row == WriteSet.DELETED ? 0 : 1) - (oldRow == null ? 0 : 1);
     }

@@ -176,6 +176,20 @@ public final class WriteSet {
         return bytes;
     }
 
+    /**
+     * Estimates the bytes that the commit of these rows has added to memtables, given versions from before and after it.
+     * Index entries can be far larger than the rows, especially deleted ones.
+     */
+    public long appliedBytes(DatabaseVersion before, DatabaseVersion after) {
+        long indexBytes = 0;
+        for (int i = 0; i < tableCount(); i++) {
+            TableVersion older = before.table(tableId(i));
+            TableVersion newer = after.table(tableId(i));
+            indexBytes += older == null || newer == null ? 0 : newer.indexGrowthBytes(older);
+        }
+        return Math.max(writtenBytes, indexBytes);
+    }
+
     /** Returns the cumulative size of all rows that have been written, including those overwritten or spilled since. */
     public long writtenBytes() {
         return writtenBytes;

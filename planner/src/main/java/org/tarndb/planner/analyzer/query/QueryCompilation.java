@@ -115,7 +115,7 @@ public final class QueryCompilation implements QueryPlanner {
 
     @Override
     public Plan planSource(Select select, SourceColumns columns) {
-        FromItem from = new FromAnalyzer(environment, LockClauses.none()).analyze(select.from());
+        FromItem from = new FromAnalyzer(environment, LockClauses.forModification()).analyze(select.from());
         RelNode rows = select.where() == null
                 ? from.rel()
                 : subqueries.filter(

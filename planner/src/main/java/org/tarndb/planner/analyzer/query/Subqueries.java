@@ -350,11 +350,9 @@ final class Subqueries {
         }
         Definition definition = definition(subquery);
         return isSimpleExists(definition)
-                        && Lists.noneMatch(
-                                Objects.requireNonNull(definition.query.source())
-                                        .tree()
-                                        .conjuncts(false),
-                                Exprs::isVolatile)
+                        && !Objects.requireNonNull(definition.query.source())
+                                .tree()
+                                .hasVolatileCondition()
                 ? new Subquery(subquery.body(), subquery.children(), subquery.type(), Volatility.STABLE)
                 : subquery;
     }
@@ -442,9 +440,15 @@ final class Subqueries {
         RelNode rows = definition.rel;
         List<Expr> columns = Rels.columns(rows);
         List<Expr> tests = new ArrayList<>();
+        Expr guard = Literal.TRUE;
         if (source != null && (exists || isMergedIn(definition))) {
-            rows = filterTwice(source.rows(), expr -> shift(expr, id, count));
             columns = OutputColumn.exprs(definition.query.columns());
+            if (Exprs.isVolatile(source.where()) && identifiesRow(definition.test, columns, source.from())) {
+                guard = source.where();
+                rows = source.from();
+            } else {
+                rows = filterTwice(source.rows(), expr -> shift(expr, id, count));
+            }
             for (Expr condition : Exprs.conjuncts(source.where())) {
                 Expr shifted = shift(condition, id, count);
                 if (occurIn(condition) && !shifted.equals(condition)) {
@@ -459,7 +463,7 @@ final class Subqueries {
         }
         inputs.addAll(columns);
         Expr match = Exprs.replaceColumns(definition.test, column -> inputs.get(column.index()));
-        tests.addAll(List.of(match, shift(match, id, count)));
+        tests.addAll(List.of(match, shift(match, id, count), guard));
         SubqueryRunner both = new SubqueryRunner(
                 Kind.EXISTS,
                 new SubPlan("recheck"),
@@ -470,7 +474,18 @@ final class Subqueries {
                 null);
         RelNode matches = Rels.project(filter(rows, Logical.and(tests)), List.of());
         definitions.put(both, new Definition(both, matches, Literal.TRUE, new AnalyzedQuery(matches, List.of())));
-        return new Subquery(both, values, SqlType.BOOLEAN, subquery.volatility());
+        return new Subquery(
+                both, values, SqlType.BOOLEAN, Exprs.isVolatile(guard) ? Volatility.VOLATILE : subquery.volatility());
+    }
+
+    /** Returns whether an IN compares a unique key, by which a recheck can find the joined row without side effects. */
+    private static boolean identifiesRow(Expr test, List<Expr> columns, RelNode from) {
+        return Lists.allMatch(
+                        Exprs.conjuncts(test), part -> part instanceof Call call && call.function() == Intrinsic.EQUAL)
+                && Lists.allMatch(columns, ColumnRef.class::isInstance)
+                && Rels.isRepeatable(from)
+                && ColumnFacts.isUnique(
+                        from, ImmutableBitSet.of(Lists.map(columns, column -> ((ColumnRef) column).index())));
     }
 
     /** Adds the shifted form of each condition in the part of a tree that PostgreSQL flattens into the outer join tree. */

@@ -3,7 +3,6 @@ package org.tarndb.planner.exec.modify;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -15,11 +14,11 @@ import org.tarndb.planner.expr.Lists;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.txn.RowWriter;
 import org.tarndb.txn.Upsert;
 
 /** The facts that a plan needs to write to a table in a partition tree. Thread-safe. */
 public final class PartitionTargets {
-    private final Catalog catalog;
     private final TableDef table;
     private final Function<TableDef, RowAssembler> assemblers;
     private final Map<TableDef, Leaf> leaves = new ConcurrentHashMap<>();
@@ -45,7 +44,6 @@ public final class PartitionTargets {
 
     /** @param assemblers binds the generated columns of a partition */
     public PartitionTargets(Catalog catalog, TableDef table, Function<TableDef, RowAssembler> assemblers) {
-        this.catalog = catalog;
         this.table = table;
         this.assemblers = assemblers;
         List<TableDef> written = catalog.withPartitions(table);
@@ -72,11 +70,11 @@ public final class PartitionTargets {
     }
 
     /** Returns the copies that a partition has of the arbiters of the plan's table. */
-    Upsert.Arbiters arbitersIn(TableDef partition, Upsert.Arbiters arbiters) {
+    Upsert.Arbiters arbitersIn(TableDef partition, Upsert.Arbiters arbiters, RowWriter rows) {
         if (partition.id() == table.id()) {
             return arbiters;
         }
-        Upsert.Arbiters above = arbitersIn(Objects.requireNonNull(catalog.parentOf(partition)), arbiters);
+        Upsert.Arbiters above = arbitersIn(rows.parentOf(partition), arbiters, rows);
         Set<Long> ids = Stream.concat(
                         above.indexIds().stream(),
                         above.primaryKey() ? Stream.of(ForeignKeyDef.PRIMARY_KEY) : Stream.empty())

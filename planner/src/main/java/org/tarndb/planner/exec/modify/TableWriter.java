@@ -131,7 +131,7 @@ public final class TableWriter {
                                     partition,
                                     onConflict.arbiters() == null
                                             ? null
-                                            : targets.arbitersIn(partition, onConflict.arbiters()),
+                                            : targets.arbitersIn(partition, onConflict.arbiters(), rows),
                                     onConflict.updateMode()));
             partitions.put(partition, found);
             if (triggers == null && !partition.triggers().isEmpty()) { // They were created while the lock was awaited.
