@@ -33,7 +33,7 @@ class ShortcutTest {
 
     private static final String[] FRAGMENTS = String.join(
                     "|",
-                    "select|FROM|a|e|n|x|u|U&|uescape|_1|0|12|0x|1e|.|,|(|)|'|''|\"|$|$$|$1",
+                    "select|FROM|a|b|e|n|x|u|U&|uescape|_1|0|12|0x|1e|.|,|;|(|)|[|]|'|''|\"|$|$$|$1",
                     "?|??|@|=|<|>|!|+|-|--|*|/|/*|*/|:|&|~| | | |\n|\r\n|\t|\u00a0|\u00e9|\\")
             .split("\\|");
 

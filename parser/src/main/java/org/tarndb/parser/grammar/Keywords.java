@@ -20,7 +20,14 @@ public final class Keywords {
     /** The token types of the keywords, in a hash table with linear probing. */
     private static final int[] TYPES = new int[2048];
 
+    /** The upper case of each ASCII character that an unquoted identifier can contain, and otherwise 0. */
+    private static final byte[] UPPER_CASE = new byte[256];
+
     static {
+        for (byte c : "ABCDEFGHIJKLMNOPQRSTUVWXYZ_0123456789$".getBytes(StandardCharsets.ISO_8859_1)) {
+            UPPER_CASE[c] = c;
+            UPPER_CASE[c >= 'A' && c <= 'Z' ? c - 'A' + 'a' : c] = c;
+        }
         for (int type = TarnLexer.ALL; type < TEXTS.length; type++) {
             String name = TarnLexer.VOCABULARY.getSymbolicName(type);
             TEXTS[type] = name.endsWith("_") ? name.substring(0, name.length() - 1) : name;
@@ -85,22 +92,30 @@ public final class Keywords {
         return type(latin1, 0, latin1.length);
     }
 
+    /** Returns the end of the longest unquoted ASCII identifier at a position, or that position if there is none. */
+    static int endOfWord(byte[] text, int start) {
+        int end = start;
+        if (UPPER_CASE[text[start] & 0xFF] >= 'A') {
+            while (end < text.length && UPPER_CASE[text[end] & 0xFF] != 0) {
+                end++;
+            }
+        }
+        return end;
+    }
+
     /** Returns the token type of a word in a Latin-1 text. The end is exclusive. */
     static int type(byte[] text, int start, int end) {
         int hash = 0;
         for (int i = start; i < end; i++) {
-            hash = 31 * hash + (text[i] >= 'a' && text[i] <= 'z' ? text[i] - 'a' + 'A' : text[i]);
+            hash = 31 * hash + UPPER_CASE[text[i] & 0xFF];
         }
         for (int type; (type = TYPES[hash & (TYPES.length - 1)]) != 0; hash++) {
             byte[] keyword = BYTES[type];
-            int i = start;
-            while (i < end
-                    && keyword.length == end - start
-                    && keyword[i - start] == (text[i] >= 'a' && text[i] <= 'z' ? text[i] - 'a' + 'A' : text[i])) {
-                i++;
-            }
-            if (i - start == keyword.length) {
-                return type;
+            int i = keyword.length == end - start ? start : end;
+            while (i < end && keyword[i - start] == UPPER_CASE[text[i] & 0xFF]) {
+                if (++i == end) {
+                    return type;
+                }
             }
         }
         return TarnLexer.IDENTIFIER;

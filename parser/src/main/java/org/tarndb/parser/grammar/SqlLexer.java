@@ -88,43 +88,56 @@ public abstract class SqlLexer extends Lexer {
     }
 
     /**
-     * Skips white space and scans a token with the cached DFA transitions, because ANTLR's loop makes ten calls for
-     * each character. Returns null if a transition is missing or the token needs an action.
+     * Skips white space and scans a token without ANTLR's loop, which makes ten calls for each character. Returns null
+     * if the DFA lacks a transition or the token needs an action.
      */
     private @Nullable Token nextKnownToken(byte[] text) {
-        DFAState initial = _interp.decisionToDFA[DEFAULT_MODE].s0;
-        while (offset < text.length) {
-            DFAState accepted = null;
-            int end = offset;
-            DFAState state = initial;
-            for (int i = offset; i < text.length && state != ATNSimulator.ERROR; ) {
+        Token token = null;
+        while (token == null && offset < text.length) {
+            if (text[offset] == ' ') {
+                offset++;
+                column++;
+                continue;
+            }
+            int end = Keywords.endOfWord(text, offset);
+            // Otherwise, the word is the prefix of a literal, or continues with a character outside ASCII.
+            if (end > offset && (end == text.length || (text[end] >= 0 && text[end] != '\'' && text[end] != '&'))) {
+                token = new KnownToken(this, Keywords.type(text, offset, end), end);
+                column += end - offset;
+                offset = end;
+                return token;
+            }
+            int type = Token.INVALID_TYPE;
+            DFAState state = _interp.decisionToDFA[DEFAULT_MODE].s0;
+            for (int i = offset; i < text.length && state != ATNSimulator.ERROR && !isDelimiter(type); ) {
                 state = state == null || state.edges == null || text[i] < 0 ? null : state.edges[text[i++]];
                 if (state == null) {
                     return null;
                 }
                 if (state.isAcceptState) {
-                    accepted = state;
+                    type = state.lexerActionExecutor == null || state.prediction == TarnLexer.WHITESPACE
+                            ? state.prediction
+                            : Token.INVALID_TYPE;
                     end = i;
                 }
             }
-            int type = accepted == null ? Token.INVALID_TYPE : accepted.prediction;
-            if (accepted == null
-                    || (accepted.lexerActionExecutor != null && type != TarnLexer.WHITESPACE)
+            if (type == Token.INVALID_TYPE
+                    || type == TarnLexer.IDENTIFIER
                     || (isOperator(type) && end < text.length && mayExtendOperator(text, end))) {
                 return null;
             }
-            Token token = type == TarnLexer.WHITESPACE
-                    ? null
-                    : new KnownToken(this, type == TarnLexer.IDENTIFIER ? Keywords.type(text, offset, end) : type, end);
+            token = type == TarnLexer.WHITESPACE ? null : new KnownToken(this, type, end);
             for (; offset < end; offset++) {
                 line += text[offset] == '\n' ? 1 : 0;
                 column = text[offset] == '\n' ? 0 : column + 1;
             }
-            if (token != null) {
-                return token;
-            }
         }
-        return new KnownToken(this, Token.EOF, offset);
+        return token != null ? token : new KnownToken(this, Token.EOF, offset);
+    }
+
+    /** Returns whether a token type is a bracket or a comma, with which no longer token starts. */
+    private static boolean isDelimiter(int type) {
+        return type >= TarnLexer.LPAREN && type <= TarnLexer.COMMA;
     }
 
     private static final class KnownToken extends CommonToken {

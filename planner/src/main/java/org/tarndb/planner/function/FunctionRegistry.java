@@ -256,7 +256,8 @@ public final class FunctionRegistry {
         private final FunctionLibrary library;
         private final @Nullable AvailableExtension extension;
 
-        private final AtomicReference<@Nullable Map<String, List<FunctionDefinition>>> byName = new AtomicReference<>();
+        private final AtomicReference<@Nullable Map<String, List<Declaration>>> byName = new AtomicReference<>();
+        private final Map<String, List<FunctionDefinition>> overloads = new ConcurrentHashMap<>();
 
         Index(FunctionLibrary library, @Nullable AvailableExtension extension) {
             this.library = library;
@@ -265,7 +266,7 @@ public final class FunctionRegistry {
 
         Stream<FunctionInfo> describe(String schema, boolean operators) {
             return Declarations.of(library).stream()
-                    .flatMap(declaration -> Signature.parseAll(declaration.signature, extension).stream()
+                    .flatMap(declaration -> Signature.parseAll(declaration.signature, null, extension).stream()
                             .filter(signature -> Signature.isOperator(signature.name()) == operators
                                     && !Signature.isInternal(signature.name())
                                     && !signature.name().startsWith("["))
@@ -283,35 +284,53 @@ public final class FunctionRegistry {
                                     declaration.nullPolicy.isStrict())));
         }
 
+        /** Returns the overloads of a name. A built-in library parses their signatures on first use. */
         List<FunctionDefinition> find(String name) {
-            return library instanceof IndexedLibrary indexed && !indexed.names().contains(name)
-                    ? List.of()
-                    : byName().getOrDefault(name, List.of());
+            List<FunctionDefinition> found = overloads.get(name);
+            if (found != null) {
+                return found;
+            }
+            List<Declaration> declarations = library instanceof IndexedLibrary indexed
+                            && !indexed.names().contains(name)
+                    ? null
+                    : byName().get(name);
+            if (declarations == null) {
+                return List.of();
+            }
+            found = new ArrayList<>();
+            for (Declaration declaration : declarations) {
+                for (Signature signature : parse(declaration, name)) {
+                    found.add(new FunctionDefinition(signature, declaration));
+                }
+            }
+            return Objects.requireNonNullElse(overloads.putIfAbsent(name, found), found);
         }
 
         /** Loads without a lock, because an application's library may wait. The first result wins. */
-        Map<String, List<FunctionDefinition>> byName() {
+        Map<String, List<Declaration>> byName() {
             if (byName.get() == null) {
                 byName.compareAndSet(null, load());
             }
             return Objects.requireNonNull(byName.get());
         }
 
-        private Map<String, List<FunctionDefinition>> load() {
-            Map<String, List<FunctionDefinition>> loaded = new HashMap<>();
+        private Map<String, List<Declaration>> load() {
+            Map<String, List<Declaration>> loaded = new HashMap<>();
             for (Declaration declaration : Declarations.of(library)) {
                 declaration.extension = extension == null ? null : extension.name();
-                for (Signature signature : parse(declaration)) {
-                    loaded.computeIfAbsent(signature.name(), name -> new ArrayList<>())
-                            .add(new FunctionDefinition(signature, declaration));
+                if (!(library instanceof IndexedLibrary)) {
+                    parse(declaration, null); // Reports an application's invalid signature at once.
+                }
+                for (String name : Signature.namesIn(declaration.signature)) {
+                    loaded.computeIfAbsent(name, unused -> new ArrayList<>()).add(declaration);
                 }
             }
             return loaded;
         }
 
-        private List<Signature> parse(Declaration declaration) {
+        private List<Signature> parse(Declaration declaration, @Nullable String name) {
             try {
-                return Signature.parseAll(declaration.signature, extension);
+                return Signature.parseAll(declaration.signature, name, extension);
             } catch (IllegalArgumentException e) {
                 throw new TarnException(
                         ErrorCode.EXTERNAL_ROUTINE_FAILED, "could not load functions: " + e.getMessage(), e);

@@ -1,7 +1,9 @@
 package org.tarndb.planner.function;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -21,8 +23,21 @@ record Signature(String name, List<Parameter> parameters, int required, boolean 
             DeclaredType type,
             @Nullable String defaultText) {}
 
-    /** Parses a declaration into one signature for each alternative, alias and value of {@code T}. */
-    static List<Signature> parseAll(String text, @Nullable AvailableExtension extension) {
+    /** Returns the distinct names in a valid declaration. */
+    static Set<String> namesIn(String text) {
+        Set<String> names = new HashSet<>();
+        for (String alternative : split(text, ";")) {
+            names.addAll(split(alternative.substring(0, alternative.indexOf('(')), " "));
+        }
+        return names;
+    }
+
+    /**
+     * Parses a declaration into one signature for each alternative, alias and value of {@code T}.
+     *
+     * @param only the name whose signatures to return, or null for all
+     */
+    static List<Signature> parseAll(String text, @Nullable String only, @Nullable AvailableExtension extension) {
         List<Signature> signatures = new ArrayList<>();
         for (String alternative : split(text, ";")) {
             int open = alternative.indexOf('(');
@@ -34,7 +49,9 @@ record Signature(String name, List<Parameter> parameters, int required, boolean 
             List<String> resultAndTypes = split(alternative.substring(close + ") -> ".length()), " for ");
             for (String type : resultAndTypes.size() > 1 ? split(resultAndTypes.get(1), ",") : List.of("T")) {
                 for (String name : split(alternative.substring(0, open), " ")) {
-                    signatures.add(parse(name, parameters, resultAndTypes.get(0), type, extension));
+                    if (only == null || only.equals(name)) {
+                        signatures.add(parse(name, parameters, resultAndTypes.get(0), type, extension));
+                    }
                 }
             }
         }

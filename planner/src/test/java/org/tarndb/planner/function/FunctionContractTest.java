@@ -134,7 +134,7 @@ class FunctionContractTest {
                         && declaration.volatility != Volatility.VOLATILE
                         && declaration.input != Function.Input.CLOCK
                         && !Signature.isInternal(declaration.signature)) {
-                    Signature.parseAll(declaration.signature, null).stream()
+                    Signature.parseAll(declaration.signature, null, null).stream()
                             .filter(signature -> declaration.volatility == Volatility.IMMUTABLE
                                     || signature.parameters().size() > 1)
                             .forEach(signatures::add);

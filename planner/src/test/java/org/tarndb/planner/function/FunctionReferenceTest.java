@@ -74,7 +74,7 @@ class FunctionReferenceTest {
         for (FunctionLibrary library : BuiltinFunctions.LIBRARIES) {
             expected.append(className(library)).append('\n');
             Declarations.of(library).stream()
-                    .flatMap(declaration -> Signature.parseAll(declaration.signature, null).stream())
+                    .flatMap(declaration -> Signature.parseAll(declaration.signature, null, null).stream())
                     .map(Signature::name)
                     .distinct()
                     .sorted()

@@ -1,7 +1,6 @@
 package org.tarndb.storage.type;
 
 import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import org.tarndb.storage.error.ErrorCode;
@@ -51,9 +50,15 @@ public final class Utf8 {
 
     /** Returns the longest prefix of whole characters whose encoding has at most {@code maxBytes} bytes. */
     public static String truncate(String text, int maxBytes) {
-        CharBuffer characters = CharBuffer.wrap(text);
-        StandardCharsets.UTF_8.newEncoder().encode(characters, ByteBuffer.allocate(maxBytes), true);
-        return text.substring(0, characters.position());
+        byte[] bytes = encode(text);
+        if (bytes.length <= maxBytes) {
+            return text;
+        }
+        int end = maxBytes;
+        while ((bytes[end] & 0xC0) == 0x80) { // A continuation byte
+            end--;
+        }
+        return decode(bytes, 0, end);
     }
 
     /** Returns the encoded length in bytes. */
