@@ -743,3 +743,16 @@ b: UPDATE t SET v = v + 10 WHERE id IN (SELECT s::int FROM u WHERE is_number(s))
 --> b waits
 a: COMMIT
 --> b: [[11]]
+
+-- MERGE does not treat a row as unmatched because a volatile condition of its source has become false.
+a: CREATE TABLE t (id int, s text); INSERT INTO t VALUES (1), (2); CREATE TABLE u (id int PRIMARY KEY); INSERT INTO u VALUES (1), (2), (3)
+--> a: 3
+a: CREATE FUNCTION is_free(i int) RETURNS bool LANGUAGE sql AS 'SELECT NOT EXISTS (SELECT FROM t WHERE id = i AND s = ''a'')'
+a: BEGIN; UPDATE t SET s = 'a' WHERE id = 1
+--> a: 1
+b: MERGE INTO t USING (SELECT id FROM u WHERE is_free(id)) f ON t.id = f.id WHEN MATCHED THEN UPDATE SET s = 'b' WHEN NOT MATCHED THEN INSERT VALUES (f.id, 'new') WHEN NOT MATCHED BY SOURCE THEN DELETE
+--> b waits
+a: COMMIT
+--> b: 3
+a: SELECT * FROM t ORDER BY id
+--> a: [[1, b], [2, b], [3, new]]

@@ -99,3 +99,15 @@ b: COMMIT
 c: DELETE FROM y
 c: COMMIT
 --> a: 0
+
+-- A writer is not the victim of a deadlock that its restart cannot resolve.
+a: CREATE TABLE p (i int PRIMARY KEY); CREATE TABLE c (i int, p int); CREATE TABLE z (i int); INSERT INTO p VALUES (1)
+--> a: 1
+b: BEGIN; INSERT INTO z VALUES (1)
+--> b: 1
+a: BEGIN; ALTER TABLE p ADD x int
+b: INSERT INTO c SELECT 1, i FROM p
+--> b waits
+a: ALTER TABLE z ADD y int
+--> a: error 40P01
+--> b: 1

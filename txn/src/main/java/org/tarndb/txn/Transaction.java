@@ -785,7 +785,7 @@ public final class Transaction {
         return version;
     }
 
-    /** Calls {@link RunningStatement#undoAndWait} for an outermost statement, and returns whether it can run again. */
+    /** Undoes the changes, jobs and locks of a statement that has lost a conflict. Returns whether it can run again. */
     private boolean undoAndWait(StatementScope scope, StatementFrame frame, int sessionLockCount) {
         Runnable undo = () -> {
             state.restore(frame);

@@ -283,8 +283,8 @@ final class UniqueChecks {
     }
 
     /**
-     * Searches an index that the transaction has built, which includes the rows that it had already replaced. A conflict
-     * that many replaced ranges hide is left to the commit.
+     * Searches an index that the transaction has built, which includes the rows that it had already replaced. After
+     * {@link #MAX_SKIPPED_RANGES} replaced entries, the search stops and only the commit checks for conflicts.
      */
     private static byte @Nullable [] findInBuilt(SortedStore store, AddedKey added, TableWrites own) {
         int[] skipped = {0};

@@ -82,7 +82,7 @@ final class RoutineCalls {
 
     private final DefaultSession session;
 
-    /** Soft, because the bodies retain their plans in each connection of a pool. */
+    /** The compiled bodies. The reference is soft because they retain their plans in each connection of a pool. */
     private SoftReference<@Nullable Bodies> cached = new SoftReference<>(null);
 
     /** The kept literals, least recently compiled routine first. Unlike the bodies, they survive catalog changes. */

@@ -247,7 +247,6 @@ final class SessionObjects {
     void closePortalsAfter(long number) {
         for (var portal : Map.copyOf(portals).entrySet()) {
             if (isOpenedAfter(portal.getValue(), number)) { // Closing one portal can close another.
-
                 closePortal(portal.getKey());
             }
         }

@@ -533,7 +533,6 @@ final class StatementExecutor {
         int notices = session.sentNotices().position();
         return scope -> {
             beforeAttempt(notices);
-
             StatementPlan plan = lockedPlan(prepared, scope, context);
             Result result = plan instanceof DmlPlan dml
                     ? dml.run(scope, context)

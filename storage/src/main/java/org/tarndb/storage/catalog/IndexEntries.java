@@ -568,11 +568,11 @@ public sealed class IndexEntries permits TaskEntries {
 
     /**
      * Searches a store that also has the entries of replaced rows, which may overlap the others if they predate the
-     * constraint. The caller must skip them in the result.
+     * constraint. The caller must skip the replaced entries in the result.
      *
-     * @param skips whether to continue past an entry that starts before the key
+     * @param isIgnored whether to continue past an entry that starts before the key
      */
-    public Cursor<byte[]> conflicting(SortedStore entries, byte[] key, Predicate<byte[]> skips) {
+    public Cursor<byte[]> conflicting(SortedStore entries, byte[] key, Predicate<byte[]> isIgnored) {
         if (!excludesOverlaps) {
             return entries.lookup(key);
         }
@@ -581,7 +581,7 @@ public sealed class IndexEntries permits TaskEntries {
         KeyRange before = new KeyRange(codec().prefix(key, codec().parts() - 1), true, from, false);
         for (Cursor<byte[]> earlier = entries.cursor(before, true); earlier.next(); ) {
             byte[] entry = earlier.key();
-            if (!skips.test(entry)) {
+            if (!isIgnored.test(entry)) {
                 from = conflict(entry, key) ? entry : from;
                 break;
             }

@@ -74,14 +74,16 @@ final class LocalLease implements FileLease {
     }
 
     /**
-     * Excludes the other class loaders without opening the lock file. The JVM rejects overlapping locks even if they are
-     * shared, so a shared lock on the directory suffices. Returns null if directories cannot be locked, as on Windows.
+     * Excludes the other class loaders without opening the lock file. The JVM rejects overlapping locks even if they
+     * are shared, so a shared lock on the directory suffices. Returns null if directories cannot be locked, as on
+     * Windows.
      */
     private static @Nullable FileChannel claim(Path lockFile) {
         try {
             FileChannel directory = FileChannel.open(lockFile.getParent());
             try {
-                // Each file name has its own byte. The JVM's record lasts even if a sync releases the system's lock.
+                // Each file name has its own byte. Closing another descriptor of the directory releases the operating
+                // system's lock, but the JVM keeps its record.
                 directory.tryLock(String.valueOf(lockFile.getFileName()).hashCode() & Integer.MAX_VALUE, 1, true);
                 return directory;
             } catch (IOException | RuntimeException e) {

@@ -463,7 +463,7 @@ final class BackupRepository implements AutoCloseable {
         deleteIf(RUNS, name -> !neededRuns.contains(name));
         Predicate<CommitPoint> isObsolete =
                 point -> retained.stream().allMatch(backup -> point.isWithin(backup.point()));
-        // The archiver takes no lock, so its puts are abandoned only if it has since reached their commits.
+        // The archiver takes no lock, so a temporary file is abandoned only if a later upload covers its commits.
         Optional<CommitPoint> archived = lastArchived();
         Predicate<CommitPoint> isAbandoned =
                 isObsolete.and(point -> archived.filter(point::isWithin).isPresent());

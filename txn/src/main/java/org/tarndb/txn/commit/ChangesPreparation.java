@@ -119,7 +119,6 @@ public final class ChangesPreparation implements Preparation {
     /** Spills the rows whose index entries are too large, and returns the inverted index entries of the others. */
     private long spillForIndexes(DatabaseVersion tip, Changes all) {
         Catalog catalog = allRows.bytes() > SMALL_INVERTED_ENTRIES ? all.applyTo(tip.catalog()) : tip.catalog();
-
         long total = 0;
         for (int i = 0; i < allRows.tableCount(); i++) {
             TableDef table = catalog.table(allRows.tableId(i));

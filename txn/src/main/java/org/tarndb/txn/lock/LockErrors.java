@@ -38,10 +38,9 @@ final class LockErrors {
         }
         detail.append('.');
         LockRequest lost = cycle.get(0);
-        boolean isRestartable = lost.owner().deadlockRank() < 0;
-        int rank = isRestartable ? 0 : lost.owner().deadlockRank();
+        int rank = lost.owner().deadlockRank();
         boolean yields = cycle.stream().anyMatch(request -> request.owner().deadlockRank() > rank);
-        if (yields || isRestartable) {
+        if (yields || lost.owner().isRestartable()) {
             lost.owner().setLostRequest(new LockInfo(lost.entry().key(), lost.owner(), lost.mode(), false, List.of()));
         }
         return (yields

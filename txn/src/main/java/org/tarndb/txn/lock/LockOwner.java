@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
  * happens-before. While the owner waits, the granting thread updates the owner's lock list before waking it.
  */
 public abstract class LockOwner {
+    public static final int NOT_RESTARTABLE = -1;
+
     private final long id;
     private final long startNanos;
     private @Nullable Grant newest;
@@ -19,7 +21,7 @@ public abstract class LockOwner {
 
     private volatile @Nullable Instant waitStart;
     private volatile @Nullable LockOwner migrationReader;
-    private volatile boolean restartable;
+    private volatile int restartLockCount = NOT_RESTARTABLE;
     private @Nullable LockInfo lostRequest;
 
     /** @param startNanos the {@code Clock.nanoTime} at which the owner began its work */
@@ -72,12 +74,36 @@ public abstract class LockOwner {
         if (reader != null) {
             return reader == this ? 1 : 2;
         }
-        return restartable ? -1 : 0;
+        return 0;
     }
 
-    /** Declares whether the owner can undo and repeat its waiting statement, which gives it the lowest deadlock rank. */
-    public final void setRestartable(boolean value) {
-        restartable = value;
+    /**
+     * Declares that the owner can undo and repeat its waiting statement.
+     *
+     * @param lockCount the number of locks that a restart keeps, or {@link #NOT_RESTARTABLE}
+     */
+    public final void setRestartable(int lockCount) {
+        restartLockCount = lockCount;
+    }
+
+    final boolean isRestartable() {
+        return restartLockCount != NOT_RESTARTABLE && group.migrationReader == null;
+    }
+
+    /** Returns whether a request would no longer wait for this owner if its waiting statement restarted. */
+    final boolean restartUnblocks(LockRequest request) {
+        if (!isRestartable()) {
+            return false;
+        }
+        Grant grant = newest;
+        for (int count = heldCount; grant != null; count--, grant = grant.older()) {
+            if (count <= restartLockCount
+                    && grant.entry() == request.entry()
+                    && !grant.mode().isCompatibleWith(request.mode())) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Returns and forgets the request with which the owner's group has last yielded in a deadlock, or returns null. */

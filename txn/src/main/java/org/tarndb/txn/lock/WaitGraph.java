@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * every cycle is found by the wait that closes it.
  *
  * <p>The victim is the owner that closes the cycle. If others have a lower {@linkplain LockOwner#deadlockRank
- * rank}, the victim is the last of those with the lowest. A wait that backs off ranks below all others.
+ * rank}, the victim is the last of those with the lowest. A wait that backs off ranks lowest, and next a
+ * statement whose restart breaks the cycle.
  *
  * <p>The latch order is this object, then a stripe.
  */
@@ -34,10 +35,15 @@ final class WaitGraph {
      *
      * @param backsOff whether the owner can retry later, so that it gives up the wait before any other owner fails
      */
-    record Wait(LockStripe stripe, LockRequest request, boolean backsOff) {
-        int deadlockRank() {
-            return backsOff ? Integer.MIN_VALUE : request.owner().deadlockRank();
-        }
+    record Wait(LockStripe stripe, LockRequest request, boolean backsOff) {}
+
+    /** Returns the rank of the wait at a position in a cycle. */
+    private static int rankIn(List<Wait> cycle, int position) {
+        Wait wait = cycle.get(position);
+        LockOwner owner = wait.request().owner();
+        LockRequest blocked =
+                cycle.get(Math.floorMod(position - 1, cycle.size())).request();
+        return wait.backsOff() ? -2 : owner.restartUnblocks(blocked) ? -1 : owner.deadlockRank();
     }
 
     /**
@@ -60,7 +66,7 @@ final class WaitGraph {
             for (List<Wait> cycle; !(cycle = findCycle(wait)).isEmpty(); ) {
                 int victim = 0;
                 for (int i = cycle.size() - 1; i > 0; i--) {
-                    if (cycle.get(i).deadlockRank() < cycle.get(victim).deadlockRank()) {
+                    if (rankIn(cycle, i) < rankIn(cycle, victim)) {
                         victim = i;
                     }
                 }

@@ -66,7 +66,7 @@ public final class InlineMaintenance implements MaintenanceScheduler {
         sweepIfDue();
     }
 
-    /** Deletes obsolete runs, unless another thread has the turn. */
+    /** Deletes obsolete runs, unless another thread is running maintenance. */
     private void sweepIfDue() {
         if (sweepDue && Objects.requireNonNull(lastTurn.get()).isSet()) {
             sweepDue = false;

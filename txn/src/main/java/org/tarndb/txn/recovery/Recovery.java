@@ -127,7 +127,6 @@ public final class Recovery {
         if (commit.id() != null) {
             properties.outcomes().markCommitted(commit.id());
         }
-
         if (commit.rows().isSpilled()
                 || unmeasuredBytes > maintenance.stores().memtableBytes() / MEASUREMENTS_PER_MEMTABLE) {
             unmeasuredBytes = 0;

@@ -78,7 +78,7 @@ public final class RunningStatement {
 
     private boolean allowsOuterUse;
 
-    /** Stays true if that wait fails, so that {@link #undoAndWait} continues it. */
+    /** Whether the statement is in a table wait that a restart can resolve. Stays true if the wait fails. */
     private boolean isInRestartableWait;
 
     private IdMap<TableDef> outdatedPartitions = IdMap.empty();
@@ -220,7 +220,7 @@ public final class RunningStatement {
         }
     }
 
-    /** A cursor keeps its read version at any isolation level. */
+    /** Returns whether a restart can choose a newer read version. A cursor never can. */
     private boolean mayChangeReadVersion() {
         return transaction.isolation() == IsolationLevel.READ_COMMITTED && transaction.isInStatement();
     }
@@ -346,7 +346,9 @@ public final class RunningStatement {
         }
         // An escalated transaction records no individual key changes. A cursor that locks a partition late can have
         // missed its commit.
-        if (transaction.context().exclusiveCommits.requiredCsn(row.objectId(), readVersion.csn()) > readVersion.csn()
+        if (readVersion.catalog().object(row.objectId()) instanceof TableDef table
+                && table.partitionBound() != null
+                && transaction.context().exclusiveCommits.requiredCsn(table.id(), readVersion.csn()) > readVersion.csn()
                 && keyMoves.mayHaveMoved(LockKey.table(row.objectId()))) {
             throw restartOr(concurrentBulkChange());
         }
@@ -358,10 +360,11 @@ public final class RunningStatement {
         return chain;
     }
 
-    /** Creates the error for a statement that cannot restart, although another transaction has changed a whole table. */
+    /** Creates the error for a statement that cannot restart after another transaction has changed a whole table. */
     public static TarnException concurrentBulkChange() {
         return new TarnException(ErrorCode.SERIALIZATION_FAILURE, "could not serialize access due to concurrent update")
-                .withDetail("Another transaction has locked a whole table, and has altered it or removed keys.");
+                .withDetail(
+                        "Another transaction has locked a whole table, and has altered it, deleted rows or changed primary keys.");
     }
 
     /** Returns a restart, or else the error if the statement is a cursor or a restart would repeat a side effect. */
@@ -591,7 +594,7 @@ public final class RunningStatement {
         return true;
     }
 
-    /** Releases the statement's locks, and waits for the busy table or, from the second time on, for all tables. */
+    /** Releases the statement's locks, and waits for the busy table or, after the first back-off, for all tables. */
     private void backOff(StatementFrame frame, LockKey key, LockMode mode) {
         SortedMap<Long, LockMode> wanted = frame.wantedTables();
         boolean locksAll = frame.backoffs++ > 0;
@@ -625,13 +628,15 @@ public final class RunningStatement {
     private boolean awaitRestartably(LockKey key, LockMode mode, LockWait wait) {
         isInRestartableWait =
                 key.kind() == LockKey.Kind.TABLE && transaction.hasStatementLocks() && canRestartAfterConflict();
-        transaction.owner().setRestartable(isInRestartableWait);
+        transaction
+                .owner()
+                .setRestartable(isInRestartableWait ? transaction.statementLockCount() : LockOwner.NOT_RESTARTABLE);
         try {
             boolean granted = await(key, mode, wait, cancellation);
             isInRestartableWait = false;
             return granted;
         } finally {
-            transaction.owner().setRestartable(false);
+            transaction.owner().setRestartable(LockOwner.NOT_RESTARTABLE);
         }
     }
 

@@ -33,7 +33,7 @@ public final class StatementFrame extends TransactionState.Mark {
     /** The number of times that the statement has released such locks to wait for another. */
     int backoffs;
 
-    /** The locks that exclude writers, by table ID, for which any attempt was willing to wait. */
+    /** The locks that exclude writers, by table ID, that any attempt has requested with the default wait policy. */
     private @Nullable SortedMap<Long, LockMode> wantedTables;
 
     /** The heap size of the statement's trigger events and transition tables. */

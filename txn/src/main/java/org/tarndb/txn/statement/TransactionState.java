@@ -111,7 +111,7 @@ public final class TransactionState extends ActiveTransaction {
     private NotificationQueue.@Nullable Batch notifications;
     private long keyMoveBytes;
 
-    /** The position in {@link #keyMoves} of the entry for a whole table, by table ID. A rollback may have removed it. */
+    /** The position in {@link #keyMoves} of the entry for a whole table, by table ID. A rollback can remove it. */
     private IdMap<Integer> bulkMoves = IdMap.empty();
 
     private boolean tracksRows;
@@ -942,7 +942,7 @@ public final class TransactionState extends ActiveTransaction {
         return statementLockCount() >= 0;
     }
 
-    private int statementLockCount() {
+    int statementLockCount() {
         return frame == null ? -1 : frame.lockCount;
     }
 

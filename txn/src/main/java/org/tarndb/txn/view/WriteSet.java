@@ -177,7 +177,7 @@ public final class WriteSet {
     }
 
     /**
-     * Estimates the bytes that the commit of these rows has added to memtables, given versions from before and after it.
+     * Estimates the bytes that the commit of these rows has added to memtables between two versions.
      * Index entries can be far larger than the rows, especially deleted ones.
      */
     public long appliedBytes(DatabaseVersion before, DatabaseVersion after) {
