@@ -33,6 +33,7 @@ public final class PrivilegeCollector {
     /** The IDs of the tables whose policies have led to the subquery that is being analyzed. */
     private List<Long> expanding = List.of();
 
+    private boolean readsSystemView;
     private @Nullable SchemaObject view;
 
     /** The number of enclosing views and policies. */
@@ -129,6 +130,16 @@ public final class PrivilegeCollector {
      */
     public void addBuiltIn(Predicate<Catalog> resolves) {
         builtIns.add(resolves);
+    }
+
+    /** Records a system view like {@link #addBuiltIn}. Unlike other built-in objects, it belongs to one database. */
+    public void addSystemView(Predicate<Catalog> resolves) {
+        readsSystemView = true;
+        addBuiltIn(resolves);
+    }
+
+    public boolean readsSystemView() {
+        return readsSystemView;
     }
 
     /** Analyzes the query of a view, which runs with the privileges of the view's owner or its invoker. */

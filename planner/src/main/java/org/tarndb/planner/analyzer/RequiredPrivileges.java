@@ -134,6 +134,12 @@ public record RequiredPrivileges(
         return relations;
     }
 
+    /** Returns whether two catalogs have the same instance of each object that the plan names. */
+    public boolean hasSameObjects(Catalog first, Catalog second) {
+        return Lists.allMatch(
+                requirements, required -> first.object(required.object.id()) == second.object(required.object.id()));
+    }
+
     /** Returns whether a newer catalog has another definition of a view that the plan uses. */
     public boolean usesViewChangedIn(Catalog newer) {
         for (int i = 0; i < requirements.size(); i++) {

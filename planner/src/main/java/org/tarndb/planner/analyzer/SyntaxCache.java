@@ -6,6 +6,7 @@ import java.util.function.Supplier;
 import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.expression.ColumnReference;
 import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.plpgsql.Program;
 import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.planner.expr.Lists;
@@ -36,6 +37,11 @@ public final class SyntaxCache {
 
     public static Query query(String sql) {
         return get(sql, Query.class, () -> (Query) new SqlParser().parse(sql));
+    }
+
+    /** Returns the body of a PL/pgSQL routine, which each session compiles. */
+    public static Program program(String code, Supplier<Program> parser) {
+        return get(code, Program.class, parser);
     }
 
     public static Expression expression(String sql) {

@@ -37,8 +37,11 @@ public final class ParsedStatement {
     private final SessionLiterals literals;
     private volatile @Nullable ParsedStatement forCursor;
 
-    /** Soft, because the cache weighs only the text, while a plan also retains a catalog and the plans of partitions. */
+    /** The cached plan. The reference is soft because the cache weighs only the text, but a plan retains a catalog. */
     private volatile @Nullable SoftReference<PlannedStatement> cachedPlan;
+
+    /** The entry that holds this statement's portable plan for all forks of a template, or null. */
+    private volatile @Nullable ParsedStatement shared;
 
     private volatile @Nullable Boolean readsReplicatedData;
 
@@ -141,23 +144,45 @@ public final class ParsedStatement {
         return syntax.parameterCount();
     }
 
-    /** Returns the cached plan if it is valid for this execution, or else null. */
+    /** Returns a copy without a plan. */
+    ParsedStatement copy() {
+        return new ParsedStatement(sql, path, syntax, parameterTypes, variables, isCursor, new SessionLiterals(false));
+    }
+
+    void shareWith(ParsedStatement entry) {
+        shared = entry;
+    }
+
+    /** Returns a cached plan that is valid for this execution, or else null. */
+    @SuppressWarnings("ReferenceEquality") // The identity check only avoids an allocation.
     public @Nullable PlannedStatement planFor(ReadView view, StatementContext context) {
-        PlannedStatement planned = cachedPlan();
-        return planned != null && planned.isValidFor(view, context) ? planned : null;
+        PlannedStatement cached = cachedPlan();
+        PlannedStatement planned = cached == null ? null : cached.reuseFor(view, context);
+        ParsedStatement entry = shared;
+        if (planned == null && entry != null) {
+            planned = entry.planFor(view, context);
+        }
+        if (planned != null && planned != cached) {
+            cachedPlan = new SoftReference<>(planned);
+        }
+        return planned;
     }
 
     /** Makes a variant of the cached plan the first one that later executions try. */
-    @SuppressWarnings("ReferenceEquality") // It only saves an allocation.
+    @SuppressWarnings("ReferenceEquality") // The identity check only avoids an allocation.
     public void preferVariant(PlannedStatement variant) {
         PlannedStatement cached = cachedPlan();
         if (cached != null && cached != variant && cached.variants() == variant.variants()) {
-            setPlan(variant);
+            cachedPlan = new SoftReference<>(variant);
         }
     }
 
     public void setPlan(PlannedStatement planned) {
         cachedPlan = new SoftReference<>(planned);
+        ParsedStatement entry = shared;
+        if (entry != null && planned.isPortable()) {
+            entry.setPlan(planned);
+        }
     }
 
     private @Nullable PlannedStatement cachedPlan() {

@@ -23,7 +23,16 @@ public final class PlanCache {
 
     private final LruCache<Key, ParsedStatement> statements;
 
+    /** The cache that all forks of a template fall back on, or null. It holds only portable plans. */
+    private final @Nullable PlanCache shared;
+
     public PlanCache(int capacity) {
+        this(capacity, null);
+    }
+
+    /** Creates the cache of a fork, if {@code shared} is not null. */
+    public PlanCache(int capacity, @Nullable PlanCache shared) {
+        this.shared = shared;
         statements = new LruCache<>(
                 capacity,
                 key -> slots(
@@ -41,7 +50,10 @@ public final class PlanCache {
     }
 
     public @Nullable ParsedStatement get(SearchPath path, String sql, List<@Nullable ColumnDef> parameterTypes) {
-        return statements.get(new Key(path, sql, parameterTypes, null));
+        Key key = new Key(path, sql, parameterTypes, null);
+        ParsedStatement own = statements.get(key);
+        ParsedStatement other = own != null || shared == null ? null : shared.statements.get(key);
+        return other == null ? own : add(other.copy());
     }
 
     /** Adds a statement and returns it, or returns the existing entry if another thread added one first. */
@@ -50,6 +62,9 @@ public final class PlanCache {
             return statement;
         }
         Key key = new Key(statement.path(), statement.sql(), statement.parameterTypes(), statement.variables());
+        if (shared != null) {
+            statement.shareWith(shared.add(statement.copy()));
+        }
         return statements.add(key, statement);
     }
 

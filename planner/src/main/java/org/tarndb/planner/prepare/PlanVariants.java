@@ -34,8 +34,9 @@ public final class PlanVariants {
         }
         PlannedStatement closest = current;
         List<PlannedStatement> valid = new ArrayList<>(List.of(current));
-        for (PlannedStatement other : Objects.requireNonNullElse(plans.get(), List.<PlannedStatement>of())) {
-            if (other.plan() != current.plan() && other.isValidFor(view, context)) {
+        for (PlannedStatement known : Objects.requireNonNullElse(plans.get(), List.<PlannedStatement>of())) {
+            PlannedStatement other = known.plan() == current.plan() ? null : known.reuseFor(view, context);
+            if (other != null) {
                 double deviation = PlanGuards.deviation(other.guards(), view, context);
                 if (deviation <= PlanGuards.TOLERANCE) {
                     return other;

@@ -50,6 +50,8 @@ import org.tarndb.txn.view.ReadView;
  * @param snapshotScans the table snapshot scans, each bound to one snapshot version
  * @param snapshotSources all table snapshots that planning opened, including those whose scans were optimized away
  * @param guards the conditions on the values of an execution. The plan must not run unless {@code variants} chooses it.
+ * @param isPortable whether the plan depends only on definitions, and so also serves any catalog that {@linkplain
+ *     Catalog#hasSameDefinitions has the same ones}, even in another database
  */
 public record PlannedStatement(
         Catalog catalog,
@@ -64,7 +66,8 @@ public record PlannedStatement(
         List<SnapshotScan> snapshotScans,
         List<SnapshotSource> snapshotSources,
         List<PlanGuards.Guard> guards,
-        PlanVariants variants) {
+        PlanVariants variants,
+        boolean isPortable) {
 
     public static PlannedStatement of(
             StatementPlan plan,
@@ -87,7 +90,8 @@ public record PlannedStatement(
                 new ArrayList<>(0),
                 snapshotSources,
                 guards,
-                variants);
+                variants,
+                false);
         if ((plan instanceof ExplainPlan explain ? explain.explained() : planned.executable()) instanceof DmlPlan dml) {
             planned.targets.add(dml.table());
         }
@@ -101,6 +105,44 @@ public record PlannedStatement(
         }
         planned.sources.removeAll(planned.targets);
         return planned;
+    }
+
+    /**
+     * Returns this plan of a query or data statement that reads no system view, marked as portable unless it reads an
+     * earlier version or a table snapshot.
+     */
+    public PlannedStatement asPortable() {
+        return asOfNodes.isEmpty() && snapshotSources.isEmpty() && snapshotScans.isEmpty() ? portableIn(catalog) : this;
+    }
+
+    private PlannedStatement portableIn(Catalog other) {
+        return new PlannedStatement(
+                other,
+                plan,
+                parameterTargets,
+                targets,
+                written,
+                sources,
+                sizes,
+                asOfNodes,
+                privileges,
+                snapshotScans,
+                snapshotSources,
+                guards,
+                variants,
+                true);
+    }
+
+    /** Returns this plan if it is valid for an execution, a valid copy of it for the view's catalog, or else null. */
+    public @Nullable PlannedStatement reuseFor(ReadView view, StatementContext context) {
+        Catalog other = view.catalog();
+        PlannedStatement planned = other != catalog
+                        && isPortable
+                        && privileges.hasSameObjects(catalog, other)
+                        && catalog.hasSameDefinitions(other)
+                ? portableIn(other)
+                : this;
+        return planned.isValidFor(view, context) ? planned : null;
     }
 
     /** Returns the plan that accesses the database, which for COPY TO is its query. */

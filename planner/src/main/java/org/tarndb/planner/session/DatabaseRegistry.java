@@ -209,9 +209,13 @@ public final class DatabaseRegistry implements SessionFactory {
 
     /** Takes no lock, so two databases that name each other as templates cannot deadlock. */
     private static @Nullable Database findOpen(String key) {
-        SharedDatabase shared = DATABASES.get(key);
-        SqlEngine engine = shared == null ? null : shared.engine;
+        SqlEngine engine = findEngine(key);
         return engine == null ? null : engine.database();
+    }
+
+    private static @Nullable SqlEngine findEngine(String key) {
+        SharedDatabase shared = DATABASES.get(key);
+        return shared == null ? null : shared.engine;
     }
 
     @Override
@@ -337,7 +341,10 @@ public final class DatabaseRegistry implements SessionFactory {
                                     ? null
                                     : ParsedSettings.parseServer(settings, settings.isInMemory() ? null : Path.of(key));
                     DatabaseOptions options = parsed.options().withExternalAccess(access);
-                    engine = new SqlEngine(opener.open(settings.address(), options), this::close);
+                    SqlEngine template = settings.isSet(ConnectionProperty.TEMPLATE)
+                            ? findEngine(ConnectionSettings.MEMORY_PREFIX + settings.value(ConnectionProperty.TEMPLATE))
+                            : null;
+                    engine = new SqlEngine(opener.open(settings.address(), options), this::close, template);
                     engine.setPreloader(preloader);
                     authorize(engine.database(), parsed.key());
                     warnings.addAll(engine.database().recoveryWarnings());

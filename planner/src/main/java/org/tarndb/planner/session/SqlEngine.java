@@ -8,8 +8,11 @@ import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.SqlTokens;
+import org.tarndb.parser.ast.query.Query;
+import org.tarndb.parser.ast.statement.DmlStatement;
 import org.tarndb.parser.ast.statement.SessionStatement;
 import org.tarndb.parser.ast.statement.Statement;
+import org.tarndb.parser.ast.statement.WithStatement;
 import org.tarndb.parser.error.ParseException;
 import org.tarndb.parser.script.ScriptSplitter;
 import org.tarndb.parser.script.ScriptStatement;
@@ -55,7 +58,11 @@ public final class SqlEngine implements AutoCloseable {
     private final SqlParser parser = new SqlParser();
     private final QueryPlanners planners;
 
-    private final PlanCache cache = new PlanCache(PLAN_CACHE_CAPACITY);
+    private final PlanCache cache;
+
+    /** The plans that this database's forks share with each other. A fork passes on those of its own template. */
+    private final PlanCache forkPlans;
+
     private final GenericPlans genericPlans = new GenericPlans();
     private final StatementTimer timer;
     private final LongAdder planHits = new LongAdder();
@@ -75,17 +82,29 @@ public final class SqlEngine implements AutoCloseable {
         this(database, shutdown, PlanningPath.SIMPLE_FIRST);
     }
 
+    /** Creates the SQL layer of a database that is a fork, if {@code template} is not null. */
+    SqlEngine(Database database, Runnable shutdown, @Nullable SqlEngine template) {
+        this(database, null, shutdown, PlanningPath.SIMPLE_FIRST, template == null ? null : template.forkPlans);
+    }
+
     SqlEngine(Database database, Runnable shutdown, PlanningPath path) {
-        this(database, null, shutdown, path);
+        this(database, null, shutdown, path, null);
     }
 
     /** Creates the SQL layer of a server's database other than the main one. */
     SqlEngine(Database database, DatabaseServer shared) {
-        this(database, shared, shared.shutdown, PlanningPath.SIMPLE_FIRST);
+        this(database, shared, shared.shutdown, PlanningPath.SIMPLE_FIRST, null);
     }
 
-    private SqlEngine(Database database, @Nullable DatabaseServer shared, Runnable shutdown, PlanningPath path) {
+    private SqlEngine(
+            Database database,
+            @Nullable DatabaseServer shared,
+            Runnable shutdown,
+            PlanningPath path,
+            @Nullable PlanCache inherited) {
         this.database = database;
+        this.cache = new PlanCache(PLAN_CACHE_CAPACITY, inherited);
+        this.forkPlans = inherited == null ? new PlanCache(PLAN_CACHE_CAPACITY) : inherited;
         this.isMain = shared == null;
         this.shared = shared == null ? new DatabaseServer(this, database, shutdown) : shared;
         this.planners = new QueryPlanners(database, path == PlanningPath.SIMPLE_FIRST);
@@ -309,7 +328,7 @@ public final class SqlEngine implements AutoCloseable {
                     .plan(withCurrentNames(parsed, view.catalog()));
             RequiredPrivileges required = privileges.result();
             parsed.literals().dependOn(required, view.catalog(), parsed.path());
-            return PlannedStatement.of(
+            PlannedStatement planned = PlannedStatement.of(
                     plan,
                     context.parameterTargets(),
                     view,
@@ -317,6 +336,13 @@ public final class SqlEngine implements AutoCloseable {
                     required,
                     guards.neededBy(plan.operators()),
                     variants);
+            Statement statement = parsed.statement();
+            boolean isData = statement instanceof Query
+                    || statement instanceof DmlStatement
+                    || statement instanceof WithStatement;
+            return isData && !privileges.readsSystemView() && !parsed.literals().found()
+                    ? planned.asPortable()
+                    : planned;
         } catch (StackOverflowError e) {
             // The nesting limits assume a thread stack of the default size. Planning changes no shared state.
             throw new TarnException(ErrorCode.STATEMENT_TOO_COMPLEX, "statement is too complex")

@@ -46,6 +46,10 @@ public final class AccessControl {
         return new Acl(owner, entries, true);
     }
 
+    boolean hasSameEntries(AccessControl other) {
+        return databaseOid == other.databaseOid && shared.equals(other.shared) && acls.hasSameEntries(other.acls);
+    }
+
     public SharedCatalog shared() {
         return shared;
     }

@@ -24,6 +24,14 @@ record AddressMap<V>(IdMap<Map<ObjectAddress, V>> byId) {
         return entries == null ? null : entries.get(address);
     }
 
+    boolean hasSameEntries(AddressMap<V> other) {
+        return byId == other.byId || (isIn(other) && other.isIn(this));
+    }
+
+    private boolean isIn(AddressMap<V> other) {
+        return byId.idsNotIn(other.byId).stream().allMatch(id -> entriesOf(id).equals(other.entriesOf(id)));
+    }
+
     /** Returns the entries of one object and its parts. */
     Map<ObjectAddress, V> entriesOf(long id) {
         return Collections.unmodifiableMap(Objects.requireNonNullElse(byId.get(id), Map.of()));

@@ -61,6 +61,8 @@ public final class Catalog implements NameSource {
 
     /** The latest result of {@link SearchPath#lookupOrder}, which each name in a statement needs. */
     volatile Map.@Nullable Entry<SearchPath, List<String>> latestLookupOrder;
+    /** A token that only catalogs with {@linkplain #hasSameDefinitions the same definitions} share. */
+    private volatile Object definitions = new Object();
     /** The last result of {@link #after}. */
     private volatile @Nullable Successor successor;
 
@@ -184,6 +186,39 @@ public final class Catalog implements NameSource {
         return graph.shadows().isEmpty()
                 ? tables()
                 : Stream.concat(tables().stream(), shadows().stream()).toList();
+    }
+
+    /**
+     * Returns true only if two catalogs differ in no more than the counters of sequences, publications and the IDs that
+     * have been used. Every other object is then the same instance in both.
+     */
+    public boolean hasSameDefinitions(Catalog other) {
+        Object own = definitions;
+        if (own != other.definitions && !compareDefinitions(other)) {
+            return false;
+        }
+        other.definitions = own;
+        return true;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // Equal definitions may hold different versions of a type.
+    private boolean compareDefinitions(Catalog other) {
+        for (long id : idsNotSharedWith(other)) {
+            if (object(id) != other.object(id)
+                    && !(object(id) instanceof SequenceDef own
+                            && other.object(id) instanceof SequenceDef theirs
+                            && own.withCounter(theirs.counterId(), theirs.initialValue())
+                                    .equals(theirs))) {
+                return false;
+            }
+        }
+        return other.idsNotSharedWith(this).stream().allMatch(id -> object(id) != null)
+                && graph.shadows().isEmpty()
+                && other.graph.shadows().isEmpty()
+                && schemas.equals(other.schemas)
+                && properties.equals(other.properties)
+                && comments.hasSameEntries(other.comments)
+                && access.hasSameEntries(other.access);
     }
 
     /** Returns the IDs of the objects that another catalog lacks or may define differently. Skips what both share. */
@@ -455,16 +490,21 @@ public final class Catalog implements NameSource {
 
     /** Returns the sequences that the columns of a table own. */
     public List<SequenceDef> sequencesOf(SchemaObject table) {
-        return partsOf(ObjectAddress.of(table)).stream()
-                .flatMap(this::sequencesOf)
-                .toList();
+        List<SequenceDef> owned = new ArrayList<>();
+        for (int i = 0; i < table.columns().size(); i++) {
+            owned.addAll(sequencesOf(ObjectAddress.column(table, i)));
+        }
+        return owned;
     }
 
-    private Stream<SequenceDef> sequencesOf(ObjectAddress column) {
-        return dependentsOf(column).stream()
-                .map(Dependency::dependent)
-                .filter(dependent -> dependent.kind() == ObjectKind.SEQUENCE)
-                .map(dependent -> (SequenceDef) containerOf(dependent));
+    private List<SequenceDef> sequencesOf(ObjectAddress column) {
+        List<SequenceDef> owned = new ArrayList<>(0);
+        for (Dependency dependency : dependentsOf(column)) {
+            if (dependency.dependent().kind() == ObjectKind.SEQUENCE) {
+                owned.add((SequenceDef) containerOf(dependency.dependent()));
+            }
+        }
+        return owned;
     }
 
     /** Returns the first sequence that a column owns, or null. A partition's identity column shares its parent's. */
@@ -472,7 +512,9 @@ public final class Catalog implements NameSource {
         TableDef parent = parentOf(table);
         return parent != null && table.columns().get(table.ordinalOf(column)).isIdentity()
                 ? sequenceOf(parent, column)
-                : sequencesOf(ObjectAddress.column(table, column)).findFirst().orElse(null);
+                : sequencesOf(ObjectAddress.column(table, column)).stream()
+                        .findFirst()
+                        .orElse(null);
     }
 
     public @Nullable String comment(ObjectAddress address) {

@@ -169,7 +169,7 @@ record FromAnalyzer(Environment environment, Environment lateral, Environment ou
             environment
                     .context()
                     .privileges()
-                    .addBuiltIn(catalog ->
+                    .addSystemView(catalog ->
                             new NameResolver(catalog, path).resolve(node.name()).equals(name));
             if (version != null
                     && SystemRelation.find(name.name()) != null

@@ -18,6 +18,7 @@ import org.tarndb.parser.script.Highlighter;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.SessionLiterals;
 import org.tarndb.planner.analyzer.StatementErrors;
+import org.tarndb.planner.analyzer.SyntaxCache;
 import org.tarndb.planner.exec.statement.Command;
 import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.function.EvaluationContext;
@@ -64,12 +65,10 @@ public final class PlPgSql implements RoutineLanguage {
     @Override
     public Body compile(Routine routine, IntFunction<KeptLiterals> literals, EvaluationContext context) {
         RoutineDef definition = routine.definition();
-        return compile(
-                parse(definition.body().text(), definition.name().name(), context.cancellation()),
-                definition.body().text(),
-                routine,
-                literals,
-                context);
+        String code = definition.body().text();
+        Program program =
+                SyntaxCache.program(code, () -> parse(code, definition.name().name(), context.cancellation()));
+        return compile(program, code, routine, literals, context);
     }
 
     private static Program parse(String code, String name, Cancellation cancellation) {
