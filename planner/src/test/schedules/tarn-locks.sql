@@ -111,3 +111,15 @@ b: INSERT INTO c SELECT 1, i FROM p
 a: ALTER TABLE z ADD y int
 --> a: error 40P01
 --> b: 1
+
+-- A restart does not release an advisory lock either.
+a: CREATE TABLE p (i int PRIMARY KEY); CREATE TABLE c (i int); INSERT INTO p VALUES (1)
+--> a: 1
+b: BEGIN; SELECT 1 FROM pg_advisory_xact_lock(1)
+--> b: [[1]]
+a: BEGIN; LOCK p
+b: INSERT INTO c SELECT i FROM p
+--> b waits
+a: SELECT 1 FROM pg_advisory_xact_lock(1)
+--> a: error 40P01
+--> b: 1

@@ -1,9 +1,11 @@
 package org.tarndb.jdbc;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.tarndb.jdbc.Sql.column;
 import static org.tarndb.jdbc.Sql.run;
 
+import java.lang.ref.WeakReference;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
@@ -50,8 +52,8 @@ class PlanReuseTest {
         return column(connection, sql).get(0);
     }
 
-    /** The query counts its own planning, once for each database. */
-    private static long plannings(Connection connection) throws SQLException {
+    /** Returns the number of plan cache misses, including this query's own. */
+    private static long planCacheMisses(Connection connection) throws SQLException {
         String sql = "SELECT value FROM information_schema.tarn_metrics WHERE name LIKE '%plan.cache.misses'";
         return ((Number) value(connection, sql)).longValue();
     }
@@ -63,11 +65,11 @@ class PlanReuseTest {
             assertEquals(1, value(first, INSERT));
             assertEquals(2, value(first, INSERT));
             assertEquals(2L, value(first, COUNT));
-            long before = plannings(second);
+            long before = planCacheMisses(second);
             assertEquals(0L, value(second, COUNT));
             assertEquals(1, value(second, INSERT));
             assertEquals(1L, value(second, COUNT));
-            assertEquals(before, plannings(second));
+            assertEquals(before, planCacheMisses(second));
             assertEquals(2L, value(first, COUNT));
         }
     }
@@ -83,10 +85,10 @@ class PlanReuseTest {
         assertEquals(1, value(template, INSERT));
         assertEquals(1L, value(template, COUNT));
         run(template, reset);
-        long before = plannings(template);
+        long before = planCacheMisses(template);
         assertEquals(0L, value(template, COUNT));
         assertEquals(1, value(template, INSERT));
-        assertEquals(before, plannings(template));
+        assertEquals(before, planCacheMisses(template));
     }
 
     @Test
@@ -130,6 +132,29 @@ class PlanReuseTest {
                 }
                 assertEquals(changes ? changed : original, value(fork, sql));
             }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                INSERT,
+                COUNT,
+                "SELECT * FROM json_table('[1]', '$[*]' COLUMNS (a int PATH '$')) j",
+                "SELECT f() FROM generate_series(1, 2) n WHERE n NOT IN (SELECT id FROM t)"
+            })
+    void sharedPlanDoesNotRetainItsFork(String sql) throws SQLException {
+        WeakReference<?> session = runInClosedFork(sql);
+        for (int i = 0; i < 10 && !session.refersTo(null); i++) {
+            System.gc();
+        }
+        assertTrue(session.refersTo(null));
+    }
+
+    private WeakReference<?> runInClosedFork(String sql) throws SQLException {
+        try (Connection fork = fork()) {
+            value(fork, sql);
+            return new WeakReference<>(((TarnConnection) fork).session());
         }
     }
 

@@ -100,7 +100,7 @@ public abstract class SqlLexer extends Lexer {
                 continue;
             }
             int end = Keywords.endOfWord(text, offset);
-            // Otherwise, the word is the prefix of a literal, or continues with a character outside ASCII.
+            // The DFA handles a word that prefixes a literal or continues outside ASCII.
             if (end > offset && (end == text.length || (text[end] >= 0 && text[end] != '\'' && text[end] != '&'))) {
                 token = new KnownToken(this, Keywords.type(text, offset, end), end);
                 column += end - offset;
@@ -135,7 +135,7 @@ public abstract class SqlLexer extends Lexer {
         return token != null ? token : new KnownToken(this, Token.EOF, offset);
     }
 
-    /** Returns whether a token type is a bracket or a comma, with which no longer token starts. */
+    /** Returns whether a token type is a bracket or a comma, which never starts a longer token. */
     private static boolean isDelimiter(int type) {
         return type >= TarnLexer.LPAREN && type <= TarnLexer.COMMA;
     }

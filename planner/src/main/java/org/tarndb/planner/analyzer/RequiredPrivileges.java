@@ -134,7 +134,10 @@ public record RequiredPrivileges(
         return relations;
     }
 
-    /** Returns whether two catalogs have the same instance of each object that the plan names. */
+    /**
+     * Returns whether two catalogs have the same instance of each object that the plan names. A sequence that the plan
+     * reads as a relation must also have the same counter.
+     */
     public boolean hasSameObjects(Catalog first, Catalog second) {
         return Lists.allMatch(
                 requirements, required -> first.object(required.object.id()) == second.object(required.object.id()));

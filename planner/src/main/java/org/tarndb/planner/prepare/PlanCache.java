@@ -24,15 +24,15 @@ public final class PlanCache {
     private final LruCache<Key, ParsedStatement> statements;
 
     /** The cache that all forks of a template fall back on, or null. It holds only portable plans. */
-    private final @Nullable PlanCache shared;
+    private final @Nullable PlanCache forkCache;
 
     public PlanCache(int capacity) {
         this(capacity, null);
     }
 
-    /** Creates the cache of a fork, if {@code shared} is not null. */
-    public PlanCache(int capacity, @Nullable PlanCache shared) {
-        this.shared = shared;
+    /** @param forkCache the cache that the forks of a template share, or null unless the database is a fork */
+    public PlanCache(int capacity, @Nullable PlanCache forkCache) {
+        this.forkCache = forkCache;
         statements = new LruCache<>(
                 capacity,
                 key -> slots(
@@ -52,7 +52,7 @@ public final class PlanCache {
     public @Nullable ParsedStatement get(SearchPath path, String sql, List<@Nullable ColumnDef> parameterTypes) {
         Key key = new Key(path, sql, parameterTypes, null);
         ParsedStatement own = statements.get(key);
-        ParsedStatement other = own != null || shared == null ? null : shared.statements.get(key);
+        ParsedStatement other = own != null || forkCache == null ? null : forkCache.statements.get(key);
         return other == null ? own : add(other.copy());
     }
 
@@ -62,8 +62,8 @@ public final class PlanCache {
             return statement;
         }
         Key key = new Key(statement.path(), statement.sql(), statement.parameterTypes(), statement.variables());
-        if (shared != null) {
-            statement.shareWith(shared.add(statement.copy()));
+        if (forkCache != null) {
+            statement.shareWith(forkCache.add(statement.copy()));
         }
         return statements.add(key, statement);
     }

@@ -107,15 +107,8 @@ public record PlannedStatement(
         return planned;
     }
 
-    /**
-     * Returns this plan of a query or data statement that reads no system view, marked as portable unless it reads an
-     * earlier version or a table snapshot.
-     */
-    public PlannedStatement asPortable() {
-        return asOfNodes.isEmpty() && snapshotSources.isEmpty() && snapshotScans.isEmpty() ? portableIn(catalog) : this;
-    }
-
-    private PlannedStatement portableIn(Catalog other) {
+    /** Returns a copy that is marked as portable and bound to a catalog. */
+    public PlannedStatement asPortableIn(Catalog other) {
         return new PlannedStatement(
                 other,
                 plan,
@@ -140,7 +133,7 @@ public record PlannedStatement(
                         && isPortable
                         && privileges.hasSameObjects(catalog, other)
                         && catalog.hasSameDefinitions(other)
-                ? portableIn(other)
+                ? asPortableIn(other)
                 : this;
         return planned.isValidFor(view, context) ? planned : null;
     }

@@ -60,8 +60,8 @@ public final class SqlEngine implements AutoCloseable {
 
     private final PlanCache cache;
 
-    /** The plans that this database's forks share with each other. A fork passes on those of its own template. */
-    private final PlanCache forkPlans;
+    /** The cache that this database's forks share. A fork of a fork uses the same cache. */
+    private final PlanCache forkCache;
 
     private final GenericPlans genericPlans = new GenericPlans();
     private final StatementTimer timer;
@@ -82,9 +82,9 @@ public final class SqlEngine implements AutoCloseable {
         this(database, shutdown, PlanningPath.SIMPLE_FIRST);
     }
 
-    /** Creates the SQL layer of a database that is a fork, if {@code template} is not null. */
+    /** @param template the engine of the database from which this one was forked, or null */
     SqlEngine(Database database, Runnable shutdown, @Nullable SqlEngine template) {
-        this(database, null, shutdown, PlanningPath.SIMPLE_FIRST, template == null ? null : template.forkPlans);
+        this(database, null, shutdown, PlanningPath.SIMPLE_FIRST, template == null ? null : template.forkCache);
     }
 
     SqlEngine(Database database, Runnable shutdown, PlanningPath path) {
@@ -101,10 +101,10 @@ public final class SqlEngine implements AutoCloseable {
             @Nullable DatabaseServer shared,
             Runnable shutdown,
             PlanningPath path,
-            @Nullable PlanCache inherited) {
+            @Nullable PlanCache templateForkCache) {
         this.database = database;
-        this.cache = new PlanCache(PLAN_CACHE_CAPACITY, inherited);
-        this.forkPlans = inherited == null ? new PlanCache(PLAN_CACHE_CAPACITY) : inherited;
+        this.cache = new PlanCache(PLAN_CACHE_CAPACITY, templateForkCache);
+        this.forkCache = templateForkCache == null ? new PlanCache(PLAN_CACHE_CAPACITY) : templateForkCache;
         this.isMain = shared == null;
         this.shared = shared == null ? new DatabaseServer(this, database, shutdown) : shared;
         this.planners = new QueryPlanners(database, path == PlanningPath.SIMPLE_FIRST);
@@ -336,18 +336,23 @@ public final class SqlEngine implements AutoCloseable {
                     required,
                     guards.neededBy(plan.operators()),
                     variants);
-            Statement statement = parsed.statement();
-            boolean isData = statement instanceof Query
-                    || statement instanceof DmlStatement
-                    || statement instanceof WithStatement;
-            return isData && !privileges.readsSystemView() && !parsed.literals().found()
-                    ? planned.asPortable()
-                    : planned;
+            return isPortable(parsed, privileges, planned) ? planned.asPortableIn(view.catalog()) : planned;
         } catch (StackOverflowError e) {
             // The nesting limits assume a thread stack of the default size. Planning changes no shared state.
             throw new TarnException(ErrorCode.STATEMENT_TOO_COMPLEX, "statement is too complex")
                     .withDetail("The stack depth limit was exceeded.");
         }
+    }
+
+    /** Returns whether a plan depends only on definitions, and not on its database or the time of planning. */
+    private static boolean isPortable(ParsedStatement parsed, PrivilegeCollector privileges, PlannedStatement planned) {
+        Statement statement = parsed.statement();
+        return (statement instanceof Query || statement instanceof DmlStatement || statement instanceof WithStatement)
+                && !privileges.readsSystemView()
+                && !parsed.literals().found()
+                && planned.asOfNodes().isEmpty()
+                && planned.snapshotSources().isEmpty()
+                && planned.snapshotScans().isEmpty();
     }
 
     /** Returns the number of open sessions. */

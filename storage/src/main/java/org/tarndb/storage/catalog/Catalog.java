@@ -190,14 +190,15 @@ public final class Catalog implements NameSource {
 
     /**
      * Returns true only if two catalogs differ in no more than the counters of sequences, publications and the IDs that
-     * have been used. Every other object is then the same instance in both.
+     * have been used. Every other object is then the same instance in both. Returns false for two different catalogs if
+     * a table has a shadow.
      */
     public boolean hasSameDefinitions(Catalog other) {
         Object own = definitions;
         if (own != other.definitions && !compareDefinitions(other)) {
             return false;
         }
-        other.definitions = own;
+        other.definitions = own; // The next comparison then takes constant time.
         return true;
     }
 

@@ -48,7 +48,11 @@ public final class Utf8 {
         }
     }
 
-    /** Returns the longest prefix of whole characters whose encoding has at most {@code maxBytes} bytes. */
+    /**
+     * Returns the longest prefix of whole characters whose encoding has at most {@code maxBytes} bytes.
+     *
+     * @throws TarnException INVALID_PARAMETER_VALUE if the text contains an unpaired surrogate
+     */
     public static String truncate(String text, int maxBytes) {
         byte[] bytes = encode(text);
         if (bytes.length <= maxBytes) {

@@ -71,10 +71,7 @@ public abstract class LockOwner {
      */
     final int deadlockRank() {
         LockOwner reader = group.migrationReader;
-        if (reader != null) {
-            return reader == this ? 1 : 2;
-        }
-        return 0;
+        return reader == null ? 0 : reader == this ? 1 : 2;
     }
 
     /**
@@ -92,7 +89,8 @@ public abstract class LockOwner {
 
     /** Returns whether a request would no longer wait for this owner if its waiting statement restarted. */
     final boolean restartUnblocks(LockRequest request) {
-        if (!isRestartable()) {
+        // Another member of the group holds the advisory locks.
+        if (!isRestartable() || request.entry().key().kind() == LockKey.Kind.ADVISORY) {
             return false;
         }
         Grant grant = newest;

@@ -20,13 +20,16 @@ import org.jspecify.annotations.Nullable;
  * every cycle is found by the wait that closes it.
  *
  * <p>The victim is the owner that closes the cycle. If others have a lower {@linkplain LockOwner#deadlockRank
- * rank}, the victim is the last of those with the lowest. A wait that backs off ranks lowest, and next a
+ * rank}, the victim is the last of those with the lowest. A wait that backs off ranks lowest, followed by a
  * statement whose restart breaks the cycle.
  *
  * <p>The latch order is this object, then a stripe.
  */
 @ThreadSafe
 final class WaitGraph {
+    private static final int BACK_OFF_RANK = -2;
+    private static final int RESTART_RANK = -1;
+
     @GuardedBy("this")
     private final Map<LockOwner, Wait> waits = new HashMap<>();
 
@@ -43,7 +46,7 @@ final class WaitGraph {
         LockOwner owner = wait.request().owner();
         LockRequest blocked =
                 cycle.get(Math.floorMod(position - 1, cycle.size())).request();
-        return wait.backsOff() ? -2 : owner.restartUnblocks(blocked) ? -1 : owner.deadlockRank();
+        return wait.backsOff() ? BACK_OFF_RANK : owner.restartUnblocks(blocked) ? RESTART_RANK : owner.deadlockRank();
     }
 
     /**

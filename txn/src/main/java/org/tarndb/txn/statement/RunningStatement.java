@@ -363,8 +363,8 @@ public final class RunningStatement {
     /** Creates the error for a statement that cannot restart after another transaction has changed a whole table. */
     public static TarnException concurrentBulkChange() {
         return new TarnException(ErrorCode.SERIALIZATION_FAILURE, "could not serialize access due to concurrent update")
-                .withDetail(
-                        "Another transaction has locked a whole table, and has altered it, deleted rows or changed primary keys.");
+                .withDetail("Another transaction has locked a whole table, and has altered it, deleted rows or changed "
+                        + "primary keys.");
     }
 
     /** Returns a restart, or else the error if the statement is a cursor or a restart would repeat a side effect. */

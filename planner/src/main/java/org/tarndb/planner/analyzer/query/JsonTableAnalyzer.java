@@ -48,11 +48,12 @@ final class JsonTableAnalyzer {
         List<Expr> arguments = List.of(json.document(node.document()), json.variables(node.passing()));
         scanned.add(new ResolvedCall.Column("variables", arguments.get(1).type()));
         JsonTableRows.Level root = level(node.rows());
+        boolean failsOnError = node.failsOnError(); // The plan must not retain this analyzer.
         ResolvedCall call = ResolvedCall.ofRows(
                 "json_table",
                 arguments.stream().map(Expr::type).toList(),
                 scanned,
-                a -> new JsonTableRows(root, node.failsOnError(), a));
+                a -> new JsonTableRows(root, failsOnError, a));
         return new AnalyzedQuery(
                 TableFunctionAnalyzer.scan(
                         environment.compilation().cluster(),
