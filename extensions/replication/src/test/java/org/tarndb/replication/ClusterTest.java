@@ -213,7 +213,11 @@ class ClusterTest {
 
         cluster.stop(leader);
         String next = cluster.leader();
-        cluster.run(next, "ALTER JOB t SET (max_rows_per_second = DEFAULT)");
+        try {
+            cluster.run(next, "ALTER JOB t SET (max_rows_per_second = DEFAULT)");
+        } catch (SQLException e) {
+            throw new AssertionError(cluster.run(next, "SELECT j::text FROM information_schema.tarn_jobs j"), e);
+        }
         cluster.run(next, "ALTER JOB t WAIT");
         cluster.start(leader, "abc", PATIENT);
         for (String node : List.of("a", "b", "c")) {
