@@ -159,6 +159,33 @@ class PlanReuseTest {
     }
 
     @Test
+    void literalIsReadInTheTimeZoneOfEachFork() throws SQLException {
+        String sql = "SELECT extract(epoch FROM '1970-01-01 00:00'::timestamptz)::int";
+        for (int hours = 0; hours < 3; hours++) {
+            try (Connection fork = fork()) {
+                run(fork, "SET TIME ZONE " + hours);
+                assertEquals(-3600 * hours, value(fork, sql));
+            }
+        }
+    }
+
+    @Test
+    void planIsSharedWithAForkOfAForkThatHasOtherOptions() throws SQLException {
+        String address = "jdbc:tarn:mem:" + name + "-fork;keep_open=false;template=" + name;
+        try (Connection first = DriverManager.getConnection(address)) {
+            assertEquals(1, value(first, INSERT));
+            try (Connection second = DriverManager.getConnection(
+                    "jdbc:tarn:mem:;default_engine=lsm;memory_limit=32MB;template=" + name + "-fork")) {
+                long before = planCacheMisses(second);
+                assertEquals(2, value(second, INSERT));
+                assertEquals(before, planCacheMisses(second));
+                assertEquals(2L, value(second, COUNT));
+            }
+            assertEquals(1L, value(first, COUNT));
+        }
+    }
+
+    @Test
     void routineBodyIsBoundInEachFork() throws SQLException {
         run(template, """
                 CREATE FUNCTION g() RETURNS text LANGUAGE plpgsql AS
