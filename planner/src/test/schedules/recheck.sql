@@ -756,3 +756,146 @@ a: COMMIT
 --> b: 3
 a: SELECT * FROM t ORDER BY id
 --> a: [[1, b], [2, b], [3, new]]
+
+-- An upsert skips a source row whose volatile condition has become false.
+a: CREATE TABLE t (id int, s text); INSERT INTO t VALUES (1), (2); CREATE TABLE u (id int PRIMARY KEY); INSERT INTO u VALUES (1), (2), (3)
+--> a: 3
+a: CREATE FUNCTION is_free(i int) RETURNS bool LANGUAGE sql AS 'SELECT NOT EXISTS (SELECT FROM t WHERE id = i AND s = ''a'')'
+a: BEGIN; UPDATE t SET s = 'a' WHERE id = 1
+--> a: 1
+b: MERGE INTO t USING (SELECT id FROM u WHERE is_free(id)) f ON t.id = f.id WHEN MATCHED THEN UPDATE SET s = 'b' WHEN NOT MATCHED THEN INSERT VALUES (f.id, 'new')
+--> b waits
+a: COMMIT
+--> b: 2
+a: SELECT * FROM t ORDER BY id, s
+--> a: [[1, a], [2, b], [3, new]]
+
+-- It does so for a view as well.
+a: CREATE TABLE t (id int, s text); INSERT INTO t VALUES (1), (2); CREATE TABLE u (id int PRIMARY KEY); INSERT INTO u VALUES (1), (2), (3)
+--> a: 3
+a: CREATE FUNCTION is_free(i int) RETURNS bool LANGUAGE sql AS 'SELECT NOT EXISTS (SELECT FROM t WHERE id = i AND s = ''a'')'; CREATE VIEW free AS SELECT id FROM u WHERE is_free(id)
+a: BEGIN; UPDATE t SET s = 'a' WHERE id = 1
+--> a: 1
+b: MERGE INTO t USING free f ON t.id = f.id WHEN MATCHED THEN UPDATE SET s = 'b' WHEN NOT MATCHED THEN INSERT VALUES (f.id, 'new')
+--> b waits
+a: COMMIT
+--> b: 2
+a: SELECT * FROM t ORDER BY id, s
+--> a: [[1, a], [2, b], [3, new]]
+
+-- It does so even if the target row no longer matches.
+a: CREATE TABLE t (id int, s text); INSERT INTO t VALUES (1), (2); CREATE TABLE u (id int PRIMARY KEY); INSERT INTO u VALUES (1), (2), (3)
+--> a: 3
+a: CREATE FUNCTION is_free(i int) RETURNS bool LANGUAGE sql AS 'SELECT NOT EXISTS (SELECT FROM t WHERE id = i AND s = ''a'')'
+a: BEGIN; UPDATE t SET s = 'a' WHERE id = 1
+--> a: 1
+b: MERGE INTO t USING (SELECT id FROM u WHERE is_free(id)) f ON t.id = f.id AND t.s IS NULL WHEN MATCHED THEN UPDATE SET s = 'b' WHEN NOT MATCHED THEN INSERT VALUES (f.id, 'new')
+--> b waits
+a: COMMIT
+--> b: 2
+a: SELECT * FROM t ORDER BY id, s
+--> a: [[1, a], [2, b], [3, new]]
+
+-- An upsert inserts a source row that passes its volatile condition again and no longer matches.
+a: CREATE TABLE t (id int, s text); INSERT INTO t VALUES (1), (2); CREATE TABLE u (id int PRIMARY KEY); INSERT INTO u VALUES (1), (2), (3)
+--> a: 3
+a: CREATE FUNCTION is_free(i int) RETURNS bool LANGUAGE sql AS 'SELECT NOT EXISTS (SELECT FROM t WHERE id = i AND s = ''a'')'
+a: BEGIN; UPDATE t SET id = 9 WHERE id = 1
+--> a: 1
+b: MERGE INTO t USING (SELECT id FROM u WHERE is_free(id)) f ON t.id = f.id WHEN MATCHED THEN UPDATE SET s = 'b' WHEN NOT MATCHED THEN INSERT VALUES (f.id, 'new')
+--> b waits
+a: COMMIT
+--> b: 3
+a: SELECT * FROM t ORDER BY id, s
+--> a: [[1, new], [2, b], [3, new], [9, null]]
+
+-- It updates one that still matches.
+a: CREATE TABLE t (id int, s text); INSERT INTO t VALUES (1), (2); CREATE TABLE u (id int PRIMARY KEY); INSERT INTO u VALUES (1), (2), (3)
+--> a: 3
+a: CREATE FUNCTION is_free(i int) RETURNS bool LANGUAGE sql AS 'SELECT NOT EXISTS (SELECT FROM t WHERE id = i AND s = ''a'')'
+a: BEGIN; UPDATE t SET s = 'other' WHERE id = 1
+--> a: 1
+b: MERGE INTO t USING (SELECT id FROM u WHERE is_free(id)) f ON t.id = f.id WHEN MATCHED THEN UPDATE SET s = 'b' WHEN NOT MATCHED THEN INSERT VALUES (f.id, 'new')
+--> b waits
+a: COMMIT
+--> b: 3
+a: SELECT * FROM t ORDER BY id, s
+--> a: [[1, b], [2, b], [3, new]]
+
+-- It inserts one whose target row has been deleted.
+a: CREATE TABLE t (id int, s text); INSERT INTO t VALUES (1), (2); CREATE TABLE u (id int PRIMARY KEY); INSERT INTO u VALUES (1), (2), (3)
+--> a: 3
+a: CREATE FUNCTION is_free(i int) RETURNS bool LANGUAGE sql AS 'SELECT NOT EXISTS (SELECT FROM t WHERE id = i AND s = ''a'')'
+a: BEGIN; DELETE FROM t WHERE id = 1; INSERT INTO t VALUES (1, 'a')
+--> a: 1
+b: MERGE INTO t USING (SELECT id FROM u WHERE is_free(id)) f ON t.id = f.id WHEN MATCHED THEN UPDATE SET s = 'b' WHEN NOT MATCHED THEN INSERT VALUES (f.id, 'new')
+--> b waits
+a: COMMIT
+--> b: 3
+a: SELECT * FROM t ORDER BY id, s
+--> a: [[1, a], [1, new], [2, b], [3, new]]
+
+-- A volatile condition of the join makes the rows unmatched instead.
+a: CREATE TABLE t (id int, s text); INSERT INTO t VALUES (1), (2); CREATE TABLE u (id int PRIMARY KEY); INSERT INTO u VALUES (1), (2), (3)
+--> a: 3
+a: CREATE FUNCTION is_free(i int) RETURNS bool LANGUAGE sql AS 'SELECT NOT EXISTS (SELECT FROM t WHERE id = i AND s = ''a'')'
+a: BEGIN; UPDATE t SET s = 'a' WHERE id = 1
+--> a: 1
+b: MERGE INTO t USING u f ON t.id = f.id AND is_free(f.id) WHEN MATCHED THEN UPDATE SET s = 'b' WHEN NOT MATCHED THEN INSERT VALUES (f.id, 'new')
+--> b waits
+a: COMMIT
+--> b: 3
+a: SELECT * FROM t ORDER BY id, s
+--> a: [[1, a], [1, new], [2, b], [3, new]]
+
+-- An upsert rechecks a volatile condition of a join in its source.
+a: CREATE TABLE t (id int, s text); INSERT INTO t VALUES (1), (2); CREATE TABLE u (id int PRIMARY KEY); INSERT INTO u VALUES (1), (2), (3)
+--> a: 3
+a: CREATE FUNCTION is_free(i int) RETURNS bool LANGUAGE sql AS 'SELECT NOT EXISTS (SELECT FROM t WHERE id = i AND s = ''a'')'
+a: BEGIN; UPDATE t SET s = 'a' WHERE id = 1
+--> a: 1
+b: MERGE INTO t USING u f JOIN u g ON g.id = f.id AND is_free(g.id) ON t.id = f.id WHEN MATCHED THEN UPDATE SET s = 'b' WHEN NOT MATCHED THEN INSERT VALUES (f.id, 'new')
+--> b waits
+a: COMMIT
+--> b: 2
+a: SELECT * FROM t ORDER BY id, s
+--> a: [[1, a], [2, b], [3, new]]
+
+-- An upsert into a view inserts a source row whose target row has left the view.
+a: CREATE TABLE t (id int, s text); INSERT INTO t VALUES (1), (2); CREATE TABLE u (id int PRIMARY KEY); INSERT INTO u VALUES (1), (2), (3)
+--> a: 3
+a: CREATE FUNCTION is_free(i int) RETURNS bool LANGUAGE sql AS 'SELECT NOT EXISTS (SELECT FROM t WHERE id = i AND s = ''a'')'; CREATE VIEW v AS SELECT * FROM t WHERE s IS NULL
+a: BEGIN; UPDATE t SET s = 'a' WHERE id = 1
+--> a: 1
+b: MERGE INTO v USING u f ON v.id = f.id WHEN MATCHED THEN UPDATE SET s = 'b' WHEN NOT MATCHED THEN INSERT VALUES (f.id, 'new')
+--> b waits
+a: COMMIT
+--> b: 3
+a: SELECT * FROM t ORDER BY id, s
+--> a: [[1, a], [1, new], [2, b], [3, new]]
+
+-- A volatile condition of the source does not make a target row unmatched.
+a: CREATE TABLE t (id int, s text); INSERT INTO t VALUES (1), (2); CREATE TABLE u (id int PRIMARY KEY); INSERT INTO u VALUES (1), (2), (3)
+--> a: 3
+a: CREATE FUNCTION is_free(i int) RETURNS bool LANGUAGE sql AS 'SELECT NOT EXISTS (SELECT FROM t WHERE id = i AND s = ''a'')'
+a: BEGIN; UPDATE t SET s = 'a' WHERE id = 1
+--> a: 1
+b: MERGE INTO t USING (SELECT id FROM u WHERE is_free(id)) f ON t.id = f.id WHEN MATCHED THEN UPDATE SET s = 'b' WHEN NOT MATCHED BY SOURCE THEN DELETE
+--> b waits
+a: COMMIT
+--> b: 2
+a: SELECT * FROM t ORDER BY id, s
+--> a: [[1, b], [2, b]]
+
+-- Neither does one of a join in the source.
+a: CREATE TABLE t (id int, s text); INSERT INTO t VALUES (1), (2); CREATE TABLE u (id int PRIMARY KEY); INSERT INTO u VALUES (1), (2), (3)
+--> a: 3
+a: CREATE FUNCTION is_free(i int) RETURNS bool LANGUAGE sql AS 'SELECT NOT EXISTS (SELECT FROM t WHERE id = i AND s = ''a'')'
+a: BEGIN; UPDATE t SET s = 'a' WHERE id = 1
+--> a: 1
+b: MERGE INTO t USING u f JOIN u g ON g.id = f.id AND is_free(g.id) ON t.id = f.id WHEN MATCHED THEN UPDATE SET s = 'b' WHEN NOT MATCHED THEN INSERT VALUES (f.id, 'new') WHEN NOT MATCHED BY SOURCE THEN DELETE
+--> b waits
+a: COMMIT
+--> b: 3
+a: SELECT * FROM t ORDER BY id, s
+--> a: [[1, b], [2, b], [3, new]]

@@ -217,17 +217,20 @@ public final class JoinTree {
      * @param nullExtends whether an outer join keeps a row that no longer matches
      */
     public Recheck recheck(int width, List<Recheck.LockedTable> tables, Projection outputs, boolean nullExtends) {
-        // A side has a row if it contains a locked table, or is the source of MERGE, which spans all other columns.
-        Predicate<Side> isPresent = side -> Lists.anyMatch(
-                tables,
-                table -> side.contains(table.firstColumn())
-                        || (!nullExtends
-                                && side.end - side.start == width - (table.endColumn() - table.firstColumn())));
         List<Recheck.Condition> tests = new ArrayList<>();
         for (Condition condition : conditions) {
-            Side side = nullExtends && !condition.nullable.isEmpty() ? condition.nullable.get(0) : new Side(0, 0);
+            // A side has a row if it contains a locked table, or is the source of MERGE, which spans all other columns.
+            // Like PostgreSQL, a MERGE that keeps unmatched target rows rechecks its join but not its source.
+            boolean mayBeMerge = !nullExtends && tests.size() == conditions.size() - 1;
+            Predicate<Side> isPresent = side -> Lists.anyMatch(
+                    tables,
+                    table -> side.contains(table.firstColumn())
+                            || (mayBeMerge
+                                    && side.end - side.start == width - (table.endColumn() - table.firstColumn())));
+            boolean outer = !condition.nullable.isEmpty();
+            Side side = nullExtends && outer ? condition.nullable.get(0) : new Side(0, 0);
             boolean passed = Lists.allMatch(condition.nullable, isPresent);
-            tests.add(new Recheck.Condition(expand(condition.test), side.start, side.end, passed));
+            tests.add(new Recheck.Condition(expand(condition.test), side.start, side.end, outer, passed));
         }
         return new Recheck(width, tables, tests, Lists.map(outputs.expressions(), this::expand), outputs::add);
     }

@@ -115,14 +115,7 @@ public final class QueryCompilation implements QueryPlanner {
 
     @Override
     public Plan planSource(Select select, SourceColumns columns) {
-        // Only MERGE puts a join first. It runs its NOT MATCHED actions if a recheck fails, so a condition of its
-        // source
-        // must then not be rechecked.
-        boolean keepsUnmatched = select.from().get(0) instanceof org.tarndb.parser.ast.query.Join join
-                && join.type() != org.tarndb.parser.ast.query.Join.Type.INNER;
-        FromItem from = new FromAnalyzer(
-                        environment, keepsUnmatched ? LockClauses.none() : LockClauses.forModification())
-                .analyze(select.from());
+        FromItem from = new FromAnalyzer(environment, LockClauses.forModification()).analyze(select.from());
         RelNode rows = select.where() == null
                 ? from.rel()
                 : subqueries.filter(

@@ -27,6 +27,9 @@ import org.tarndb.txn.RowWriter;
  * subqueries keep their read snapshot. Expressions refer to the row of the FROM clause. Thread-safe.
  */
 public final class Recheck {
+    /** The result for a pair of rows that the outer join of MERGE no longer matches. */
+    static final @Nullable Object[] UNMATCHED = {};
+
     /**
      * A table whose rows are locked.
      *
@@ -45,11 +48,12 @@ public final class Recheck {
      * A condition of WHERE or a join. If it fails, an outer join sets the FROM columns in a range to NULL.
      *
      * @param nullEnd the exclusive end of that range, or 0 if the row is rejected instead
+     * @param outer whether the condition belongs to an outer join, or to a side that it can extend with NULLs
      * @param passed whether the original row is known to have passed the test, which an outer join does not require
      */
-    public record Condition(Expr test, int nullStart, int nullEnd, boolean passed) {
+    public record Condition(Expr test, int nullStart, int nullEnd, boolean outer, boolean passed) {
         private Condition withTest(Expr other) {
-            return new Condition(other, nullStart, nullEnd, passed);
+            return new Condition(other, nullStart, nullEnd, outer, passed);
         }
 
         /** Returns whether the test must run again. A volatile function may query the changed row. */
@@ -139,7 +143,8 @@ public final class Recheck {
     }
 
     /**
-     * Returns the output row for the newer table rows, or null if they no longer satisfy the conditions.
+     * Returns the output row for the newer table rows. If they no longer satisfy the conditions, returns null or
+     * {@link #UNMATCHED}.
      *
      * @param original the row that the plan produced
      * @param newer a copy of that row with the newer encoded keys and rows
@@ -154,7 +159,7 @@ public final class Recheck {
             if (condition.mayChange(i -> i < width && !Literal.isSameValue(before[i], after[i]))
                     && !compile(condition.test).test(i -> i < width ? after[i] : before[i - width], context)) {
                 if (condition.nullEnd == 0) {
-                    return null;
+                    return condition.outer ? UNMATCHED : null;
                 }
                 Arrays.fill(after, condition.nullStart, condition.nullEnd, null);
             }

@@ -478,10 +478,11 @@ public final class TableWriter {
             @Nullable
             Object[] matched =
                     hasSource ? Objects.requireNonNull(plan.recheck()).apply(original, newer, rows, context) : null;
-            if (matched != null) {
+            if (matched != null && matched != Recheck.UNMATCHED) {
                 process(matched, plan.actions());
                 return;
             }
+            hasSource = matched != null; // A volatile condition may have rejected the source row itself.
             if (merge) { // NOT MATCHED BY SOURCE
                 newer[HAS_SOURCE] = false;
                 process(newer, plan.actions());
