@@ -205,8 +205,26 @@ class AccessPathsTest {
     @Test
     void multipliesSampledSelectivities() {
         client.run("CREATE TABLE part AS SELECT n % 25 AS brand, n % 41 AS size FROM generate_series(1, 2050) n");
-        String plan = client.text("EXPLAIN SELECT FROM part WHERE brand = 1 AND size = 1");
-        assertTrue(plan.endsWith("rows=2]]"), plan);
+        assertEstimate(2, "SELECT FROM part WHERE brand = 1 AND size = 1");
+    }
+
+    @Test
+    void samplesColumnAgainAfterChange() {
+        client.run("CREATE TABLE tag AS SELECT n AS id, n % 20 AS kind FROM generate_series(1, 2000) n");
+        assertEstimate(100, "SELECT FROM tag a WHERE kind = 1");
+        assertEstimate(100, "SELECT FROM tag b WHERE kind = 1");
+        client.run("BEGIN");
+        client.run("UPDATE tag SET kind = id % 25");
+        assertEstimate(80, "SELECT FROM tag c WHERE kind = 1");
+        client.run("ROLLBACK");
+        assertEstimate(100, "SELECT FROM tag d WHERE kind = 1");
+        client.run("UPDATE tag SET kind = id % 16");
+        assertEstimate(125, "SELECT FROM tag e WHERE kind = 1");
+    }
+
+    private void assertEstimate(int rows, String sql) {
+        String plan = client.text("EXPLAIN " + sql);
+        assertTrue(plan.endsWith("rows=" + rows + "]]"), plan);
     }
 
     private PlannedStatement planFor(String sql, Object value) {

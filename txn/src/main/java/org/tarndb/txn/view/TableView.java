@@ -57,6 +57,14 @@ public interface TableView {
     /** Returns the exact row count. Costs one lookup for each row that the transaction has changed. */
     long count();
 
+    /**
+     * Returns an object that two views share only if they have the same rows, or null if there is none. It lets the
+     * planner reuse a sample. Records no read.
+     */
+    default @Nullable Object contentId() {
+        return null;
+    }
+
     /** Estimates the row count for planning, in bounded time and without recording a read. */
     default long estimate() {
         return count();

@@ -130,6 +130,11 @@ final class VersionTableView implements TableView {
     }
 
     @Override
+    public @Nullable Object contentId() {
+        return writes.isEmpty() ? version.rows() : null;
+    }
+
+    @Override
     public long estimate() {
         return Math.max(0, count());
     }

@@ -1,5 +1,6 @@
 package org.tarndb.planner.optimizer.statistics;
 
+import java.lang.ref.WeakReference;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -102,7 +103,10 @@ public final class TableStatistics {
     private record PrefixKey(long tableId, long indexId, int parts) {}
 
     /** An estimate, and two counts that reveal whether it is still current: the table's and its largest group's. */
-    private record Sample(double rowsPerValue, double tableRows, KeyRange group, double groupRows) {}
+    private record Sample(
+            double rowsPerValue, double tableRows, KeyRange group, double groupRows, WeakReference<?> content) {}
+
+    private record DistinctValues(double count, WeakReference<?> content) {}
 
     /**
      * Creates statistics for a read snapshot.
@@ -456,11 +460,32 @@ public final class TableStatistics {
         }
         Double estimate = sampledValues.get(Map.entry(table, column));
         if (estimate == null) {
-            estimate =
-                    unlessCorrupted(() -> Math.max(1, sampleColumn(view(table), table, column, false).distinctValues));
+            estimate = unlessCorrupted(() -> currentDistinctValues(table, column));
             sampledValues.put(Map.entry(table, column), estimate);
         }
         return OptionalDouble.of(estimate);
+    }
+
+    /** Returns the estimate of an earlier statement if no row has changed since. */
+    private double currentDistinctValues(TableDef table, int column) {
+        Map<Integer, DistinctValues> samples = table.derive(DistinctValues.class, same -> new ConcurrentHashMap<>());
+        DistinctValues sample = samples.get(column);
+        if (sample == null || !hasContent(table, sample.content)) {
+            double count = sampleColumn(view(table), table, column, false).distinctValues;
+            sample = new DistinctValues(Math.max(1, count), content(table));
+            samples.put(column, sample);
+        }
+        return sample.count;
+    }
+
+    /** Identifies the current rows of a table without retaining them. */
+    private WeakReference<?> content(TableDef table) {
+        return new WeakReference<>(view(table).contentId());
+    }
+
+    private boolean hasContent(TableDef table, WeakReference<?> content) {
+        Object current = view(table).contentId();
+        return current != null && current == content.get();
     }
 
     /** Extends an estimate for the largest partition. The others are assumed to repeat its values only if it does. */
@@ -587,13 +612,16 @@ public final class TableStatistics {
     private Sample currentSample(TableDef table, @Nullable IndexDef index, PrefixKey key) {
         Map<PrefixKey, Sample> samples = table.derive(Sample.class, same -> new ConcurrentHashMap<>());
         Sample sample = samples.get(key);
-        if (sample == null
-                || Math.abs(rows(table) - sample.tableRows) > MAX_DRIFT * sample.tableRows
-                || Math.abs(rows(table, index, sample.group) - sample.groupRows) > MAX_DRIFT * sample.groupRows) {
+        if (sample == null || (!hasContent(table, sample.content) && hasDrifted(table, index, sample))) {
             sample = sample(table, index, key.parts);
             samples.put(key, sample);
         }
         return sample;
+    }
+
+    private boolean hasDrifted(TableDef table, @Nullable IndexDef index, Sample sample) {
+        return Math.abs(rows(table) - sample.tableRows) > MAX_DRIFT * sample.tableRows
+                || Math.abs(rows(table, index, sample.group) - sample.groupRows) > MAX_DRIFT * sample.groupRows;
     }
 
     /** Samples group sizes across the key range. The harmonic mean corrects for large groups being hit more often. */
@@ -602,7 +630,7 @@ public final class TableStatistics {
         double entries = entries(table, index);
         if (entries < FEW_GROUPS) {
             double average = entries / Math.max(1, countGroups(table, index, codec, parts));
-            return new Sample(Math.max(1, average), rows(table), KeyRange.all(), entries);
+            return new Sample(Math.max(1, average), rows(table), KeyRange.all(), entries, content(table));
         }
         byte[] first = firstKey(table, index, KeyRange.all(), false);
         byte[] last = firstKey(table, index, KeyRange.all(), true);
@@ -623,7 +651,7 @@ public final class TableStatistics {
         }
         int groups = largestRows * FEW_GROUPS < entries ? FEW_GROUPS : countGroups(table, index, codec, parts);
         double average = samples == 0 ? 1 : groups < FEW_GROUPS ? entries / groups : samples / inverses;
-        return new Sample(Math.max(1, average), rows(table), largest, largestRows);
+        return new Sample(Math.max(1, average), rows(table), largest, largestRows, content(table));
     }
 
     /** Counts the values of the leading key parts, up to {@link #FEW_GROUPS}. */
