@@ -53,6 +53,10 @@ class PlanningBudgetTest {
         assertBudget(178_000, 1, alias -> chain(9, "JOIN", 2, alias));
         assertBudget(782_000, 1, alias -> chain(25, "LEFT JOIN", COLUMNS.size(), alias));
         assertBudget(169_000, 1, alias -> chain(9, "LEFT JOIN", 2, alias).replace("t0.id = ?", "t0.parent = ?"));
+        assertBudget(
+                224_000,
+                10,
+                alias -> chain(9, "JOIN", 2, alias).replace("t0.id = ?", "t0.id > ? ORDER BY t0.id LIMIT 10"));
     }
 
     @Test

@@ -150,23 +150,34 @@ final class JoinPlanner {
         if (offerSingleLookup(request, false, kind) || (swapped != null && offerSingleLookup(request, true, swapped))) {
             return request.result();
         }
+        boolean canLookUp = supportsCorrelation(kind) || (kind == JoinKind.NULL_AWARE_ANTI && !hasRowKey(request));
+        // The cost of a few lookups excludes the alternatives that read a whole table.
+        boolean looksUpFirst = canLookUp
+                && !request.condition.keys().isEmpty()
+                && Rels.isSingleTable(join.getRight())
+                && rowsRead(request, false) * Cost.REOPEN < minHashCost(request, false);
+        if (looksUpFirst) {
+            request.offer(lookup(request, false, kind, Double.POSITIVE_INFINITY), false);
+        }
         if (request.condition.keys().isEmpty()) {
             request.offer(nestedLoop(request), false);
         } else {
             // PostgreSQL searches an index of the catalog, and some tools rely on the order that this preserves.
             boolean buildsRight = kind == JoinKind.INNER && Rels.isSmallCatalog(join.getRight());
             boolean buildsLeft = swapped == JoinKind.INNER && !buildsRight && Rels.isSmallCatalog(join.getLeft());
-            if (!buildsLeft) {
+            if (!buildsLeft && (!looksUpFirst || minHashCost(request, false) < request.bound)) {
                 request.offer(hash(request, false, kind), false);
             }
-            if (swapped != null && !buildsRight) {
+            if (swapped != null && !buildsRight && (!looksUpFirst || minHashCost(request, true) < request.bound)) {
                 request.offer(hash(request, true, swapped), true);
             }
         }
-        if (supportsCorrelation(kind) || (kind == JoinKind.NULL_AWARE_ANTI && !hasRowKey(request))) {
+        if (canLookUp && !looksUpFirst) {
             request.offer(lookup(request, false, kind, Double.POSITIVE_INFINITY), false);
         }
-        if (swapped != null && supportsCorrelation(swapped)) {
+        if (swapped != null
+                && supportsCorrelation(swapped)
+                && (!looksUpFirst || rowsRead(request, true) * Cost.REOPEN < request.bound)) {
             request.offer(lookup(request, true, swapped, Double.POSITIVE_INFINITY), true);
         }
         if (kind == JoinKind.SEMI
@@ -308,6 +319,21 @@ final class JoinPlanner {
 
     private static boolean supportsCorrelation(JoinKind kind) {
         return kind == JoinKind.INNER || kind == JoinKind.LEFT || kind == JoinKind.SEMI || kind == JoinKind.ANTI;
+    }
+
+    /** Returns the cost of a hash join if each row of the build input needs only one row of each of its tables. */
+    private double minHashCost(Request request, boolean swap) {
+        RelNode build = side(request, !swap);
+        return Cost.REOPEN
+                + planner.estimator().rows(build) * (Rels.countLeaves(build) + Cost.HASH_INSERT)
+                + rowsRead(request, swap) * (1 + Cost.HASH_PROBE);
+    }
+
+    /** Estimates the rows that a join reads from its streamed input, if that input has as much of the order as it can. */
+    private double rowsRead(Request request, boolean swap) {
+        List<SortKey> order = request.required.order();
+        boolean streams = order.isEmpty() || (order.get(0).column() >= request.leftFields()) == swap;
+        return planner.estimator().rows(side(request, swap)) * (streams ? request.fractionRead() : 1);
     }
 
     /** Plans a hash join that builds on the right input, or on the left input if {@code swap} is true. */

@@ -16,6 +16,7 @@ import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.algebra.CatalogTable;
 import org.tarndb.planner.algebra.Rexes;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Lists;
@@ -67,11 +68,28 @@ public final class JoinOrder {
                 : !isReorderable(join.getLeft()) && ColumnFacts.isUnique(join.getLeft(), ImmutableBitSet.of());
     }
 
-    /** Returns whether all joins are left joins with at most one match. Every order then has the same row counts. */
-    private static boolean keepsRowCount(Join join) {
-        return join.getJoinType() == JoinRelType.LEFT
-                && (join.getLeft() instanceof Join left ? keepsRowCount(left) : !isReorderable(join.getLeft()))
-                && ColumnFacts.hasSingleMatches(join);
+    /**
+     * Returns whether each join keeps the row count of the first input, and no other input is a smaller start. An inner
+     * join with the key of a whole table is assumed to find a row. No other order then has fewer intermediate rows.
+     */
+    private boolean keepsRowCount(Join last) {
+        List<RelNode> starts = new ArrayList<>();
+        RelNode first = last;
+        for (; first instanceof Join join; first = join.getLeft()) {
+            if (join.getJoinType() == JoinRelType.INNER
+                    && CatalogTable.of(join.getRight()) != null
+                    && LogicalRules.onlyEquatesInputs(join)) {
+                starts.add(join.getRight());
+            } else if (join.getJoinType() != JoinRelType.LEFT) {
+                return false;
+            }
+            if (!ColumnFacts.hasSingleMatches(join)) {
+                return false;
+            }
+        }
+        RelNode written = first;
+        return !isReorderable(first)
+                && Lists.allMatch(starts, start -> estimator.rows(written) <= estimator.rows(start));
     }
 
     private RelNode keepOrder(Join join) {
