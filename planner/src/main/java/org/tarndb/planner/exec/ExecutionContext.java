@@ -397,6 +397,10 @@ public final class ExecutionContext implements PooledContext {
         return bindings.profile;
     }
 
+    public boolean isProfiled() {
+        return bindings.profile != null;
+    }
+
     public void setProfile(@Nullable Profile profile) {
         bindings.profile = profile;
     }

@@ -8,6 +8,8 @@ import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.RuntimeFilter;
+import org.tarndb.planner.exec.scan.KeyLookup;
+import org.tarndb.planner.exec.scan.LookupBatch;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.storage.type.SqlType;
@@ -42,20 +44,19 @@ public record Correlate(Plan left, Plan right, JoinKind kind, int correlationId,
 
     @Override
     public Operator createOperator(ExecutionContext context) {
-        return new CorrelateOperator(this, context);
+        // A profile counts the runs of the right input.
+        return right instanceof KeyLookup lookup && kind.outputsRight() && !context.isProfiled()
+                ? new LookupOperator(this, lookup, context)
+                : new RerunOperator(this, context);
     }
 
     /** An operator that copies only the right rows, and gathers the left columns once for each output batch. */
-    private static final class CorrelateOperator implements Operator, ExecutionContext.Binding {
+    private abstract static class CorrelateOperator implements Operator, ExecutionContext.Binding {
         private static final int FIRST_BATCH_ROWS = 32;
 
-        private final Correlate plan;
-        private final ExecutionContext context;
+        final Correlate plan;
+        final ExecutionContext context;
         private final Operator left;
-        private final long rightGoal;
-
-        /** The right columns of the output rows. */
-        private final BatchBuilder matches;
 
         /** The left position of each output row. The length is the batch size, which grows as batches fill. */
         private int[] sources;
@@ -64,17 +65,24 @@ public record Correlate(Plan left, Plan right, JoinKind kind, int correlationId,
         private int nextLeftRow;
         private int leftPosition;
         private long rowNumber;
-        private @Nullable BatchCursor right;
-        private boolean matched;
+
+        /** The number of rows in the next output batch. */
+        int size;
 
         CorrelateOperator(Correlate plan, ExecutionContext context) {
             long goal = context.rowGoal();
             this.plan = plan;
             this.context = context;
             this.left = plan.left.open(context);
-            this.rightGoal = plan.kind.outputsRight() ? goal : 1;
-            this.matches = new BatchBuilder(plan.kind.outputsRight() ? plan.right.outputTypes() : List.of());
             this.sources = new int[goal < Batch.CAPACITY ? Math.max(1, (int) goal) : FIRST_BATCH_ROWS];
+        }
+
+        /** Joins rows until the output is ready or the left batch ends. Returns their right columns. */
+        abstract Batch match();
+
+        /** Returns whether the current left row may have further matches. */
+        boolean isInRow() {
+            return false;
         }
 
         @Override
@@ -89,71 +97,51 @@ public record Correlate(Plan left, Plan right, JoinKind kind, int correlationId,
 
         @Override
         public @Nullable Batch next() {
-            // Another copy of this join may have run since the last call.
-            context.bind(plan.correlationId, this);
-            while (!isOutputReady()) {
-                context.cancellation().throwIfCancelled();
-                if (right != null) {
-                    advance(right);
-                } else if (nextLeftRow < leftBatch.size()) {
-                    startRow();
-                } else if (!matches.isEmpty()) {
-                    break;
-                } else if (!nextLeftBatch()) {
-                    return null;
+            while (true) {
+                if (!isInRow() && remainingRows() == 0) {
+                    Batch batch = left.next();
+                    if (batch == null) {
+                        return null;
+                    }
+                    leftBatch = batch;
+                    nextLeftRow = 0;
+                    continue;
+                }
+                // Another copy of this join may have run in the meantime.
+                context.bind(plan.correlationId, this);
+                size = 0;
+                Batch rows = match();
+                if (size > 0) {
+                    return output(rows);
                 }
             }
-            return output();
         }
 
-        private boolean isOutputReady() {
-            return context.isOrderSensitive()
-                    ? !matches.isEmpty()
-                    : matches.size() == sources.length || matches.isFull();
+        final int remainingRows() {
+            return leftBatch.size() - nextLeftRow;
         }
 
-        private boolean nextLeftBatch() {
-            Batch batch = left.next();
-            if (batch != null) {
-                leftBatch = batch;
-                nextLeftRow = 0;
-                context.bind(plan.correlationId, this);
+        /** Returns the number of rows that the output can still take. */
+        final int space() {
+            return (context.isOrderSensitive() ? 1 : sources.length) - size;
+        }
+
+        /** Binds the variable to the next left row. Returns false at the end of the left batch. */
+        final boolean nextRow() {
+            if (remainingRows() == 0) {
+                return false;
             }
-            return batch != null;
-        }
-
-        private void startRow() {
             rowNumber++;
             leftPosition = leftBatch.position(nextLeftRow++);
-            matched = false;
-            long outerGoal = context.rowGoal();
-            context.setRowGoal(rightGoal);
-            try {
-                right = new BatchCursor(plan.right.open(context));
-            } finally {
-                context.setRowGoal(outerGoal);
-            }
+            return true;
         }
 
-        /** Adds the next match of the current left row, or finishes the row. */
-        private void advance(BatchCursor rows) {
-            boolean found = rows.hasRow();
-            if (found && plan.kind.outputsRight()) {
-                matched = true;
-                sources[matches.size()] = leftPosition;
-                matches.add(rows.batch().columns(), rows.position());
-                rows.advance();
-                return;
-            }
-            if (found ? plan.kind == JoinKind.SEMI : !matched && plan.kind.emitsUnmatchedLeft()) {
-                sources[matches.size()] = leftPosition;
-                matches.add(new Object[matches.columns().length]);
-            }
-            closeRight();
+        /** Adds an output row for the current left row. */
+        final void emit() {
+            sources[size++] = leftPosition;
         }
 
-        private Batch output() {
-            Batch rows = matches.build();
+        private Batch output(Batch rows) {
             int leftColumns = leftBatch.columnCount();
             ColumnVector[] columns = new ColumnVector[leftColumns + rows.columnCount()];
             int inPlace = 0; // A chain of joins along keys need not copy the earlier columns again and again.
@@ -172,13 +160,6 @@ public record Correlate(Plan left, Plan right, JoinKind kind, int correlationId,
             return rows.withColumns(columns);
         }
 
-        private void closeRight() {
-            if (right != null) {
-                right.close();
-                right = null;
-            }
-        }
-
         @Override
         public void offerFilter(int column, RuntimeFilter filter) {
             if (column < plan.left.outputTypes().size() && !context.isOrderSensitive()) {
@@ -188,8 +169,103 @@ public record Correlate(Plan left, Plan right, JoinKind kind, int correlationId,
 
         @Override
         public void close() {
-            closeRight();
             left.close();
+        }
+    }
+
+    /** The operator for a key lookup, which has at most one row and thus needs no operator of its own. */
+    private static final class LookupOperator extends CorrelateOperator {
+        private final KeyLookup lookup;
+
+        LookupOperator(Correlate plan, KeyLookup lookup, ExecutionContext context) {
+            super(plan, context);
+            this.lookup = lookup;
+        }
+
+        @Override
+        Batch match() {
+            int capacity = Math.min(space(), remainingRows());
+            LookupBatch matches = new LookupBatch(lookup, context, capacity);
+            while (size < capacity && !matches.isFull() && nextRow()) {
+                context.cancellation().throwIfCancelled();
+                if (matches.find(size) || plan.kind.emitsUnmatchedLeft()) {
+                    emit();
+                }
+            }
+            return matches.build(size);
+        }
+    }
+
+    /** The operator that opens the right input for each left row. */
+    private static final class RerunOperator extends CorrelateOperator {
+        private final long rightGoal;
+
+        /** The right columns of the output rows. */
+        private final BatchBuilder matches;
+
+        private @Nullable BatchCursor right;
+        private boolean matched;
+
+        RerunOperator(Correlate plan, ExecutionContext context) {
+            super(plan, context);
+            this.rightGoal = plan.kind.outputsRight() ? context.rowGoal() : 1;
+            this.matches = new BatchBuilder(plan.kind.outputsRight() ? plan.right.outputTypes() : List.of());
+        }
+
+        @Override
+        boolean isInRow() {
+            return right != null;
+        }
+
+        @Override
+        Batch match() {
+            while (space() > 0 && !matches.isFull() && (right != null || nextRow())) {
+                context.cancellation().throwIfCancelled();
+                advance(right != null ? right : openRight());
+            }
+            return matches.build();
+        }
+
+        private BatchCursor openRight() {
+            matched = false;
+            long outerGoal = context.rowGoal();
+            context.setRowGoal(rightGoal);
+            try {
+                right = new BatchCursor(plan.right.open(context));
+                return right;
+            } finally {
+                context.setRowGoal(outerGoal);
+            }
+        }
+
+        /** Adds the next match of the current left row, or finishes the row. */
+        private void advance(BatchCursor rows) {
+            boolean found = rows.hasRow();
+            if (found && plan.kind.outputsRight()) {
+                matched = true;
+                emit();
+                matches.add(rows.batch().columns(), rows.position());
+                rows.advance();
+                return;
+            }
+            if (found ? plan.kind == JoinKind.SEMI : !matched && plan.kind.emitsUnmatchedLeft()) {
+                emit();
+                matches.add(new Object[matches.columns().length]);
+            }
+            closeRight();
+        }
+
+        private void closeRight() {
+            if (right != null) {
+                right.close();
+                right = null;
+            }
+        }
+
+        @Override
+        public void close() {
+            closeRight();
+            super.close();
         }
     }
 }

@@ -1,0 +1,85 @@
+package org.tarndb.planner.exec.scan;
+
+import java.util.Arrays;
+import org.tarndb.planner.exec.ExecutionContext;
+import org.tarndb.planner.vector.Batch;
+import org.tarndb.planner.vector.ColumnVector;
+import org.tarndb.txn.view.TableView;
+
+/** The rows that several runs of a {@link KeyLookup} find. They are decoded together. Not thread-safe. */
+public final class LookupBatch {
+    private final KeyLookup lookup;
+    private final ExecutionContext context;
+    private final TableView view;
+    private final RowDecoder decoder;
+    private final byte[][] keys;
+
+    /** The encoded row at each position, or null for a row of NULLs. */
+    private final byte[][] rows;
+
+    /** The positions that have an encoded row. */
+    private final int[] found;
+
+    private int foundCount;
+    private int searches;
+    private long bytes;
+
+    /** Creates an empty batch with a number of positions. */
+    public LookupBatch(KeyLookup lookup, ExecutionContext context, int capacity) {
+        this.lookup = lookup;
+        this.context = context;
+        this.view = context.table(lookup.table());
+        this.decoder = new RowDecoder(lookup.table(), view.largeValues(), lookup.columns());
+        this.keys = new byte[capacity][];
+        this.rows = new byte[capacity][];
+        this.found = new int[capacity];
+    }
+
+    /**
+     * Evaluates the key, and returns whether it has a row. That row is stored at a position, which must follow those of
+     * all earlier rows.
+     */
+    public boolean find(int position) {
+        byte[] key = lookup.encodeKey(context);
+        byte[] row = key == null ? null : view.get(key);
+        searches++;
+        if (key == null || row == null) {
+            return false;
+        }
+        keys[position] = key;
+        rows[position] = row;
+        found[foundCount++] = position;
+        bytes += row.length + (decoder.readsLargeValues() ? decoder.largeValueBytes(row) : 0);
+        return true;
+    }
+
+    public boolean isFull() {
+        return bytes >= Batch.MAX_BYTES;
+    }
+
+    /** Reports the searches, and returns the first positions. Those without a row hold NULLs. */
+    public Batch build(int size) {
+        context.activity().onIndexScan(lookup.table(), null, searches, foundCount, foundCount);
+        context.onRowsRead(foundCount);
+        ColumnVector[] columns = new ColumnVector[decoder.columnCount()];
+        Batch all = Batch.of(columns, size);
+        boolean complete = foundCount == size;
+        Batch matches = complete ? all : all.select(found, foundCount);
+        decoder.begin(keys, complete ? rows : foundRows(), foundCount);
+        for (int column = 0; column < columns.length; column++) {
+            columns[column] = decoder.decode(column, matches, keys, rows);
+            for (int i = 0; !complete && i < size; i++) {
+                if (rows[i] == null) {
+                    columns[column].setNull(i);
+                }
+            }
+        }
+        return all;
+    }
+
+    private byte[][] foundRows() {
+        byte[][] compact = new byte[foundCount][];
+        Arrays.setAll(compact, i -> rows[found[i]]);
+        return compact;
+    }
+}
