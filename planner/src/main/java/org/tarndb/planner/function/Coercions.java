@@ -187,7 +187,8 @@ public final class Coercions {
     public static @Nullable SqlType findCommonType(List<SqlType> types) {
         SqlType common = commonCandidate(types);
         int converted = 0;
-        while (converted < types.size() && convertsWithinCategory(types.get(converted), common)) {
+        while (converted < types.size()
+                && (repeats(types, converted) || convertsWithinCategory(types.get(converted), common))) {
             converted++;
         }
         if (converted == types.size()) {
@@ -221,7 +222,11 @@ public final class Coercions {
 
     private static SqlType commonCandidate(List<SqlType> types) {
         SqlType candidate = SqlType.UNKNOWN;
-        for (SqlType type : types) {
+        for (int i = 0; i < types.size(); i++) {
+            if (repeats(types, i)) {
+                continue;
+            }
+            SqlType type = types.get(i);
             boolean addsName = type.baseType().compositeDef() != null && candidate.isPseudoType();
             if (convertsWithinCategory(candidate, type)
                     && (addsName || isLaterVersion(type, candidate) || !convertsWithinCategory(type, candidate))) {
@@ -244,6 +249,12 @@ public final class Coercions {
             sameModifiers = collation.passTo(candidate).equals(collation.passTo(types.get(i)));
         }
         return collation.passTo(sameModifiers ? candidate : candidate.unconstrained());
+    }
+
+    /** Returns whether a type is the same as its predecessor, as most are in a long list. */
+    @SuppressWarnings("ReferenceEquality") // The test only avoids work.
+    private static boolean repeats(List<SqlType> types, int index) {
+        return index > 0 && types.get(index) == types.get(index - 1);
     }
 
     private static boolean convertsWithinCategory(SqlType from, SqlType to) {

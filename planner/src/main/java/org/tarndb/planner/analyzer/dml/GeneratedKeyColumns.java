@@ -28,6 +28,12 @@ public final class GeneratedKeyColumns {
 
     /** Returns the names of the columns. A view's column qualifies if the column that it shows does. */
     public static List<String> of(SchemaObject relation, Catalog catalog) {
+        return relation instanceof TableDef table
+                ? table.derive(GeneratedKeyColumns.class, same -> find(same, catalog))
+                : find(relation, catalog);
+    }
+
+    private static List<String> find(SchemaObject relation, Catalog catalog) {
         List<String> names = new ArrayList<>();
         for (int i = 0; i < relation.columns().size(); i++) {
             ObjectAddress stored = ViewDef.tableColumn(relation, i, catalog);
@@ -40,7 +46,7 @@ public final class GeneratedKeyColumns {
                 }
             }
         }
-        return names;
+        return List.copyOf(names);
     }
 
     /** Expands a RETURNING list that consists of the qualified wildcard, and returns any other list unchanged. */
