@@ -3,11 +3,15 @@ package org.tarndb.planner.session;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.SimulatedFileSystem;
+import org.tarndb.storage.env.Threads;
+import org.tarndb.txn.DatabaseOptions;
 
 /** Tests of jobs and migrations on partitioned tables. */
 @Tag("both-tiers")
@@ -34,6 +38,36 @@ class OnlinePartitionTest {
             MigrationSchedule.assertConsistent(node.client);
             return true;
         });
+    }
+
+    @Test
+    void partitionObeysRateLimitEvenIfItsThreadRunsFirst() {
+        Env system = Env.system();
+        Threads eager = (name, body) -> {
+            CompletableFuture<Thread> started = new CompletableFuture<>();
+            Threads.Handle handle = system.threads().start(name, () -> {
+                started.complete(Thread.currentThread());
+                body.run();
+            });
+            while (name.startsWith("tarn-job") && started.join().getState() == Thread.State.RUNNABLE) {
+                Thread.yield();
+            }
+            return handle;
+        };
+        Env env = new Env(system.files(), system.clock(), system.waits(), eager, system.entropy());
+        try (InMemoryDatabase database = new InMemoryDatabase(env, DatabaseOptions.defaults());
+                Client client = database.connect()) {
+            client.run("CREATE TABLE t (id int PRIMARY KEY, v int) PARTITION BY RANGE (id)");
+            client.run("CREATE TABLE a PARTITION OF t DEFAULT");
+            client.run("INSERT INTO t SELECT id, id FROM generate_series(1, 1000) id");
+            client.run("CREATE INDEX ON t (v) ONLINE NOWAIT WITH (max_rows_per_second = 1)");
+            String part = "SELECT phase FROM information_schema.tarn_jobs WHERE table_name = 'a'"
+                    + " AND phase <> 'REGISTERING' AND (rows_done > 0 OR wait_reason IS NOT NULL)";
+            while (client.text(part).equals("[]")) {
+                Thread.yield();
+            }
+            assertEquals("[[SCANNING]]", client.text(part));
+        }
     }
 
     @ParameterizedTest

@@ -270,10 +270,16 @@ public final class Jobs implements AutoCloseable {
      * Registers and starts a change of a table. The calling transaction holds the locks that exclude other DDL.
      *
      * @param foreignKeys the changes that add the job's temporary foreign keys
+     * @param parent the job whose settings the new one follows from its first row, or null
      * @throws TarnException an error of {@link #start(TableDef, IndexSpec, Cancellation)}
      */
-    public Job startAlteration(TableDef table, JobDef job, List<CatalogChange> foreignKeys, Cancellation cancellation) {
-        return start(new Registration.OfAlteration(table, job, foreignKeys), cancellation);
+    public Job startAlteration(
+            TableDef table,
+            JobDef job,
+            List<CatalogChange> foreignKeys,
+            @Nullable StatementJob parent,
+            Cancellation cancellation) {
+        return start(new Registration.OfAlteration(table, job, foreignKeys), parent, cancellation);
     }
 
     /**
@@ -328,6 +334,10 @@ public final class Jobs implements AutoCloseable {
     }
 
     private Job start(Registration registration, Cancellation cancellation) {
+        return start(registration, null, cancellation);
+    }
+
+    private Job start(Registration registration, @Nullable StatementJob parent, Cancellation cancellation) {
         LockOwner owner =
                 new RegistrationOwner(objectIds.getAsLong(), env.clock().nanoTime(), registration);
         addRegistrations(1);
@@ -343,6 +353,9 @@ public final class Jobs implements AutoCloseable {
             }
             registration.expressionObjects(pipeline.tip().catalog()).forEach(used -> lockUsed(owner, used));
             Job job = awaitRegistered(registration, cancellation);
+            if (parent != null) {
+                parent.control(job);
+            }
             launch(job);
             return job;
         } finally {

@@ -274,10 +274,13 @@ public final class StatementJob {
         pacer.check();
     }
 
-    /** Runs a provisional job of the statement with the settings of this one, and counts its rows. */
-    public void run(Job part, Runnable await) {
+    /** Makes a provisional job of the statement follow the settings of this one. */
+    void control(Job part) {
         job.control(part);
-        await.run();
+    }
+
+    /** Counts the rows of a provisional job that is ready. */
+    public void afterPart(Job part) {
         rowsRead += part.tableRowCount();
         rowsAdmitted = rowsRead;
         progress.setRows(Math.min(rowsRead, rowsTotal), rowsTotal, clock.nanoTime());

@@ -159,7 +159,7 @@ public final class OnlineChanges {
         table.withJob(job).entries().forEach(entries -> entries.compile());
         // If a commit that the statement has read rolled back later, the statement would fail but the job would not.
         statement.awaitConfirmed(statement.tip());
-        return jobs.startAlteration(table, job, plan.foreignKeys(), statement.cancellation());
+        return jobs.startAlteration(table, job, plan.foreignKeys(), statementJob, statement.cancellation());
     }
 
     /** Runs DDL, and then the provisional jobs that it needs. */
@@ -170,12 +170,10 @@ public final class OnlineChanges {
             transaction.setChanges(transaction.changes().withJob(job.tableId(), job.id()));
             Cancellation stop = transaction.abortSignal().newChild();
             try (Cancellation.Registration registration = stop.follow(statement.cancellation())) {
-                Runnable await = () -> job.awaitReady(stop, listener);
-                if (statementJob == null) {
-                    await.run();
-                } else {
-                    statementJob.run(job, await);
-                }
+                job.awaitReady(stop, listener);
+            }
+            if (statementJob != null) {
+                statementJob.afterPart(job);
             }
             // The client may stay idle for long after an abort, while the job keeps rejecting writers.
             transaction.abortSignal().onCancel(() -> job.cancel("its transaction was aborted"));
