@@ -321,7 +321,7 @@ final class JoinPlanner {
         return kind == JoinKind.INNER || kind == JoinKind.LEFT || kind == JoinKind.SEMI || kind == JoinKind.ANTI;
     }
 
-    /** Returns the cost of a hash join if each row of the build input needs only one row of each of its tables. */
+    /** Returns a lower bound for the cost of a hash join. Each row of the build input reads one row of each table. */
     private double minHashCost(Request request, boolean swap) {
         RelNode build = side(request, !swap);
         return Cost.REOPEN
@@ -329,7 +329,7 @@ final class JoinPlanner {
                 + rowsRead(request, swap) * (1 + Cost.HASH_PROBE);
     }
 
-    /** Estimates the rows that a join reads from its streamed input, if that input has as much of the order as it can. */
+    /** Estimates the rows read from the streamed input, which is assumed to be sorted if it has the first sort key. */
     private double rowsRead(Request request, boolean swap) {
         List<SortKey> order = request.required.order();
         boolean streams = order.isEmpty() || (order.get(0).column() >= request.leftFields()) == swap;

@@ -57,7 +57,7 @@ public final class LookupBatch {
         return bytes >= Batch.MAX_BYTES;
     }
 
-    /** Reports the searches, and returns the first positions. Those without a row hold NULLs. */
+    /** Reports the searches, and returns a batch of {@code size} rows. Positions without a row hold NULLs. */
     public Batch build(int size) {
         context.activity().onIndexScan(lookup.table(), null, searches, foundCount, foundCount);
         context.onRowsRead(foundCount);

@@ -69,19 +69,19 @@ public final class JoinOrder {
     }
 
     /**
-     * Returns whether each join keeps the row count of the first input, and no other input is a smaller start. An inner
-     * join with the key of a whole table is assumed to find a row. No other order then has fewer intermediate rows.
+     * Returns whether each join keeps the row count of the first input, and no inner join has a smaller table. An
+     * inner join with the key of a whole table is assumed to find a row. No other order then has a lower estimate.
      */
     private boolean keepsRowCount(Join last) {
-        List<RelNode> starts = new ArrayList<>();
+        List<RelNode> innerTables = new ArrayList<>();
         RelNode first = last;
         for (; first instanceof Join join; first = join.getLeft()) {
             if (join.getJoinType() == JoinRelType.INNER
                     && CatalogTable.of(join.getRight()) != null
                     && LogicalRules.onlyEquatesInputs(join)) {
-                starts.add(join.getRight());
-            } else if (join.getJoinType() != JoinRelType.LEFT) {
-                return false;
+                innerTables.add(join.getRight());
+            } else if (join.getJoinType() != JoinRelType.LEFT || !innerTables.isEmpty()) {
+                return false; // An inner join may remove rows after all, so it belongs before the left joins.
             }
             if (!ColumnFacts.hasSingleMatches(join)) {
                 return false;
@@ -89,7 +89,7 @@ public final class JoinOrder {
         }
         RelNode written = first;
         return !isReorderable(first)
-                && Lists.allMatch(starts, start -> estimator.rows(written) <= estimator.rows(start));
+                && Lists.allMatch(innerTables, table -> estimator.rows(written) <= estimator.rows(table));
     }
 
     private RelNode keepOrder(Join join) {

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -61,6 +62,17 @@ class JoinWorkTest {
         check(sql.toString(), 2 * 20, "[[1, 20], [2, 21]]");
         List<String> plan = Explainer.explain(tarn.plan(sql.toString()).plan());
         assertTrue(plan.stream().filter(line -> line.contains("Project")).count() <= 2, String.join("\n", plan));
+    }
+
+    @Test
+    void runsInnerJoinAlongKeyBeforeLeftJoins() {
+        tarn.run("CREATE TABLE sparse (id int PRIMARY KEY, link int)");
+        tarn.run("INSERT INTO sparse SELECT n, CASE n WHEN 1500 THEN 7 END FROM generate_series(1, 1500) n");
+        check(
+                "SELECT s.id, a.successor, b.successor FROM sparse s LEFT JOIN link a ON a.id = s.id"
+                        + " LEFT JOIN link b ON b.id = a.successor JOIN link c ON c.id = s.link ORDER BY s.id LIMIT 1",
+                1600,
+                "[[1500, 1501, 1502]]");
     }
 
     private void check(String block) {
