@@ -899,3 +899,76 @@ a: COMMIT
 --> b: 3
 a: SELECT * FROM t ORDER BY id, s
 --> a: [[1, b], [2, b], [3, new]]
+
+-- MERGE updates the newer row if RETURNING reads the source.
+a: CREATE TABLE t (id int, n int); INSERT INTO t VALUES (1, 0); CREATE TABLE u (id int, note text, flag bool); INSERT INTO u VALUES (1, 'x', false)
+--> a: 1
+a: BEGIN; UPDATE t SET n = 10
+--> a: 1
+b: MERGE INTO t USING u ON t.id = u.id WHEN MATCHED THEN UPDATE SET n = n + 1 RETURNING u.id, u.note, t.*
+--> b waits
+a: COMMIT
+--> b: [[1, x, 1, 11]]
+a: SELECT * FROM t ORDER BY id, n
+--> a: [[1, 11]]
+
+-- It inserts the source row of a deleted row.
+a: CREATE TABLE t (id int, n int); INSERT INTO t VALUES (1, 0); CREATE TABLE u (id int, note text, flag bool); INSERT INTO u VALUES (1, 'x', false)
+--> a: 1
+a: BEGIN; DELETE FROM t
+--> a: 1
+b: MERGE INTO t USING u ON t.id = u.id WHEN MATCHED THEN UPDATE SET n = n + 1 WHEN NOT MATCHED THEN INSERT VALUES (u.id, 5) RETURNING u.id
+--> b waits
+a: COMMIT
+--> b: [[1]]
+a: SELECT * FROM t ORDER BY id, n
+--> a: [[1, 5]]
+
+-- It skips a row that no longer matches.
+a: CREATE TABLE t (id int, n int); INSERT INTO t VALUES (1, 0); CREATE TABLE u (id int, note text, flag bool); INSERT INTO u VALUES (1, 'x', false)
+--> a: 1
+a: BEGIN; UPDATE t SET id = 9
+--> a: 1
+b: MERGE INTO t USING u ON t.id = u.id WHEN MATCHED THEN UPDATE SET n = n + 1 RETURNING u.flag
+--> b waits
+a: COMMIT
+--> b: []
+a: SELECT * FROM t ORDER BY id, n
+--> a: [[9, 0]]
+
+-- It runs both NOT MATCHED actions for such a row.
+a: CREATE TABLE t (id int, n int); INSERT INTO t VALUES (1, 0); CREATE TABLE u (id int, note text, flag bool); INSERT INTO u VALUES (1, 'x', false)
+--> a: 1
+a: BEGIN; UPDATE t SET id = 9
+--> a: 1
+b: MERGE INTO t USING u ON t.id = u.id WHEN MATCHED THEN UPDATE SET n = n + 1 WHEN NOT MATCHED THEN INSERT VALUES (u.id, 5) WHEN NOT MATCHED BY SOURCE THEN DELETE RETURNING u.note, merge_action(), t.id
+--> b waits
+a: COMMIT
+--> b: [[x, DELETE, 9], [x, INSERT, 1]]
+a: SELECT * FROM t ORDER BY id, n
+--> a: [[1, 5]]
+
+-- MERGE does not delete a row that has left its target view.
+a: CREATE TABLE t (id int, n int); INSERT INTO t VALUES (1, 0); CREATE TABLE u (id int, note text, flag bool); INSERT INTO u VALUES (1, 'x', false); CREATE VIEW v AS SELECT * FROM t WHERE n = 0
+a: BEGIN; UPDATE t SET n = 10
+--> a: 1
+b: MERGE INTO v USING u ON v.id = u.id WHEN MATCHED THEN UPDATE SET n = 1 WHEN NOT MATCHED BY SOURCE THEN DELETE
+--> b waits
+a: COMMIT
+--> b: 0
+a: SELECT * FROM t ORDER BY id, n
+--> a: [[1, 10]]
+
+-- MERGE rechecks its source even if a policy hides the newer row.
+a: CREATE TABLE t (id int, n int); INSERT INTO t VALUES (1, 0); CREATE TABLE u (id int, note text, flag bool); INSERT INTO u VALUES (1, 'x', false)
+--> a: 1
+a: CREATE FUNCTION is_free(i int) RETURNS bool SECURITY DEFINER LANGUAGE sql AS 'SELECT NOT EXISTS (SELECT FROM t WHERE id = i AND n > 0)'
+a: GRANT ALL ON t, u TO PUBLIC; ALTER TABLE t ENABLE ROW LEVEL SECURITY; CREATE POLICY p ON t USING (n = 0)
+a: BEGIN; UPDATE t SET n = 10
+--> a: 1
+b: SET ROLE pg_read_all_data; MERGE INTO t USING (SELECT id FROM u WHERE is_free(id)) f ON t.id = f.id WHEN MATCHED THEN UPDATE SET n = 0 WHEN NOT MATCHED THEN INSERT VALUES (f.id, 0)
+--> b waits
+a: COMMIT
+--> b: 0
+a: SELECT * FROM t ORDER BY id, n
+--> a: [[1, 10]]

@@ -11,6 +11,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.query.LockClause;
 import org.tarndb.planner.exec.modify.Recheck;
+import org.tarndb.planner.exec.modify.Recheck.Part;
 import org.tarndb.planner.expr.AnyElement;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
@@ -214,23 +215,21 @@ public final class JoinTree {
     /**
      * Creates the recheck of a projection of the row, adding the columns that it needs.
      *
-     * @param nullExtends whether an outer join keeps a row that no longer matches
+     * @param merges whether the tree joins the source of MERGE with its target. Its last condition is then that of ON.
      */
-    public Recheck recheck(int width, List<Recheck.LockedTable> tables, Projection outputs, boolean nullExtends) {
+    public Recheck recheck(int width, List<Recheck.LockedTable> tables, Projection outputs, boolean merges) {
+        Predicate<Side> isLocked = side -> Lists.anyMatch(tables, table -> side.contains(table.firstColumn()));
         List<Recheck.Condition> tests = new ArrayList<>();
-        for (Condition condition : conditions) {
-            // A side has a row if it contains a locked table, or is the source of MERGE, which spans all other columns.
+        for (int i = 0; i < conditions.size(); i++) {
+            Condition condition = conditions.get(i);
+            Expr test = expand(condition.test);
+            Part part = !merges || i == conditions.size() - 1
+                    ? Part.JOIN
+                    : columnsOf(test).length() > tables.get(0).firstColumn() ? Part.TARGET : Part.SOURCE;
+            Side side = merges || condition.nullable.isEmpty() ? new Side(0, 0) : condition.nullable.get(0);
             // Like PostgreSQL, a MERGE that keeps unmatched target rows rechecks its join but not its source.
-            boolean mayBeMerge = !nullExtends && tests.size() == conditions.size() - 1;
-            Predicate<Side> isPresent = side -> Lists.anyMatch(
-                    tables,
-                    table -> side.contains(table.firstColumn())
-                            || (mayBeMerge
-                                    && side.end - side.start == width - (table.endColumn() - table.firstColumn())));
-            boolean outer = !condition.nullable.isEmpty();
-            Side side = nullExtends && outer ? condition.nullable.get(0) : new Side(0, 0);
-            boolean passed = Lists.allMatch(condition.nullable, isPresent);
-            tests.add(new Recheck.Condition(expand(condition.test), side.start, side.end, outer, passed));
+            boolean passed = (merges && part == Part.JOIN) || Lists.allMatch(condition.nullable, isLocked);
+            tests.add(new Recheck.Condition(test, part, side.start, side.end, passed));
         }
         return new Recheck(width, tables, tests, Lists.map(outputs.expressions(), this::expand), outputs::add);
     }

@@ -263,7 +263,7 @@ public final class LockClauses {
             return null;
         }
         context.recordLocking();
-        return new LockRows.Locks(targets, row.joinTree().recheck(row.width(), tables, input, true));
+        return new LockRows.Locks(targets, row.joinTree().recheck(row.width(), tables, input, false));
     }
 
     private static LockRows.Target target(Lock lock, BindContext context) {

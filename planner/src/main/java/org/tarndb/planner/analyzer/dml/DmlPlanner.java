@@ -42,6 +42,7 @@ import org.tarndb.planner.analyzer.PlannedQuery;
 import org.tarndb.planner.analyzer.QueryPlanner;
 import org.tarndb.planner.analyzer.RowPolicies;
 import org.tarndb.planner.analyzer.RowScope;
+import org.tarndb.planner.analyzer.RowScope.Relation;
 import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.analyzer.WriteTarget;
 import org.tarndb.planner.exec.Plan;
@@ -352,10 +353,10 @@ public final class DmlPlanner {
             return modify(operation, from, null, bindActions);
         }
         Plan source = planner.planSource(Select.of(List.of(), from, where, reference.position()), (row, binder) -> {
-            ModifyScope scope = new ModifyScope(
-                    row,
-                    Lists.filter(row.relations(), item -> Objects.equals(reference, item.source()))
-                            .get(0));
+            Relation item = Lists.filter(row.relations(), each -> Objects.equals(reference, each.source()))
+                    .get(0);
+            ModifyScope scope =
+                    operation == Operation.MERGE ? ModifyScope.ofMerge(row, item) : new ModifyScope(row, item);
             bindReturning(scope, operation); // PostgreSQL infers the types of parameters in this order.
             actions = bindActions.apply(scope, binder);
             RowPolicies policies = relation.policies();
@@ -365,7 +366,7 @@ public final class DmlPlanner {
             if (relation.triggeredView() != null) {
                 return scope.sourceColumnsAndRow(table);
             }
-            recheck = scope.recheck();
+            recheck = scope.recheck(operation == Operation.MERGE);
             return scope.sourceColumns();
         });
         if (recheck != null) {

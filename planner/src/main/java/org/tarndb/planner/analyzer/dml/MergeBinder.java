@@ -19,14 +19,12 @@ import org.tarndb.planner.analyzer.ExpressionBinder;
 import org.tarndb.planner.analyzer.OutputColumn;
 import org.tarndb.planner.analyzer.QueryPlanner;
 import org.tarndb.planner.analyzer.RowScope;
-import org.tarndb.planner.analyzer.RowScope.Relation;
 import org.tarndb.planner.exec.modify.RowExpr;
 import org.tarndb.planner.exec.modify.TableModify.Action;
 import org.tarndb.planner.exec.modify.TableWriter;
 import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
-import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.Logical;
 import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.storage.catalog.ColumnDef;
@@ -48,9 +46,6 @@ record MergeBinder(QueryPlanner planner, TargetTable target, ModifyScope scope) 
     }
 
     List<Action> bind(List<MergeBranch> branches) {
-        Expr hasSource = scope.computeInSource(Logical.or(visibleIn(Match.NOT_MATCHED_BY_TARGET).relations().stream()
-                .map(MergeBinder::isPresent)
-                .toList()));
         Set<Match> exhausted = EnumSet.noneOf(Match.class);
         List<Action> actions = new ArrayList<>();
         for (MergeBranch branch : branches) {
@@ -63,7 +58,7 @@ record MergeBinder(QueryPlanner planner, TargetTable target, ModifyScope scope) 
             if (branch.condition() == null) {
                 exhausted.add(branch.match());
             }
-            actions.add(bind(branch, test(branch.match(), hasSource)));
+            actions.add(bind(branch, test(branch.match())));
         }
         return actions;
     }
@@ -113,17 +108,13 @@ record MergeBinder(QueryPlanner planner, TargetTable target, ModifyScope scope) 
     }
 
     /** Tests two outputs of the source, which {@link TableWriter} changes if a row no longer matches. */
-    private Expr test(Match match, Expr hasSource) {
+    private Expr test(Match match) {
+        Expr hasSource = scope.hasSource();
         Expr hasTarget = Call.of(Intrinsic.IS_NOT_NULL, SqlType.BOOLEAN, scope.sourceColumn(0, SqlType.BYTEA));
         return switch (match) {
             case MATCHED -> Logical.and(List.of(hasTarget, hasSource));
             case NOT_MATCHED_BY_TARGET -> Exprs.not(hasTarget);
             case NOT_MATCHED_BY_SOURCE -> Exprs.not(hasSource);
         };
-    }
-
-    private static Expr isPresent(Relation item) {
-        Expr marker = item.hidden().get(0);
-        return marker.nullable() ? Call.of(Intrinsic.IS_NOT_NULL, SqlType.BOOLEAN, marker) : Literal.TRUE;
     }
 }

@@ -10,13 +10,17 @@ import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.RowScope.Relation;
 import org.tarndb.planner.exec.modify.ModifyLayout;
 import org.tarndb.planner.exec.modify.Recheck;
+import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.expr.Case;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.expr.Literal;
+import org.tarndb.planner.expr.Logical;
 import org.tarndb.planner.expr.PartitionValue;
 import org.tarndb.planner.expr.RowAddress;
+import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.SystemType;
@@ -42,6 +46,23 @@ final class ModifyScope {
         source.addAll(target.hidden());
     }
 
+    /** Creates the scope of MERGE, in which the marker of a source row is the third output of the source. */
+    static ModifyScope ofMerge(RowScope from, Relation target) {
+        ModifyScope scope = new ModifyScope(from, target);
+        scope.hasSource();
+        return scope;
+    }
+
+    /** Returns the output that shows whether a row of MERGE has a source row. */
+    Expr hasSource() {
+        return computeInSource(Logical.or(Lists.map(from.without(target).relations(), ModifyScope::isPresent)));
+    }
+
+    private static Expr isPresent(Relation item) {
+        Expr marker = item.hidden().get(0);
+        return marker.nullable() ? Call.of(Intrinsic.IS_NOT_NULL, SqlType.BOOLEAN, marker) : Literal.TRUE;
+    }
+
     RowScope from() {
         return from;
     }
@@ -65,10 +86,10 @@ final class ModifyScope {
     }
 
     /** Creates the recheck of the source. Must follow the translation of all expressions. */
-    Recheck recheck() {
+    Recheck recheck(boolean merges) {
         // The source begins with the target's hidden columns.
         Recheck.LockedTable table = new Recheck.LockedTable(Objects.requireNonNull(target.table()), firstColumn, 0, 1);
-        return from.joinTree().recheck(from.width(), List.of(table), source, false);
+        return from.joinTree().recheck(from.width(), List.of(table), source, merges);
     }
 
     /** Returns a reference to an output of the source plan. */

@@ -163,11 +163,13 @@ public record LockRows(Plan input, Locks locks, List<RowExpr> conditions) implem
             if (newer == values) {
                 return values;
             }
-            @Nullable
-            Object[] result = recheck.apply(values, newer, context.scope().rows(), context);
-            return result != null && conditions.stream().allMatch(condition -> condition.test(i -> result[i], context))
-                    ? result
-                    : null;
+            Recheck.Evaluation evaluation =
+                    recheck.new Evaluation(values, newer, context.scope().rows(), context);
+            if (!evaluation.passes(Recheck.Part.JOIN)) {
+                return null;
+            }
+            @Nullable Object[] result = evaluation.output();
+            return conditions.stream().allMatch(condition -> condition.test(i -> result[i], context)) ? result : null;
         }
 
         @Override

@@ -27,8 +27,13 @@ import org.tarndb.txn.RowWriter;
  * subqueries keep their read snapshot. Expressions refer to the row of the FROM clause. Thread-safe.
  */
 public final class Recheck {
-    /** The result for a pair of rows that the outer join of MERGE no longer matches. */
-    static final @Nullable Object[] UNMATCHED = {};
+    /** The part of a statement that has a condition. Only MERGE distinguishes them; all other conditions are JOIN. */
+    public enum Part {
+        SOURCE,
+        /** The views through which the target is modified. */
+        TARGET,
+        JOIN
+    }
 
     /**
      * A table whose rows are locked.
@@ -48,12 +53,11 @@ public final class Recheck {
      * A condition of WHERE or a join. If it fails, an outer join sets the FROM columns in a range to NULL.
      *
      * @param nullEnd the exclusive end of that range, or 0 if the row is rejected instead
-     * @param outer whether the condition belongs to an outer join, or to a side that it can extend with NULLs
      * @param passed whether the original row is known to have passed the test, which an outer join does not require
      */
-    public record Condition(Expr test, int nullStart, int nullEnd, boolean outer, boolean passed) {
+    public record Condition(Expr test, Part part, int nullStart, int nullEnd, boolean passed) {
         private Condition withTest(Expr other) {
-            return new Condition(other, nullStart, nullEnd, outer, passed);
+            return new Condition(other, part, nullStart, nullEnd, passed);
         }
 
         /** Returns whether the test must run again. A volatile function may query the changed row. */
@@ -97,9 +101,9 @@ public final class Recheck {
         BitSet changeable = (BitSet) locked.clone();
         for (Condition condition : allConditions) {
             for (Expr conjunct : Exprs.conjuncts(condition.test)) {
-                Condition part = condition.withTest(conjunct);
-                if (part.mayChange(changeable::get)) {
-                    conditions.add(part);
+                Condition single = condition.withTest(conjunct);
+                if (single.mayChange(changeable::get)) {
+                    conditions.add(single);
                     changeable.set(condition.nullStart, condition.nullEnd);
                 }
             }
@@ -142,31 +146,49 @@ public final class Recheck {
         return Lists.concat(Lists.map(conditions, Condition::test), List.copyOf(outputs.values()));
     }
 
-    /**
-     * Returns the output row for the newer table rows. If they no longer satisfy the conditions, returns null or
-     * {@link #UNMATCHED}.
-     *
-     * @param original the row that the plan produced
-     * @param newer a copy of that row with the newer encoded keys and rows
-     */
-    @Nullable
-    Object @Nullable [] apply(
-            @Nullable Object[] original, @Nullable Object[] newer, RowWriter rows, EvaluationContext context) {
-        @Nullable Object[] before = fromRow(original, rows);
-        @Nullable Object[] after = fromRow(newer, rows);
-        for (Condition condition : conditions) {
-            // Skipping unchanged conditions keeps a subquery from running, and locking rows, a second time.
-            if (condition.mayChange(i -> i < width && !Literal.isSameValue(before[i], after[i]))
-                    && !compile(condition.test).test(i -> i < width ? after[i] : before[i - width], context)) {
-                if (condition.nullEnd == 0) {
-                    return condition.outer ? UNMATCHED : null;
-                }
-                Arrays.fill(after, condition.nullStart, condition.nullEnd, null);
-            }
+    /** The evaluation for one output row. Not thread-safe. */
+    final class Evaluation {
+        private final @Nullable Object[] newer;
+        private final @Nullable Object[] before;
+        private final @Nullable Object[] after;
+        private final EvaluationContext context;
+
+        /**
+         * Reads the table rows.
+         *
+         * @param original the row that the plan produced
+         * @param newer a copy of that row with the newer encoded keys and rows
+         */
+        Evaluation(@Nullable Object[] original, @Nullable Object[] newer, RowWriter rows, EvaluationContext context) {
+            this.newer = newer;
+            this.before = fromRow(original, rows);
+            this.after = fromRow(newer, rows);
+            this.context = context;
         }
-        @Nullable Object[] result = newer.clone();
-        outputs.forEach((index, expr) -> result[index] = compile(expr).evaluate(i -> after[i], context));
-        return result;
+
+        /** Returns whether the newer table rows satisfy the conditions of a part. */
+        boolean passes(Part part) {
+            for (Condition condition : conditions) {
+                // Skipping unchanged conditions keeps a subquery from running, and locking rows, a second time.
+                if (condition.part == part
+                        && condition.mayChange(i -> i < width && !Literal.isSameValue(before[i], after[i]))
+                        && !compile(condition.test).test(i -> i < width ? after[i] : before[i - width], context)) {
+                    if (condition.nullEnd == 0) {
+                        return false;
+                    }
+                    Arrays.fill(after, condition.nullStart, condition.nullEnd, null);
+                }
+            }
+            return true;
+        }
+
+        /** Returns the output row for the newer table rows, which must have passed all conditions. */
+        @Nullable
+        Object[] output() {
+            @Nullable Object[] result = newer.clone();
+            outputs.forEach((index, expr) -> result[index] = compile(expr).evaluate(i -> after[i], context));
+            return result;
+        }
     }
 
     private RowExpr compile(Expr expr) {

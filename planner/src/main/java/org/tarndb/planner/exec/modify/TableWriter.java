@@ -14,6 +14,7 @@ import org.tarndb.planner.api.Result;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.PooledContext;
 import org.tarndb.planner.exec.ResultBuffer;
+import org.tarndb.planner.exec.modify.Recheck.Part;
 import org.tarndb.planner.exec.modify.TableModify.Action;
 import org.tarndb.planner.exec.modify.TableModify.OnConflict;
 import org.tarndb.planner.exec.modify.TableModify.Operation;
@@ -474,16 +475,19 @@ public final class TableWriter {
         newer[KEY] = partitions == null ? locked.key() : Partitions.qualify(locked.key(), current.oldIn.table.id());
         newer[ROW] = locked.row();
         current.oldRow = locked.row();
-        if (locked.row() != null && !(hasChecks && failedCheck(ModifyCheck.Point.FOUND) != null)) {
-            @Nullable
-            Object[] matched =
-                    hasSource ? Objects.requireNonNull(plan.recheck()).apply(original, newer, rows, context) : null;
-            if (matched != null && matched != Recheck.UNMATCHED) {
-                process(matched, plan.actions());
+        if (locked.row() != null) {
+            Recheck.Evaluation recheck =
+                    Objects.requireNonNull(plan.recheck()).new Evaluation(original, newer, rows, context);
+            if (hasSource && !recheck.passes(Part.SOURCE)) {
                 return;
             }
-            hasSource = matched != null; // A volatile condition may have rejected the source row itself.
-            if (merge) { // NOT MATCHED BY SOURCE
+            boolean isInTarget = !(hasChecks && failedCheck(ModifyCheck.Point.FOUND) != null)
+                    && (!hasSource || recheck.passes(Part.TARGET));
+            if (isInTarget && hasSource && recheck.passes(Part.JOIN)) {
+                process(recheck.output(), plan.actions());
+                return;
+            }
+            if (isInTarget && merge) { // NOT MATCHED BY SOURCE
                 newer[HAS_SOURCE] = false;
                 process(newer, plan.actions());
             }
