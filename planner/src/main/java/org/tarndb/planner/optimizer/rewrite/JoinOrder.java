@@ -31,6 +31,9 @@ import org.tarndb.storage.error.Cancellation;
  * PostgreSQL's optimizer README.
  */
 public final class JoinOrder {
+    /** The row count up to which a search costs more than a poor order of joins along keys. */
+    private static final double FEW_ROWS = 1000;
+
     private final RowEstimator estimator;
     private final Cancellation cancellation;
 
@@ -87,9 +90,11 @@ public final class JoinOrder {
                 return false;
             }
         }
-        RelNode written = first;
-        return !isReorderable(first)
-                && Lists.allMatch(innerTables, table -> estimator.rows(written) <= estimator.rows(table));
+        if (isReorderable(first) || innerTables.isEmpty()) {
+            return !isReorderable(first);
+        }
+        double rows = estimator.rows(first);
+        return rows <= FEW_ROWS && Lists.allMatch(innerTables, table -> rows <= estimator.rows(table));
     }
 
     private RelNode keepOrder(Join join) {

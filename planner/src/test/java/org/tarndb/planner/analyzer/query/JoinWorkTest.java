@@ -67,12 +67,12 @@ class JoinWorkTest {
     @Test
     void runsInnerJoinAlongKeyBeforeLeftJoins() {
         tarn.run("CREATE TABLE sparse (id int PRIMARY KEY, link int)");
-        tarn.run("INSERT INTO sparse SELECT n, CASE n WHEN 1500 THEN 7 END FROM generate_series(1, 1500) n");
+        tarn.run("INSERT INTO sparse SELECT n, CASE n WHEN 900 THEN 7 END FROM generate_series(1, 900) n");
         check(
                 "SELECT s.id, a.successor, b.successor FROM sparse s LEFT JOIN link a ON a.id = s.id"
                         + " LEFT JOIN link b ON b.id = a.successor JOIN link c ON c.id = s.link ORDER BY s.id LIMIT 1",
-                1600,
-                "[[1500, 1501, 1502]]");
+                1000,
+                "[[900, 901, 902]]");
     }
 
     private void check(String block) {
