@@ -972,3 +972,27 @@ a: COMMIT
 --> b: 0
 a: SELECT * FROM t ORDER BY id, n
 --> a: [[1, 10]]
+
+-- MERGE does not mistake a row that has taken the key of a deleted row for a second match.
+a: CREATE TABLE t (id int PRIMARY KEY, k int, n int); INSERT INTO t VALUES (1, 10, 0), (2, 20, 0)
+--> a: 2
+a: BEGIN; DELETE FROM t WHERE id = 2; UPDATE t SET id = 2 WHERE id = 1
+--> a: 1
+b: MERGE INTO t USING (VALUES (10), (20)) u (k) ON t.k = u.k WHEN MATCHED THEN UPDATE SET n = n + 1
+--> b waits
+a: COMMIT
+--> b: 1
+a: SELECT * FROM t ORDER BY id
+--> a: [[2, 10, 1]]
+
+-- Neither does it if it has inserted that row itself.
+a: CREATE TABLE t (id int PRIMARY KEY, k int); INSERT INTO t VALUES (1, 10)
+--> a: 1
+a: BEGIN; DELETE FROM t WHERE id = 1
+--> a: 1
+b: MERGE INTO t USING (VALUES (1, 20), (2, 10)) u (id, k) ON t.k = u.k WHEN MATCHED THEN UPDATE SET k = t.k + 1 WHEN NOT MATCHED THEN INSERT VALUES (u.id, u.k)
+--> b waits
+a: COMMIT
+--> b: 2
+a: SELECT * FROM t ORDER BY id
+--> a: [[1, 20], [2, 10]]

@@ -74,8 +74,13 @@ public final class RowWriter {
      * The version of a row that a lock protects.
      *
      * @param row null if the row was skipped, has been deleted, or has been modified by this statement
+     * @param isDeleted whether another transaction has deleted the row, whose key may now belong to a different one
      */
-    public record LockedRow(byte[] key, byte @Nullable [] row) {}
+    public record LockedRow(byte[] key, byte @Nullable [] row, boolean isDeleted) {
+        LockedRow(byte[] key, byte @Nullable [] row) {
+            this(key, row, false);
+        }
+    }
 
     private final TransactionState transaction;
     private final VersionReadView view;
@@ -526,7 +531,7 @@ public final class RowWriter {
         if (planned.isPartitioned()) {
             long id = Partitions.partitionId(key);
             LockedRow locked = lockRow(partition(id), Partitions.rowKey(key), row, mode, wait);
-            return new LockedRow(Partitions.qualify(locked.key, id), locked.row);
+            return new LockedRow(Partitions.qualify(locked.key, id), locked.row, locked.isDeleted);
         }
         TableDef table = lockTable(planned);
         int lockCount = transaction.owner().heldCount();
@@ -629,7 +634,7 @@ public final class RowWriter {
             if (newKey == null
                     || newKey == KeyMoves.DELETED
                     || !statement.lockKey(table, LockKey.row(table.id(), newKey), mode, wait)) {
-                return new LockedRow(key, null);
+                return new LockedRow(key, null, newKey == KeyMoves.DELETED);
             }
             key = newKey;
         }

@@ -215,20 +215,21 @@ public final class JoinTree {
     /**
      * Creates the recheck of a projection of the row, adding the columns that it needs.
      *
-     * @param merges whether the tree joins the source of MERGE with its target. Its last condition is then that of ON.
+     * @param isMerge whether the tree joins the source of MERGE with its target. Its last condition is then that of ON.
      */
-    public Recheck recheck(int width, List<Recheck.LockedTable> tables, Projection outputs, boolean merges) {
+    public Recheck recheck(int width, List<Recheck.LockedTable> tables, Projection outputs, boolean isMerge) {
         Predicate<Side> isLocked = side -> Lists.anyMatch(tables, table -> side.contains(table.firstColumn()));
         List<Recheck.Condition> tests = new ArrayList<>();
         for (int i = 0; i < conditions.size(); i++) {
             Condition condition = conditions.get(i);
             Expr test = expand(condition.test);
-            Part part = !merges || i == conditions.size() - 1
-                    ? Part.JOIN
-                    : columnsOf(test).length() > tables.get(0).firstColumn() ? Part.TARGET : Part.SOURCE;
-            Side side = merges || condition.nullable.isEmpty() ? new Side(0, 0) : condition.nullable.get(0);
-            // Like PostgreSQL, a MERGE that keeps unmatched target rows rechecks its join but not its source.
-            boolean passed = (merges && part == Part.JOIN) || Lists.allMatch(condition.nullable, isLocked);
+            Part part = Part.JOIN;
+            if (isMerge && i < conditions.size() - 1) { // The target's columns follow those of the source.
+                part = columnsOf(test).length() > tables.get(0).firstColumn() ? Part.TARGET : Part.SOURCE;
+            }
+            Side side = isMerge || condition.nullable.isEmpty() ? new Side(0, 0) : condition.nullable.get(0);
+            // A matched row has passed ON. As in PostgreSQL, a source on the nullable side is not rechecked.
+            boolean passed = (isMerge && part == Part.JOIN) || Lists.allMatch(condition.nullable, isLocked);
             tests.add(new Recheck.Condition(test, part, side.start, side.end, passed));
         }
         return new Recheck(width, tables, tests, Lists.map(outputs.expressions(), this::expand), outputs::add);

@@ -109,7 +109,7 @@ record MergeBinder(QueryPlanner planner, TargetTable target, ModifyScope scope) 
 
     /** Tests two outputs of the source, which {@link TableWriter} changes if a row no longer matches. */
     private Expr test(Match match) {
-        Expr hasSource = scope.hasSource();
+        Expr hasSource = scope.sourceColumn(TableWriter.HAS_SOURCE, SqlType.BOOLEAN);
         Expr hasTarget = Call.of(Intrinsic.IS_NOT_NULL, SqlType.BOOLEAN, scope.sourceColumn(0, SqlType.BYTEA));
         return switch (match) {
             case MATCHED -> Logical.and(List.of(hasTarget, hasSource));

@@ -10,6 +10,7 @@ import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.RowScope.Relation;
 import org.tarndb.planner.exec.modify.ModifyLayout;
 import org.tarndb.planner.exec.modify.Recheck;
+import org.tarndb.planner.exec.modify.TableWriter;
 import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.expr.Case;
 import org.tarndb.planner.expr.ColumnRef;
@@ -22,6 +23,7 @@ import org.tarndb.planner.expr.PartitionValue;
 import org.tarndb.planner.expr.RowAddress;
 import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.SystemType;
 
@@ -46,16 +48,14 @@ final class ModifyScope {
         source.addAll(target.hidden());
     }
 
-    /** Creates the scope of MERGE, in which the marker of a source row is the third output of the source. */
+    /** Creates the scope of MERGE, and reserves the output {@link TableWriter#HAS_SOURCE} of the source. */
     static ModifyScope ofMerge(RowScope from, Relation target) {
         ModifyScope scope = new ModifyScope(from, target);
-        scope.hasSource();
+        Expr hasSource = Logical.or(Lists.map(from.without(target).relations(), ModifyScope::isPresent));
+        if (scope.source.add(hasSource) != TableWriter.HAS_SOURCE) {
+            throw TarnException.internal("unexpected outputs in the source of MERGE");
+        }
         return scope;
-    }
-
-    /** Returns the output that shows whether a row of MERGE has a source row. */
-    Expr hasSource() {
-        return computeInSource(Logical.or(Lists.map(from.without(target).relations(), ModifyScope::isPresent)));
     }
 
     private static Expr isPresent(Relation item) {
@@ -86,10 +86,10 @@ final class ModifyScope {
     }
 
     /** Creates the recheck of the source. Must follow the translation of all expressions. */
-    Recheck recheck(boolean merges) {
+    Recheck recheck(boolean isMerge) {
         // The source begins with the target's hidden columns.
         Recheck.LockedTable table = new Recheck.LockedTable(Objects.requireNonNull(target.table()), firstColumn, 0, 1);
-        return from.joinTree().recheck(from.width(), List.of(table), source, merges);
+        return from.joinTree().recheck(from.width(), List.of(table), source, isMerge);
     }
 
     /** Returns a reference to an output of the source plan. */

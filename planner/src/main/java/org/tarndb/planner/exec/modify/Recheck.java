@@ -27,7 +27,7 @@ import org.tarndb.txn.RowWriter;
  * subqueries keep their read snapshot. Expressions refer to the row of the FROM clause. Thread-safe.
  */
 public final class Recheck {
-    /** The part of a statement that has a condition. Only MERGE distinguishes them; all other conditions are JOIN. */
+    /** The part of MERGE that a condition belongs to. All conditions of other statements count as JOIN. */
     public enum Part {
         SOURCE,
         /** The views through which the target is modified. */

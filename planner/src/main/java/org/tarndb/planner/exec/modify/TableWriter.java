@@ -42,7 +42,9 @@ import org.tarndb.txn.trigger.StatementTriggers;
 public final class TableWriter {
     private static final int KEY = 0;
     private static final int ROW = 1;
-    private static final int HAS_SOURCE = 2;
+
+    /** The output of the source of MERGE that shows whether there is a source row. */
+    public static final int HAS_SOURCE = 2;
 
     private final TableModify plan;
     private final TableDef table;
@@ -422,7 +424,7 @@ public final class TableWriter {
             }
             afterRow(action.kind(), row, updated);
             recordChange();
-        } else if (locked.row() != null || !rows.isModified(stored, locked.key())) {
+        } else if (locked.row() != null || locked.isDeleted() || !rows.isModified(stored, locked.key())) {
             recheck(locked);
         } else if (plan.operation() == Operation.MERGE) {
             throw new TarnException(ErrorCode.MORE_THAN_ONE_ROW, "MERGE command cannot affect row a second time")
