@@ -397,6 +397,7 @@ public final class ExecutionContext implements PooledContext {
         return bindings.profile;
     }
 
+    /** Returns whether EXPLAIN ANALYZE is measuring this execution. */
     public boolean isProfiled() {
         return bindings.profile != null;
     }

@@ -37,7 +37,10 @@ public final class GeneratedKeyColumns {
         List<String> names = new ArrayList<>();
         for (int i = 0; i < relation.columns().size(); i++) {
             ObjectAddress stored = ViewDef.tableColumn(relation, i, catalog);
-            if (stored != null && catalog.containerOf(stored) instanceof TableDef table) {
+            // The result for a table is cached in its definition, so it must not depend on the catalog.
+            SchemaObject owner =
+                    stored == null || relation instanceof TableDef ? relation : catalog.containerOf(stored);
+            if (stored != null && owner instanceof TableDef table) {
                 int ordinal = table.ordinalOfNumber(stored.part());
                 String defaultSql = table.columns().get(ordinal).defaultSql();
                 if (table.primaryKey().contains(ordinal)

@@ -44,7 +44,7 @@ public record Correlate(Plan left, Plan right, JoinKind kind, int correlationId,
 
     @Override
     public Operator createOperator(ExecutionContext context) {
-        // A profile counts the runs of the right input.
+        // EXPLAIN ANALYZE needs an operator for the right input, in order to count its runs and rows.
         return right instanceof KeyLookup lookup && kind.outputsRight() && !context.isProfiled()
                 ? new LookupOperator(this, lookup, context)
                 : new RerunOperator(this, context);

@@ -72,8 +72,9 @@ public final class JoinOrder {
     }
 
     /**
-     * Returns whether each join keeps the row count of the first input, and no inner join has a smaller table. An
-     * inner join with the key of a whole table is assumed to find a row. No other order then has a lower estimate.
+     * Returns whether each join is expected to keep the row count of the first input, so that the written order can
+     * stay. An inner join with the key of a whole table is assumed to find a row. Because that may be wrong, inner joins
+     * qualify only if the first input has at most {@link #FEW_ROWS} rows, and no more than any of their tables.
      */
     private boolean keepsRowCount(Join last) {
         List<RelNode> innerTables = new ArrayList<>();
@@ -90,8 +91,11 @@ public final class JoinOrder {
                 return false;
             }
         }
-        if (isReorderable(first) || innerTables.isEmpty()) {
-            return !isReorderable(first);
+        if (isReorderable(first)) {
+            return false;
+        }
+        if (innerTables.isEmpty()) {
+            return true;
         }
         double rows = estimator.rows(first);
         return rows <= FEW_ROWS && Lists.allMatch(innerTables, table -> rows <= estimator.rows(table));
