@@ -225,6 +225,34 @@ class ClusterTest {
         }
     }
 
+    @Test
+    @Tag("slow")
+    void followersThrottleAndPauseJobOfPartition() throws Exception {
+        String leader = cluster.startAll("abc", PATIENT);
+        String restarted = cluster.followers().get(0);
+        cluster.run(leader, """
+                CREATE TABLE part (id int PRIMARY KEY, v int); CREATE TABLE t (id int PRIMARY KEY, v int) PARTITION BY RANGE (id);
+                ALTER TABLE t ATTACH PARTITION part DEFAULT; INSERT INTO t SELECT id, id FROM generate_series(1, 2000) id""");
+        cluster.run(
+                leader, "ALTER TABLE t ALTER v TYPE text USING 'v' || v ONLINE NOWAIT WITH (max_rows_per_second = 1)");
+        awaitBuildOnAllNodes(leader, "name = 'part' AND rows_done BETWEEN 1 AND 500");
+        cluster.run(leader, "ALTER JOB t PAUSE");
+        cluster.run(leader, "ALTER JOB t SET (max_rows_per_second = DEFAULT)");
+        cluster.stop(restarted);
+        cluster.run(leader, "UPDATE t SET v = -v WHERE id IN (1, 2000)");
+        cluster.start(restarted, "abc", PATIENT);
+        awaitBuildOnAllNodes(leader, "name = 'part' AND phase = 'PAUSED' AND rows_done < 500");
+
+        cluster.stop(leader);
+        String next = cluster.leader();
+        cluster.run(next, "ALTER JOB t RESUME");
+        cluster.run(next, "ALTER JOB t WAIT");
+        cluster.start(leader, "abc", PATIENT);
+        for (String node : List.of("a", "b", "c")) {
+            cluster.assertReads("v-1,v-2000", node, "SELECT v FROM t WHERE v <> 'v' || id ORDER BY id");
+        }
+    }
+
     /** The partitions outnumber the threads that a node starts for the jobs that it finds after a restart. */
     @Test
     @Tag("slow")

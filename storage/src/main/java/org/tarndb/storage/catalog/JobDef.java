@@ -21,6 +21,7 @@ import org.tarndb.storage.type.TextStyle;
  * @param options the job's settings, keyed like {@link IndexDef#options}
  * @param completion null for a provisional job, which takes effect only if its transaction commits
  * @param filling whether old rows may still lack their fills. No task is built until they have them.
+ * @param parentId the {@link StatementJobDef} whose settings a provisional job follows on every node, or 0
  */
 public record JobDef(
         @Stored(1) long id,
@@ -30,7 +31,8 @@ public record JobDef(
         @Stored(5) SortedMap<Long, Long> stores,
         @Stored(6) SortedMap<String, String> options,
         @Stored(value = 7, nullable = true) @Nullable Completion completion,
-        @Stored(8) boolean filling) {
+        @Stored(8) boolean filling,
+        @Stored(9) long parentId) {
     public JobDef {
         tasks = List.copyOf(tasks);
         foreignKeyIds = List.copyOf(foreignKeyIds);
@@ -130,15 +132,19 @@ public record JobDef(
     }
 
     public JobDef withOptions(SortedMap<String, String> changed) {
-        return new JobDef(id, conversion, tasks, foreignKeyIds, stores, changed, completion, filling);
+        return new JobDef(id, conversion, tasks, foreignKeyIds, stores, changed, completion, filling, parentId);
+    }
+
+    public JobDef withParentId(long changed) {
+        return new JobDef(id, conversion, tasks, foreignKeyIds, stores, options, completion, filling, changed);
     }
 
     public JobDef asFilled() {
-        return new JobDef(id, conversion, tasks, foreignKeyIds, stores, options, completion, false);
+        return new JobDef(id, conversion, tasks, foreignKeyIds, stores, options, completion, false, parentId);
     }
 
     public JobDef withCompletion(Completion changed) {
-        return new JobDef(id, conversion, tasks, foreignKeyIds, stores, options, changed, filling);
+        return new JobDef(id, conversion, tasks, foreignKeyIds, stores, options, changed, filling, parentId);
     }
 
     /** Returns a copy in which the task with the ID of an index, if there is one, has that definition. */
@@ -148,6 +154,6 @@ public record JobDef(
                         ? new Task(index, task.kind, task.rekeyed, task.ordinal, task.largeValueBytes)
                         : task)
                 .toList();
-        return new JobDef(id, conversion, changed, foreignKeyIds, stores, options, completion, filling);
+        return new JobDef(id, conversion, changed, foreignKeyIds, stores, options, completion, filling, parentId);
     }
 }

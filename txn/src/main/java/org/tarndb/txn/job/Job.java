@@ -561,6 +561,7 @@ public final class Job {
         // Validation keeps the settings of its supporting index, but a node that lags must not stay throttled.
         if (options == null && (kind() != JobKind.FOREIGN_KEY || lacksIndexesIn(confirmed) || !pipeline.isLeader())) {
             options = Map.of();
+            controller = null;
         }
         // A former leader also drops its in-memory settings, because ALTER JOB fails on a follower.
         if (options != null && (!options.equals(followedOptions) || !pipeline.isLeader())) {
@@ -573,6 +574,11 @@ public final class Job {
 
     boolean isProvisional() {
         return target instanceof JobTarget.Alteration change && change.job().isProvisional();
+    }
+
+    /** Returns the ID of the job whose settings this one follows, or 0. */
+    long parentId() {
+        return target instanceof JobTarget.Alteration change ? change.job().parentId() : 0;
     }
 
     /** Returns whether the job is provisional, and its transaction ran on another node or before a restart. */

@@ -2,6 +2,7 @@ package org.tarndb.txn.job;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -160,6 +161,7 @@ public final class Jobs implements AutoCloseable {
             }
         }
         DatabaseVersion confirmed = pipeline.confirmed();
+        List<Job> found = new ArrayList<>();
         for (TableDef table : confirmed.usableCatalog().tables()) {
             TableDef declared = Objects.requireNonNull(confirmed.catalog().table(table.id()));
             for (JobTarget target : unfinished(table)) {
@@ -172,10 +174,12 @@ public final class Jobs implements AutoCloseable {
                             target,
                             Objects.requireNonNullElse(target.optionsIn(table), Map.of()));
                     job.setResumed();
-                    launch(job);
+                    found.add(job);
                 }
             }
         }
+        found.sort(Comparator.comparingLong(Job::id)); // A parent must be running before its provisional jobs.
+        found.forEach(this::launch);
     }
 
     private static List<JobTarget> unfinished(TableDef table) {
@@ -270,16 +274,10 @@ public final class Jobs implements AutoCloseable {
      * Registers and starts a change of a table. The calling transaction holds the locks that exclude other DDL.
      *
      * @param foreignKeys the changes that add the job's temporary foreign keys
-     * @param parent the job whose settings the new one follows from its first row, or null
      * @throws TarnException an error of {@link #start(TableDef, IndexSpec, Cancellation)}
      */
-    public Job startAlteration(
-            TableDef table,
-            JobDef job,
-            List<CatalogChange> foreignKeys,
-            @Nullable StatementJob parent,
-            Cancellation cancellation) {
-        return start(new Registration.OfAlteration(table, job, foreignKeys), parent, cancellation);
+    public Job startAlteration(TableDef table, JobDef job, List<CatalogChange> foreignKeys, Cancellation cancellation) {
+        return start(new Registration.OfAlteration(table, job, foreignKeys), cancellation);
     }
 
     /**
@@ -334,10 +332,6 @@ public final class Jobs implements AutoCloseable {
     }
 
     private Job start(Registration registration, Cancellation cancellation) {
-        return start(registration, null, cancellation);
-    }
-
-    private Job start(Registration registration, @Nullable StatementJob parent, Cancellation cancellation) {
         LockOwner owner =
                 new RegistrationOwner(objectIds.getAsLong(), env.clock().nanoTime(), registration);
         addRegistrations(1);
@@ -353,9 +347,6 @@ public final class Jobs implements AutoCloseable {
             }
             registration.expressionObjects(pipeline.tip().catalog()).forEach(used -> lockUsed(owner, used));
             Job job = awaitRegistered(registration, cancellation);
-            if (parent != null) {
-                parent.control(job);
-            }
             launch(job);
             return job;
         } finally {
@@ -481,6 +472,10 @@ public final class Jobs implements AutoCloseable {
                 return;
             }
             track(job);
+            Job parent = jobs.get(job.parentId());
+            if (parent != null) {
+                parent.control(job);
+            }
             running.add(job);
             job.setEndAction(() -> running.remove(job));
             job.cancelIfDropped(pipeline.confirmed()); // Covers a drop confirmed before running.add().

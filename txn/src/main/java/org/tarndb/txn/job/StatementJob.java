@@ -274,11 +274,6 @@ public final class StatementJob {
         pacer.check();
     }
 
-    /** Makes a provisional job of the statement follow the settings of this one. */
-    void control(Job part) {
-        job.control(part);
-    }
-
     /** Counts the rows of a provisional job that is ready. */
     public void afterPart(Job part) {
         rowsRead += part.tableRowCount();

@@ -171,7 +171,8 @@ final class JobPlanner {
                 stores,
                 new TreeMap<>(),
                 null,
-                newSteps.stream().anyMatch(Step::isFill) || !fills.isEmpty());
+                newSteps.stream().anyMatch(Step::isFill) || !fills.isEmpty(),
+                0);
         return new Plan(committed, job, foreignKeys);
     }
 

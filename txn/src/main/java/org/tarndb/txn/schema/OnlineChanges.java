@@ -159,7 +159,8 @@ public final class OnlineChanges {
         table.withJob(job).entries().forEach(entries -> entries.compile());
         // If a commit that the statement has read rolled back later, the statement would fail but the job would not.
         statement.awaitConfirmed(statement.tip());
-        return jobs.startAlteration(table, job, plan.foreignKeys(), statementJob, statement.cancellation());
+        JobDef registered = statementJob == null ? job : job.withParentId(statementJob.id());
+        return jobs.startAlteration(table, registered, plan.foreignKeys(), statement.cancellation());
     }
 
     /** Runs DDL, and then the provisional jobs that it needs. */
