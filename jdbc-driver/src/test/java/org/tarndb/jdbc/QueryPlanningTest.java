@@ -189,6 +189,15 @@ class QueryPlanningTest {
     }
 
     @Test
+    void explainAnalyzeCountsBatchedLookups() throws SQLException {
+        Sql.run(connection, "CREATE TEMP TABLE item (id int PRIMARY KEY, price int)");
+        Sql.run(connection, "INSERT INTO item SELECT n, 2 * n FROM generate_series(2, 3000) n");
+        String plan = column("EXPLAIN (ANALYZE, COSTS OFF, TIMING OFF) SELECT price FROM t LEFT JOIN item USING (id)")
+                .toString();
+        assertTrue(plan.matches(".*Correlate LEFT.*rows=3 loops=1.*KeyLookup.*rows=2 loops=3.*"), plan);
+    }
+
+    @Test
     void explainAnalyzeExecutesChanges() throws SQLException {
         column("EXPLAIN DELETE FROM t");
         column("EXPLAIN ANALYZE DELETE FROM t WHERE id > 1");

@@ -392,8 +392,7 @@ public final class ExecutionContext implements PooledContext {
         bindings.scope = scope;
     }
 
-    @Nullable
-    Profile profile() {
+    public @Nullable Profile profile() {
         return bindings.profile;
     }
 

@@ -46,6 +46,23 @@ public final class Profile {
                 operator::close);
     }
 
+    /** Starts to time several runs of a node that have no operator. */
+    public Runs startRuns(Plan plan) {
+        Counters counters = nodes.computeIfAbsent(plan, unused -> new Counters());
+        long start = nanoTime.getAsLong();
+        return (loops, rows) -> {
+            counters.loops += loops;
+            counters.rows += rows;
+            counters.nanos += nanoTime.getAsLong() - start;
+        };
+    }
+
+    /** Runs of a node that are being timed. */
+    public interface Runs {
+        /** Adds the runs, their rows and the elapsed time to the node's totals. */
+        void end(int loops, int rows);
+    }
+
     private <T> @Nullable T measure(Counters counters, ExecutionContext context, Supplier<@Nullable T> step) {
         long start = nanoTime.getAsLong();
         long spilledByCallers = context.memory().spilledBytes() - attributedBytes;

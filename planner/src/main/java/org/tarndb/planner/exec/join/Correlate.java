@@ -44,8 +44,7 @@ public record Correlate(Plan left, Plan right, JoinKind kind, int correlationId,
 
     @Override
     public Operator createOperator(ExecutionContext context) {
-        // EXPLAIN ANALYZE needs an operator for the right input, in order to count its runs and rows.
-        return right instanceof KeyLookup lookup && kind.outputsRight() && !context.isProfiled()
+        return right instanceof KeyLookup lookup && kind.outputsRight()
                 ? new LookupOperator(this, lookup, context)
                 : new RerunOperator(this, context);
     }

@@ -1,7 +1,9 @@
 package org.tarndb.planner.exec.scan;
 
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.ExecutionContext;
+import org.tarndb.planner.exec.Profile;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.txn.view.TableView;
@@ -12,6 +14,7 @@ public final class LookupBatch {
     private final ExecutionContext context;
     private final TableView view;
     private final RowDecoder decoder;
+    private final Profile.@Nullable Runs runs;
     private final byte[][] keys;
 
     /** The encoded row at each position, or null for a row of NULLs. */
@@ -26,6 +29,8 @@ public final class LookupBatch {
 
     /** Creates an empty batch with a number of positions. */
     public LookupBatch(KeyLookup lookup, ExecutionContext context, int capacity) {
+        Profile profile = context.profile();
+        this.runs = profile == null ? null : profile.startRuns(lookup);
         this.lookup = lookup;
         this.context = context;
         this.view = context.table(lookup.table());
@@ -73,6 +78,9 @@ public final class LookupBatch {
                     columns[column].setNull(i);
                 }
             }
+        }
+        if (runs != null) {
+            runs.end(searches, foundCount);
         }
         return all;
     }
