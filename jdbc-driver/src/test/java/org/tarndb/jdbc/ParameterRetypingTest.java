@@ -11,6 +11,7 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Timestamp;
 import java.time.Instant;
+import java.time.LocalDateTime;
 import java.util.Calendar;
 import java.util.List;
 import java.util.TimeZone;
@@ -18,10 +19,11 @@ import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.storage.testkit.ExternalPrograms;
 import org.tarndb.storage.testkit.PostgresServer;
 
-/** Changes a column's type after a statement's parameters are set. The extended tier runs this on PostgreSQL. */
+/** Tests statements that are planned again for their parameter values. The extended tier runs this on PostgreSQL. */
 @Tag("both-tiers")
 class ParameterRetypingTest {
     private enum Timing {
@@ -79,6 +81,35 @@ class ParameterRetypingTest {
                 assertValues(expected, writer, timing);
                 run(admin, "DROP TABLE retyped");
             }
+        }
+    }
+
+    /** The other parameters have no type until they have values, which must not change the meaning of the first. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"? * ?", "greatest(?, ?)", "CASE id WHEN ? THEN ? END", "(SELECT ?) - -?", "(ARRAY[?, ?])[1]"})
+    void timestampAdaptsBesideParametersWithoutTypes(String number) throws SQLException {
+        String url = ExternalPrograms.ENABLED ? PostgresServer.url() : "jdbc:tarn:mem:retyped";
+        try (Connection connection = DriverManager.getConnection(url)) {
+            run(connection, """
+                    SET TIME ZONE 'UTC';
+                    CREATE TEMP TABLE event AS SELECT 1 AS id, now() AS at, 0 AS n, date '2020-01-02' AS day""");
+            PreparedStatement update =
+                    connection.prepareStatement("UPDATE event SET at = ?, n = " + number + " WHERE day = ?");
+            for (int hour = 1; hour < 3; hour++) {
+                Timestamp value = Timestamp.from(Instant.parse("2020-01-02T0" + hour + ":00:00Z"));
+                Calendar tokyo = Calendar.getInstance(TimeZone.getTimeZone("Asia/Tokyo"));
+                update.setTimestamp(1, value, tokyo);
+                update.setInt(2, 1);
+                update.setInt(3, 2);
+                update.setTimestamp(4, value, tokyo);
+                assertEquals(1, update.executeUpdate());
+                assertEquals(
+                        List.of("2020-01-02 0" + hour + ":00:00+00"), column(connection, "SELECT at::text FROM event"));
+            }
+            update.setObject(1, LocalDateTime.parse("2020-01-02T05:00"));
+            assertEquals(1, update.executeUpdate());
+            assertEquals(List.of("2020-01-02 05:00:00+00"), column(connection, "SELECT at::text FROM event"));
         }
     }
 

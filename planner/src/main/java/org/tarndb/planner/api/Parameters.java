@@ -86,6 +86,11 @@ public final class Parameters {
         untyped[index] = new Resolved(value, expected);
     }
 
+    /** Returns whether a parameter was set to an {@link Untyped} value. */
+    public boolean isUntyped(int index) {
+        return untyped != null && untyped[index] != null;
+    }
+
     /** Converts the untyped values again if the expected types have changed. */
     public void resolve(List<SqlType> expected) {
         for (int i = 0; untyped != null && i < Math.min(untyped.length, expected.size()); i++) {

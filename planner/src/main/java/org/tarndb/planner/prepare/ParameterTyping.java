@@ -63,6 +63,15 @@ public final class ParameterTyping {
         return others;
     }
 
+    /** Returns some types without those of the {@link Parameters.Untyped} values, which the statement then infers. */
+    public static List<@Nullable SqlType> withoutUntyped(List<@Nullable SqlType> types, Parameters parameters) {
+        List<@Nullable SqlType> others = new ArrayList<>();
+        for (int i = 0; i < types.size(); i++) {
+            others.add(parameters.isUntyped(i) ? null : types.get(i));
+        }
+        return others;
+    }
+
     /** Returns the types of all values, including strings, for calls such as {@code to_jsonb(?)} that imply no type. */
     public static List<@Nullable SqlType> declaredTypes(Parameters parameters) {
         List<@Nullable SqlType> types = new ArrayList<>();

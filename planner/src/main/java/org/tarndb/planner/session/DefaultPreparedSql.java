@@ -2,6 +2,7 @@ package org.tarndb.planner.session;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
@@ -52,6 +53,9 @@ import org.tarndb.txn.statement.RowTracker;
  * thread-safe.
  */
 final class DefaultPreparedSql implements PreparedSql {
+    /** Bounds the plans for a statement with many untyped values that need a declaration, such as a long CASE. */
+    private static final int MAX_INFERENCE_ATTEMPTS = 32;
+
     private final DefaultSession session;
     private ParsedStatement parsed;
     private final StatementKind kind;
@@ -60,6 +64,9 @@ final class DefaultPreparedSql implements PreparedSql {
     private @Nullable DefaultPreparedSql retyped;
 
     private List<@Nullable SqlType> retypedFor = List.of();
+
+    /** The types that a {@link #retyped} variant declares, with null for those that it infers. */
+    private List<@Nullable SqlType> declared = List.of();
 
     /** The statement with the inferred types. It differs from this one in a {@link #retyped} variant. */
     private DefaultPreparedSql origin = this;
@@ -311,18 +318,52 @@ final class DefaultPreparedSql implements PreparedSql {
 
     private DefaultPreparedSql variantFor(Parameters values, Function<ParsedStatement, PlannedStatement> planner) {
         List<@Nullable SqlType> types = ParameterTyping.typesOf(parameterTypes(), values);
+        if (!isTyped()) {
+            DefaultPreparedSql base = typedFor(types, values, planner);
+            return base.bind(values) ? base : base.variantFor(values, planner);
+        }
         if (retyped == null || !retypedFor.equals(types)) {
             retyped = tryTypes(types, planner);
             List<@Nullable SqlType> others = ParameterTyping.withoutStrings(types);
             if (retyped == null && !others.equals(types)) {
                 retyped = tryTypes(others, planner);
             }
-            if (retyped == null) {
-                retyped = isTyped() ? this : withTypes(ParameterTyping.declaredTypes(values), planner);
-            }
+            retyped = Objects.requireNonNullElse(retyped, this);
             retypedFor = types;
         }
         return retyped;
+    }
+
+    /**
+     * Plans a statement that needs declared types. It infers as many others as possible, so that the meaning of a value
+     * does not depend on the rest of the statement.
+     */
+    private DefaultPreparedSql typedFor(
+            List<@Nullable SqlType> types, Parameters values, Function<ParsedStatement, PlannedStatement> planner) {
+        List<@Nullable SqlType> fewest = ParameterTyping.withoutUntyped(types, values);
+        List<@Nullable SqlType> key = new ArrayList<>(types);
+        key.addAll(fewest);
+        if (retyped != null && retypedFor.equals(key)) {
+            return retyped;
+        }
+        List<@Nullable SqlType> all = ParameterTyping.declaredTypes(values);
+        DefaultPreparedSql base = null;
+        for (List<@Nullable SqlType> attempt :
+                new LinkedHashSet<>(List.of(fewest, ParameterTyping.withoutUntyped(all, values), types))) {
+            base = base != null ? base : tryTypes(attempt, planner);
+        }
+        base = base != null ? base : withTypes(all, planner);
+        for (int i = 0, attempts = 0; i < types.size() && attempts < MAX_INFERENCE_ATTEMPTS; i++) {
+            if (values.isUntyped(i) && base.declared.get(i) != null) {
+                List<@Nullable SqlType> fewer = new ArrayList<>(base.declared);
+                fewer.set(i, null);
+                base = Objects.requireNonNullElse(tryTypes(fewer, planner), base);
+                attempts++;
+            }
+        }
+        retyped = base;
+        retypedFor = key;
+        return base;
     }
 
     private @Nullable DefaultPreparedSql tryTypes(
@@ -339,9 +380,14 @@ final class DefaultPreparedSql implements PreparedSql {
 
     private DefaultPreparedSql withTypes(
             List<@Nullable SqlType> types, Function<ParsedStatement, PlannedStatement> planner) {
-        ParsedStatement typed = session.engine().withParameterTypes(parsed, ParameterTypes.declarations(types));
+        List<@Nullable SqlType> merged = new ArrayList<>(types);
+        for (int i = 0; i < declared.size(); i++) {
+            merged.set(i, types.get(i) != null ? types.get(i) : declared.get(i));
+        }
+        ParsedStatement typed = session.engine().withParameterTypes(parsed, ParameterTypes.declarations(merged));
         DefaultPreparedSql variant = new DefaultPreparedSql(session, typed, planner.apply(typed));
-        variant.origin = this;
+        variant.origin = origin;
+        variant.declared = merged;
         return variant;
     }
 
