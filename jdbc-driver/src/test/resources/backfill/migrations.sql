@@ -696,3 +696,45 @@ UPDATE users u SET spent = (WITH c AS MATERIALIZED (SELECT total FROM orders WHE
 -- correlated WITH query with a limit and two readers
 ALTER TABLE users ADD spent int
 UPDATE users u SET spent = (WITH c AS (SELECT * FROM orders WHERE user_id = u.id ORDER BY id LIMIT 2) SELECT sum(total) + (SELECT max(n) FROM c) FROM c)
+
+-- change a type that an earlier filter looks up by name
+-- before: CREATE TYPE label AS ENUM ('t1', 't2', 't3')
+CREATE TABLE valid AS SELECT * FROM tags WHERE pg_input_is_valid(name, 'label')
+ALTER TYPE label RENAME VALUE 't1' TO 't4'
+ALTER TYPE label RENAME VALUE 't2' TO 'other'
+
+-- replace a function that an earlier filter and group key call indirectly
+-- before: CREATE FUNCTION g(x int) RETURNS int IMMUTABLE LANGUAGE plpgsql AS 'BEGIN RETURN x % 5; END'
+-- before: CREATE FUNCTION f(x int) RETURNS int IMMUTABLE LANGUAGE plpgsql AS 'BEGIN IF x < 0 THEN RETURN x; END IF; RETURN g(x); END'
+CREATE TABLE counts AS SELECT f(total), count(*) FROM orders WHERE f(id) > 0 GROUP BY 1
+CREATE OR REPLACE FUNCTION g(x int) RETURNS int IMMUTABLE LANGUAGE plpgsql AS 'BEGIN RETURN 0; END'
+
+-- copy the statement timestamp without a key
+-- compare: SELECT name, owner, (SELECT count(DISTINCT at) FROM copy) FROM copy
+CREATE TABLE copy AS SELECT name, owner, statement_timestamp() + id * interval '0' AS at FROM tags
+ALTER TABLE copy ADD extra int
+
+-- define a custom parameter that an earlier statement has read
+CREATE TABLE copy AS SELECT *, coalesce(current_setting('backfill.late', true), 'none') FROM tags WHERE current_setting('backfill.late', true) IS NULL OR id = 1
+SET LOCAL backfill.late = 'x'
+
+-- use the whole row of a partitioned table
+-- before: ALTER TABLE tags RENAME TO old; CREATE TABLE tags (LIKE old, PRIMARY KEY (id)) PARTITION BY RANGE (id)
+-- before: CREATE TABLE leaf (owner int, name text, id int NOT NULL); ALTER TABLE tags ATTACH PARTITION leaf DEFAULT; INSERT INTO tags TABLE old
+-- before: CREATE FUNCTION f(t tags) RETURNS text IMMUTABLE LANGUAGE sql AS 'SELECT t::text'
+CREATE TABLE unrelated ()
+DELETE FROM tags USING old WHERE old.id = tags.id AND tags.id % 2 = 0 AND ROW(old.*)::text = ROW(tags.*)::text
+UPDATE tags t SET name = concat(t, f(t), pg_typeof(t), row_to_json(t)), owner = DEFAULT WHERE id % 3 = 0
+
+-- use a system column of a partitioned table
+-- blocks: a partition has no plan for the system columns of its parent
+-- before: CREATE TABLE parts (k int, name text) PARTITION BY LIST (k); CREATE TABLE rest PARTITION OF parts DEFAULT; INSERT INTO parts VALUES (1)
+CREATE TABLE unrelated ()
+UPDATE parts SET name = tableoid::regclass
+
+-- check option with a subquery
+-- blocks: no link leads from the new value to the rows that the check needs
+-- before: CREATE TABLE allowed (n int PRIMARY KEY); INSERT INTO allowed SELECT generate_series(0, 2000)
+-- before: CREATE VIEW known AS SELECT * FROM orders WHERE EXISTS (SELECT FROM allowed a WHERE a.n = total) WITH CHECK OPTION
+CREATE TABLE unrelated ()
+UPDATE known SET total = total + 1000

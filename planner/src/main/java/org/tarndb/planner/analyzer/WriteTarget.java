@@ -60,6 +60,14 @@ public record WriteTarget(
         return new WriteTarget(table, table, null, RowScope.references(table), Literal.TRUE, List.of(), null);
     }
 
+    /** Returns a target that writes one partition, but has the name, columns and row type of a partitioned table. */
+    public static WriteTarget ofPartition(TableDef root, TableDef partition) {
+        List<OutputColumn> columns = Lists.map(
+                RowScope.references(root),
+                column -> column.map(expr -> Exprs.remapColumns(expr, ordinal -> partition.ordinalOf(root, ordinal))));
+        return new WriteTarget(root, partition, null, columns, Literal.TRUE, List.of(), null);
+    }
+
     private static WriteTarget of(TableDef table, QueryPlanner planner) {
         RowPolicies policies = planner.context().policiesOf(table, planner);
         return policies == null
@@ -229,7 +237,9 @@ public record WriteTarget(
 
     /** Returns the ordinal in the table of a column. Throws FEATURE_NOT_SUPPORTED if a view computes the column. */
     public int tableOrdinal(int ordinal) {
-        return base == null ? ordinal : base.tableOrdinal(baseOrdinal(ordinal));
+        return base == null
+                ? ((ColumnRef) columns.get(ordinal).expr()).index()
+                : base.tableOrdinal(baseOrdinal(ordinal));
     }
 
     /** Behaves like {@link #tableOrdinal}, but returns the ordinal in the base of a view. */

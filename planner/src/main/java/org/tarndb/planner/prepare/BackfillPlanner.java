@@ -287,10 +287,14 @@ public final class BackfillPlanner {
                 values.merge(value.ordinal(), column, (first, second) -> first.isVolatile() ? first : second);
             }
         }
+        if (plan.checks().stream()
+                .anyMatch(check -> hasSubquery(check.condition().source()))) {
+            throw new BlockingRequiredException("A check option or policy tests its new rows with a subquery.");
+        }
         TableModify.OnConflict conflict = plan.onConflict();
         if (conflict != null) {
             TableModify.Action update = conflict.action();
-            if (expressionsOf(update).anyMatch(expr -> Exprs.contains(expr, Subquery.class::isInstance))) {
+            if (expressionsOf(update).anyMatch(BackfillPlanner::hasSubquery)) {
                 throw new BlockingRequiredException("Its ON CONFLICT clause has a subquery.");
             }
             if (update.values().stream()
@@ -298,6 +302,10 @@ public final class BackfillPlanner {
                 throw new BlockingRequiredException("Its ON CONFLICT clause changes a key.");
             }
         }
+    }
+
+    private static boolean hasSubquery(Expr expr) {
+        return Exprs.contains(expr, Subquery.class::isInstance);
     }
 
     private boolean isUnique(int ordinal) {

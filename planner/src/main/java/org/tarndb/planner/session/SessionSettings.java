@@ -23,6 +23,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -154,6 +155,11 @@ final class SessionSettings {
     private final Map<String, Reset> resets = new HashMap<>();
     /** The parameters that have been set since their last reset. */
     private final Set<String> assigned = new HashSet<>();
+
+    /** The custom parameters, in the order in which this session has defined them. A rollback removes none. */
+    private final List<String> defined = new ArrayList<>();
+    /** The parameters that count as undefined while an earlier statement is repeated. */
+    private Set<String> hidden = new HashSet<>();
 
     /** The cached result of {@link #snapshot}, or null after a change. */
     private @Nullable Snapshot snapshot;
@@ -498,7 +504,7 @@ final class SessionSettings {
 
     @Nullable
     String get(String name) {
-        if (parameters.containsKey(name)) {
+        if (parameters.containsKey(name) && !hidden.contains(name)) {
             return value(name);
         }
         Extension.Setting added = declared(name);
@@ -749,8 +755,24 @@ final class SessionSettings {
         }
     }
 
-    /** Runs an action with the settings of an earlier snapshot of the current transaction. */
-    void runWith(Snapshot earlier, Runnable action) {
+    /** Returns an executor that runs an action with the current settings, later in this transaction. */
+    Consumer<Runnable> capture() {
+        Snapshot values = snapshot();
+        int definedCount = defined.size();
+        Set<String> undefined = Set.copyOf(hidden);
+        return action -> runWith(values, () -> {
+            Set<String> outer = hidden;
+            hidden = new HashSet<>(defined.subList(definedCount, defined.size()));
+            hidden.addAll(undefined);
+            try {
+                action.run();
+            } finally {
+                hidden = outer;
+            }
+        });
+    }
+
+    private void runWith(Snapshot earlier, Runnable action) {
         // The SET clause of a routine that has returned has left no trace.
         earlier.values.keySet().forEach(name -> afterRollback.computeIfAbsent(name, this::save));
         snapshot = null;
@@ -802,6 +824,7 @@ final class SessionSettings {
         }
         version++;
         snapshot = null;
+        hidden.remove(name);
         if (!parameters.containsKey(name)
                 && (stored(name) != null || (name.contains(".") && parameters.size() < MAX_CUSTOM_PARAMETERS))) {
             defineStored(name);
@@ -826,6 +849,9 @@ final class SessionSettings {
     private void defineStored(String name) {
         Extension.Setting setting = declared(name);
         parameters.put(name, setting == null ? "" : setting.defaultValue());
+        if (setting == null) {
+            defined.add(name);
+        }
         Definition entry = StoredSettings.find(name);
         if (entry != null && entry.isReadOnly()) {
             readOnly.add(name);

@@ -1,5 +1,6 @@
 package org.tarndb.planner.session;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -46,6 +47,8 @@ import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TriggerDef;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.run.Pin;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.Transaction;
@@ -73,7 +76,13 @@ final class StagePlanner {
     private record InPartition(Statement statement, TableDef root, long leafId) implements Analysis {
         @Override
         public TableModify plan(QueryPlanner planner) {
-            return DmlPlanner.planInPartition(statement, leafId, planner);
+            try {
+                return DmlPlanner.planInPartition(statement, leafId, planner);
+            } catch (TarnException e) {
+                // The statement is valid for the whole table, where it can also use the system columns.
+                blockIf(e.code() == ErrorCode.FEATURE_NOT_SUPPORTED, "It cannot run for one partition at a time.");
+                throw e;
+            }
         }
     }
 
@@ -393,20 +402,24 @@ final class StagePlanner {
         return false;
     }
 
-    /** Returns the current user and settings, with which a stage repeats its work. */
+    /** Returns the current user, settings and statement timestamp, with which a stage repeats its work. */
     RowEvaluator.Settings captureSettings() {
         transaction.beginNested(executor.currentContext()); // The statements of a stage need an open transaction.
         Consumer<Runnable> settings = userAndSettings();
-        return (cancellation, action) -> settings.accept(
-                () -> executor.runInternal("a backfill", cancellation, new Parameters(0), scope -> action.run()));
+        Instant time = executor.currentContext().statementTime();
+        return (cancellation, action) ->
+                settings.accept(() -> executor.runInternal("a backfill", cancellation, scope -> {
+                    executor.currentContext().setStatementTime(time);
+                    executor.currentContext().setView(null); // Routines must see the catalog of the sandbox instead.
+                    action.run();
+                }));
     }
 
     /** Returns an executor that runs an action with the current user and settings, later in this transaction. */
     Consumer<Runnable> userAndSettings() {
-        SessionSettings.Snapshot settings = session.settings().snapshot();
+        Consumer<Runnable> settings = session.settings().capture();
         long userId = session.triggers().currentUserId();
         Consumer<Runnable> restrictions = session.identity().captureRestrictions();
-        return action -> session.settings()
-                .runWith(settings, () -> session.triggers().runAs(userId, () -> restrictions.accept(action)));
+        return action -> settings.accept(() -> session.triggers().runAs(userId, () -> restrictions.accept(action)));
     }
 }

@@ -164,7 +164,7 @@ final class DataStage extends Stage {
             return;
         }
         lastInputs = Map.of(target.id(), firstRun.open(round, inputs.read(round, target.id())));
-        settings.run(round.statement().cancellation(), () -> runAll(round, lastInputs, firstRun));
+        inputs.evaluate(round, settings, () -> runAll(round, lastInputs, firstRun));
         firstRun.catchUp(Objects.requireNonNull(result), () -> update(round));
     }
 
@@ -178,7 +178,7 @@ final class DataStage extends Stage {
             changed = changed || Objects.requireNonNull(lastInputs.get(id)).rows() != input.rows();
         }
         if (changed) {
-            settings.run(round.statement().cancellation(), () -> {
+            inputs.evaluate(round, settings, () -> {
                 authorize(round);
                 SortedStore units =
                         result == null || isRepeatedIn(round, current) ? null : affectedUnits(round, current);
@@ -196,15 +196,7 @@ final class DataStage extends Stage {
     private void authorize(Round round) {
         AccessControl access = round.version().catalog().access();
         if (result != null && access != authorizedBy) {
-            round.statement()
-                    .transaction()
-                    .runInSandbox(
-                            inputs.catalogChanges(),
-                            WriteSet.EMPTY,
-                            target.id(),
-                            key -> false,
-                            null,
-                            statement.body()::authorize);
+            statement.body().authorize();
             authorizedBy = access;
         }
     }
@@ -363,7 +355,7 @@ final class DataStage extends Stage {
         if (isRepeatedIn(round, lastInputs)) {
             return;
         }
-        settings.run(round.statement().cancellation(), () -> {
+        inputs.evaluate(round, settings, () -> {
             written(round);
             for (int i = 1; i < sources.size(); i++) {
                 LinkIndex own = ownIndexes.get(i);

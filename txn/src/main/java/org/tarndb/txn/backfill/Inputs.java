@@ -12,6 +12,8 @@ import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.ddl.CatalogChange;
+import org.tarndb.txn.statement.RowEvaluator;
+import org.tarndb.txn.view.WriteSet;
 
 /** The tables as one statement of a migration sees them, in any round. Not thread-safe. */
 final class Inputs {
@@ -30,6 +32,19 @@ final class Inputs {
 
     List<CatalogChange> catalogChanges() {
         return changes.catalogChanges();
+    }
+
+    /**
+     * Runs an action with the catalog, user, settings and timestamp of the statement. A stage must evaluate all of its
+     * expressions in this way, so that they have the same value for the same row in every round.
+     */
+    void evaluate(Round round, RowEvaluator.Settings settings, Runnable action) {
+        settings.run(
+                round.statement().cancellation(),
+                () -> round.statement()
+                        .transaction()
+                        .runInSandbox(
+                                catalogChanges(), WriteSet.EMPTY, CatalogChange.NO_TABLE, key -> false, null, action));
     }
 
     Catalog catalog() {

@@ -16,7 +16,6 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.store.StoreEditor;
 import org.tarndb.storage.version.TableVersion;
-import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.index.DuplicateKeys;
 import org.tarndb.txn.statement.DdlRecorder;
 import org.tarndb.txn.statement.RowCheck;
@@ -128,17 +127,7 @@ final class SchemaStage extends Stage {
     void advance(Round round) {
         TableVersion input = inputs.read(round, after.id());
         if (lastInput == null || lastInput.rows() != input.rows()) {
-            settings.run(
-                    round.statement().cancellation(),
-                    () -> round.statement()
-                            .transaction()
-                            .runInSandbox(
-                                    altered.catalogChanges(),
-                                    WriteSet.EMPTY,
-                                    CatalogChange.NO_TABLE,
-                                    key -> false,
-                                    null,
-                                    () -> new Pass(round, input).run()));
+            altered.evaluate(round, settings, () -> new Pass(round, input).run());
         }
         lastInput = input;
     }

@@ -13,7 +13,7 @@ import org.tarndb.storage.type.TextStyle;
 
 /** A session's evaluator for CHECK constraints and column defaults, supplied by the SQL layer. Not thread-safe. */
 public interface RowEvaluator {
-    /** The user and the settings that a session had at one time. */
+    /** The user, the settings and the statement timestamp that a session had at one time. */
     @FunctionalInterface
     interface Settings {
         /** Runs an action with these settings, as a statement of the session's transaction. */

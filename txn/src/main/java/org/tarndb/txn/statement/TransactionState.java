@@ -359,16 +359,17 @@ public final class TransactionState extends ActiveTransaction {
             Predicate<byte[]> rowKeys,
             @Nullable ScanGate gate,
             Runnable body) {
-        Mark real = mark();
-        sandbox = new Sandbox(targetId, rowKeys, gate, frame, real);
+        Mark before = mark();
+        Sandbox enclosing = sandbox;
+        sandbox = new Sandbox(targetId, rowKeys, gate, frame, enclosing == null ? before : enclosing.real);
         changes = new Changes(catalogChanges, bases, Map.of());
         deferred = DeferredDdl.NONE;
         try {
             body.run();
             return changes().writeSet();
         } finally {
-            sandbox = null;
-            restore(real);
+            sandbox = enclosing;
+            restore(before);
         }
     }
 

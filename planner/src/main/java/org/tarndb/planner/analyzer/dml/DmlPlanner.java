@@ -24,7 +24,6 @@ import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.query.Select;
 import org.tarndb.parser.ast.query.SelectItem;
 import org.tarndb.parser.ast.query.TableReference;
-import org.tarndb.parser.ast.query.TableReference.TableAlias;
 import org.tarndb.parser.ast.query.Values;
 import org.tarndb.parser.ast.statement.Delete;
 import org.tarndb.parser.ast.statement.DmlStatement;
@@ -37,6 +36,7 @@ import org.tarndb.parser.ast.statement.Update;
 import org.tarndb.parser.ast.statement.WithStatement;
 import org.tarndb.planner.analyzer.CallKind;
 import org.tarndb.planner.analyzer.ExpressionBinder;
+import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.OutputColumn;
 import org.tarndb.planner.analyzer.PlannedQuery;
 import org.tarndb.planner.analyzer.QueryPlanner;
@@ -91,10 +91,6 @@ public final class DmlPlanner {
     }
 
     private DmlPlanner(QueryPlanner planner, DmlStatement node, WriteTarget relation) {
-        this(planner, node, relation, node.alias());
-    }
-
-    private DmlPlanner(QueryPlanner planner, DmlStatement node, WriteTarget relation, @Nullable TableAlias alias) {
         QualifiedName name = node.table();
 
         this.planner = planner;
@@ -106,7 +102,7 @@ public final class DmlPlanner {
         // The schema keeps a common table expression of the same name from hiding the table.
         QualifiedName qualified = new QualifiedName(
                 List.of(new Identifier(relation.relation().name().schema(), true, position), name.last()), position);
-        this.reference = new NamedTable(qualified, node.only(), null, alias, position);
+        this.reference = new NamedTable(qualified, node.only(), null, node.alias(), position);
         planner.context().targets().put(reference, relation);
         planner.context().tree().addRelation(name, relation.relation().name());
         planner.context().tree().record(node).source = reference;
@@ -128,20 +124,19 @@ public final class DmlPlanner {
         return new DmlPlanner(planner, node, WriteTarget.of(table)).insert(node);
     }
 
-    /** Plans an UPDATE or DELETE of a partitioned table for one partition, with the table's name as its alias. */
+    /** Plans an UPDATE or DELETE of a partitioned table for one partition. */
     public static TableModify planInPartition(Statement statement, long partitionId, QueryPlanner planner) {
         if (statement instanceof WithStatement with) {
             planner.with(with.with());
             return planInPartition(with.body(), partitionId, planner);
         }
         DmlStatement node = (DmlStatement) statement;
-        TableAlias alias = Objects.requireNonNullElseGet(
-                node.alias(), () -> new TableAlias(node.table().last(), List.of(), node.position()));
+        NameResolver names = planner.context().names();
         DmlPlanner inPartition = new DmlPlanner(
                 planner,
                 node,
-                WriteTarget.of(planner.context().names().catalog().requireTable(partitionId)),
-                alias);
+                WriteTarget.ofPartition(
+                        names.requireTable(node.table()), names.catalog().requireTable(partitionId)));
         return node instanceof Update update ? inPartition.update(update) : inPartition.delete((Delete) node);
     }
 
