@@ -715,3 +715,23 @@ m: SET online_ddl = require; BEGIN; ALTER TABLE t DROP CONSTRAINT k, ADD CONSTRA
 w: BEGIN; SET CONSTRAINTS k DEFERRED; INSERT INTO t VALUES (1); INSERT INTO p VALUES (1); COMMIT
 m: COMMIT; TABLE t
 --> m: [[1]]
+
+-- A job fails if writers have passed the new bounds of its sequence.
+w: CREATE TABLE t (id int GENERATED ALWAYS AS IDENTITY, a text); INSERT INTO t (a) SELECT generate_series(1, 30)
+--> w: 30
+m: ALTER TABLE t ALTER id SET MAXVALUE 35 SET CYCLE, ALTER a TYPE int USING a::int ONLINE NOWAIT WITH (max_rows_per_second = 1)
+w: INSERT INTO t (a) SELECT generate_series(1, 10)
+--> w: 10
+m: ALTER JOB t SET (max_rows_per_second = DEFAULT); ALTER JOB t WAIT
+--> m: error 22023
+
+-- A changed definition fails a backfill even if it hides the changed rows from the filter.
+w: CREATE DOMAIN d AS int; CREATE TABLE t AS SELECT 1 AS id
+--> w: 1
+w: CREATE FUNCTION fits(x int) RETURNS bool IMMUTABLE LANGUAGE plpgsql AS $$BEGIN PERFORM x::d;RETURN true;EXCEPTION WHEN others THEN RETURN false;END$$
+m: SET online_ddl = require; BEGIN; CREATE TABLE n (id int); INSERT INTO n SELECT id FROM t WHERE fits(id)
+--> m: 1
+w: ALTER DOMAIN d ADD CHECK (VALUE > 1); DELETE FROM t
+--> w: 1
+m: COMMIT
+--> m: error 40001

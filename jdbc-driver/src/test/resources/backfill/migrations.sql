@@ -738,3 +738,52 @@ UPDATE parts SET name = tableoid::regclass
 -- before: CREATE VIEW known AS SELECT * FROM orders WHERE EXISTS (SELECT FROM allowed a WHERE a.n = total) WITH CHECK OPTION
 CREATE TABLE unrelated ()
 UPDATE known SET total = total + 1000
+
+-- join by a cast that fails for a writer's row
+-- error: 22P02
+-- before: CREATE TABLE legacy (id int PRIMARY KEY, usr text); INSERT INTO legacy SELECT id, id FROM users; ALTER TABLE users ADD code int; UPDATE users SET code = id
+-- before: CREATE TABLE codes AS SELECT id, code FROM users; ALTER TABLE users DROP code
+-- during: INSERT INTO legacy VALUES (0, 'guest')
+CREATE TABLE unrelated (); DELETE FROM legacy WHERE NOT EXISTS (SELECT FROM codes WHERE code = usr::int)
+ALTER TABLE legacy ADD extra int
+
+-- join by a cast that a condition protects
+-- before: CREATE TABLE legacy (id int PRIMARY KEY, usr text, email text); INSERT INTO legacy SELECT id, id FROM users
+-- during: INSERT INTO legacy VALUES (0, 'guest', 'old'); UPDATE legacy SET usr = '7' WHERE id = 1
+CREATE TABLE unrelated (); UPDATE legacy SET email = CASE WHEN usr <> 'guest' THEN (SELECT email FROM users u WHERE u.id = usr::int) END
+ALTER TABLE legacy ADD extra int
+
+-- insert a single unit from a join whose inner side fails for a writer's row
+-- error: 22P02
+-- before: CREATE TABLE a AS SELECT id, 'k' AS kind FROM users; CREATE TABLE b AS SELECT id::text AS s, 1 AS x FROM users
+-- during: INSERT INTO b VALUES ('abc', 1)
+CREATE TABLE unrelated (); CREATE TABLE total AS SELECT sum(x) FROM a JOIN b ON b.s::int = a.id WHERE a.kind = 'k'
+ALTER TABLE total ADD extra int
+
+-- skip conflicts on a key whose volatile default repeats its value
+-- compare: SELECT tenant, email FROM emails
+-- before: CREATE FUNCTION tenant() RETURNS int LANGUAGE plpgsql AS 'BEGIN RETURN 1; END'
+CREATE TABLE emails (id uuid PRIMARY KEY, tenant int DEFAULT tenant(), email text, user_id int, UNIQUE (tenant, email))
+INSERT INTO emails (id, email, user_id) SELECT gen_random_uuid(), email, id FROM users ON CONFLICT DO NOTHING
+
+-- copy a value that depends on the catalog without a key
+-- compare: SELECT name, owner FROM copy
+-- during: CREATE DOMAIN t1 AS int; CREATE DOMAIN t2 AS int; CREATE DOMAIN t3 AS int
+CREATE TABLE unrelated (); CREATE TABLE copy AS SELECT name, owner, to_regtype(name) IS NULL AS missing FROM tags
+ALTER TABLE copy ADD extra int
+
+-- enable and validate a foreign key that a writer violates
+-- error: 23503
+-- before: CREATE TABLE p (id int PRIMARY KEY); CREATE TABLE c (p int); ALTER TABLE c ADD CONSTRAINT k FOREIGN KEY (p) REFERENCES p NOT VALID
+-- before: ALTER TABLE c DISABLE TRIGGER ALL
+-- during: INSERT INTO c VALUES (1)
+CREATE TABLE unrelated (); ALTER TABLE c ENABLE TRIGGER ALL; ALTER TABLE c VALIDATE CONSTRAINT k
+ALTER TABLE tags ADD extra int
+
+-- replace the function of a check and validate it
+-- error: 23514
+-- before: CREATE FUNCTION ok(int) RETURNS bool LANGUAGE plpgsql IMMUTABLE AS 'BEGIN RETURN true; END'
+-- before: CREATE TABLE c (id int); ALTER TABLE c ADD CONSTRAINT k CHECK (ok(id)) NOT VALID
+-- during: INSERT INTO c VALUES (-1)
+CREATE OR REPLACE FUNCTION ok(int) RETURNS bool LANGUAGE plpgsql IMMUTABLE AS 'BEGIN RETURN $1 > 0; END'; ALTER TABLE c VALIDATE CONSTRAINT k
+ALTER TABLE tags ADD extra int

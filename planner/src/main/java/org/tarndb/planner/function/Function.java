@@ -44,6 +44,24 @@ public sealed interface Function permits Intrinsic, FunctionDefinition {
         return volatility() == Volatility.IMMUTABLE ? Input.TIME_ZONE : Input.SESSION;
     }
 
+    /**
+     * Returns whether the result depends at most on the arguments, and on the settings, user and timestamps of the
+     * statement. A stage can reproduce such a result later, whatever other sessions have committed.
+     */
+    default boolean isReproducible() {
+        return volatility() == Volatility.IMMUTABLE
+                || input().compareTo(Input.CLOCK) <= 0
+                || switch (sqlName()) {
+                    case "current_setting",
+                            "statement_timestamp",
+                            "current_user",
+                            "session_user",
+                            "pg_typeof",
+                            "num_nonnulls" -> true;
+                    default -> false;
+                };
+    }
+
     /** Returns whether repeating a call would at most leave a gap in a sequence. */
     default boolean onlyDrawsValues() {
         return sqlName().equals("nextval") || sqlName().equals("$next_identity");

@@ -13,6 +13,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
@@ -374,7 +375,7 @@ public final class BackfillPlanner {
         return ordinals;
     }
 
-    /** Returns the columns of the keys on which ON CONFLICT acts. For DO NOTHING, omits keys with generated values. */
+    /** Returns the columns of the keys on which ON CONFLICT acts. For DO NOTHING, omits keys that are always new. */
     private List<List<Integer>> conflictKeys() {
         TableModify.OnConflict conflict = plan.onConflict();
         Upsert.Arbiters arbiters = conflict == null ? null : conflict.arbiters();
@@ -390,8 +391,10 @@ public final class BackfillPlanner {
                 keys.add(index.columns().stream().map(target::orderedColumn).toList());
             }
         }
+        IntPredicate isNew =
+                ordinal -> values.containsKey(ordinal) && values.get(ordinal).isUnique();
         keys.removeIf(
-                key -> conflict == null || (!updatesOnConflict() && key.stream().anyMatch(this::isGenerated)));
+                key -> conflict == null || (!updatesOnConflict() && key.stream().anyMatch(isNew::test)));
         return keys;
     }
 

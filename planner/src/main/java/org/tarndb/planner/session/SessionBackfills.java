@@ -36,9 +36,8 @@ import org.tarndb.planner.session.RecentWrites.Mark;
 import org.tarndb.planner.session.StagePlanner.Analysis;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.error.ErrorCode;
-import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.run.Pin;
 import org.tarndb.storage.type.DateTimes;
 import org.tarndb.txn.Savepoint;
@@ -412,10 +411,9 @@ final class SessionBackfills {
 
     /** Runs the statement of a job as a stage, whatever the size of its table, and cuts over. */
     void runJob(StatementJob job, OnlineDmlPlan plan, DefaultPreparedSql prepared, StatementContext context) {
-        if (plan.dml().table().id() != job.tableId()
-                || !StatementJobs.namedObjects(prepared).equals(job.request().named())) {
-            throw new TarnException(
-                    ErrorCode.UNDEFINED_TABLE, "a name in the job's statement now refers to another table or column");
+        StatementJobs.requireSameObjects(job, prepared);
+        if (plan.dml().table().id() != job.tableId()) {
+            throw StatementJobs.changedName();
         }
         context.setStatementTime(DateTimes.toInstant(job.request().nowMicros()));
         try {
@@ -478,8 +476,14 @@ final class SessionBackfills {
     /** Returns why no job can run a statement, or null. */
     private @Nullable String jobBlockingReason(
             OnlineDml statement, DefaultPreparedSql prepared, StatementContext context) {
-        return prepared.privileges().requirements().stream()
-                        .anyMatch(used -> used.object().name().isTemporary())
+        // The privileges of a plan omit the types and the sequences that it uses.
+        Stream<SchemaObject> others = StatementJobs.mentionedObjects(prepared)
+                .filter(object ->
+                        object instanceof SequenceDef || !object.kind().isRelation());
+        return Stream.concat(prepared.privileges().requirements().stream().map(used -> used.object()), others)
+                        .anyMatch(object -> object.name()
+                                .schema()
+                                .equals(session.searchPath().temporarySchema()))
                 ? "It uses a temporary object, which the session of a job cannot access."
                 : blockingReason(
                         scope -> stages.split(statement.body(), prepared, scope.view()), true, prepared, context);

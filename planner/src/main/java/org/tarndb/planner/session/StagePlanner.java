@@ -287,6 +287,11 @@ final class StagePlanner {
         }
 
         @Override
+        public void requireSameDefinitions() {
+            names.requireUnchanged(committedCatalog());
+        }
+
+        @Override
         public DataStatement.Counts execute() {
             DefaultSessionCatalog sequences = session.services().catalog();
             long readBefore = transaction.rowsRead();
@@ -305,7 +310,6 @@ final class StagePlanner {
                     drawn = sequences.repeat(drawn, again);
                 }
             }
-            names.requireUnchanged(committedCatalog());
             draws = latest.size() > draws.size() ? latest : draws;
             return new DataStatement.Counts(
                     count, Math.max(0, transaction.rowsRead() - readBefore - BackfillPlanner.SMALL_ROWS));

@@ -3,6 +3,7 @@ package org.tarndb.planner.session;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.statement.OnlineDml;
 import org.tarndb.parser.ast.statement.TransactionModes.IsolationLevel;
@@ -12,7 +13,9 @@ import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.command.ddl.OnlineDmlPlan;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.prepare.ParsedStatement;
+import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.StatementJobDef.Argument;
 import org.tarndb.storage.catalog.StatementJobDef.Request;
 import org.tarndb.storage.error.Cancellation;
@@ -67,11 +70,45 @@ final class StatementJobs {
                 DateTimes.toMicros(context.statementTime()),
                 indexName != null,
                 Objects.requireNonNullElse(indexName, ""),
-                namedObjects(prepared));
+                indexName == null ? namedObjects(prepared) : mentionedAddresses(prepared));
+    }
+
+    /** Returns the objects that have a word of a statement as their name. They include all that the statement names. */
+    static Stream<SchemaObject> mentionedObjects(DefaultPreparedSql prepared) {
+        Catalog catalog = prepared.session().catalog();
+        return LateBoundNames.wordsOf(prepared.sql()).stream().flatMap(word -> catalog.objectsWithName(word).stream());
+    }
+
+    private static List<ObjectAddress> mentionedAddresses(DefaultPreparedSql prepared) {
+        return mentionedObjects(prepared)
+                .filter(object -> !object.name().isTemporary())
+                .map(ObjectAddress::of)
+                .distinct()
+                .toList();
+    }
+
+    /** Throws UNDEFINED_TABLE if another object may have taken the name of one that the job's statement has used. */
+    static void requireSameObjects(StatementJob job, DefaultPreparedSql prepared) {
+        List<ObjectAddress> sent = job.request().named();
+        boolean same;
+        if (job.request().isDdl()) { // DDL resolves its names only while it runs.
+            List<ObjectAddress> current = mentionedAddresses(prepared);
+            same = current.containsAll(sent) || sent.containsAll(current);
+        } else {
+            same = namedObjects(prepared).equals(sent);
+        }
+        if (!same) {
+            throw changedName();
+        }
+    }
+
+    static TarnException changedName() {
+        return new TarnException(
+                ErrorCode.UNDEFINED_TABLE, "a name in the job's statement now refers to another table or column");
     }
 
     /** Returns the relations and columns to which the names in a statement refer. */
-    static List<ObjectAddress> namedObjects(DefaultPreparedSql prepared) {
+    private static List<ObjectAddress> namedObjects(DefaultPreparedSql prepared) {
         return prepared.privileges().requirements().stream()
                 .filter(Requirement::isNamed)
                 .flatMap(Requirement::addresses)

@@ -111,8 +111,11 @@ class OnlineDmlTest {
     void rejectsWhatNoJobCanRun() {
         try (Node node = Node.withRows(10, 0)) {
             node.run("CREATE TEMP TABLE s (id int)", "CREATE USER ann", "GRANT ALL ON t TO ann");
+            node.run("CREATE SEQUENCE q; CREATE TEMP SEQUENCE q; CREATE DOMAIN d int; CREATE DOMAIN pg_temp.d int");
             for (String sql : List.of(
                     "UPDATE t SET id = -id ONLINE NOWAIT",
+                    "UPDATE t SET n = nextval('q') ONLINE",
+                    "UPDATE t SET n = n::d ONLINE",
                     "DELETE FROM t RETURNING (id) AS x ONLINE",
                     "DELETE FROM s ONLINE",
                     "DELETE FROM t USING s WHERE s.id = t.id ONLINE NOWAIT",

@@ -117,6 +117,26 @@ class OnlinePartitionTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"ATTACH PARTITION x FOR VALUES FROM (4000) TO (9000)", "ADD FOREIGN KEY (v) REFERENCES x (v)"})
+    void resumedJobFailsIfAnotherTableHasTakenName(String change) {
+        SimulatedFileSystem image;
+        try (Node node = withPartitions(0)) {
+            node.run("CREATE TABLE x (LIKE t, UNIQUE (v)); CREATE TABLE y (LIKE x INCLUDING ALL)");
+            node.run("UPDATE t SET v = 4000; INSERT INTO x SELECT n, n FROM generate_series(4000, 7000) n");
+            node.run("INSERT INTO y TABLE x");
+            node.run("ALTER TABLE t " + change + SLOWLY);
+            node.pass(1500);
+            node.run("ALTER JOB t PAUSE");
+            image = node.shutDown();
+        }
+        try (Node node = new Node(image, 0)) {
+            node.run("ALTER TABLE x RENAME TO old", "ALTER TABLE y RENAME TO x", "ALTER JOB t RESUME");
+            node.expect("error 42P01", "ALTER JOB t WAIT");
+        }
+    }
+
     @Test
     void exclusionConstraintCoversRowsThatAreWrittenMeanwhile() {
         try (Node node = withPartitions(0)) {

@@ -1,5 +1,8 @@
 package org.tarndb.storage.version;
 
+import org.tarndb.storage.catalog.SequenceDef;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.format.ByteReader;
 import org.tarndb.storage.format.ByteWriter;
 import org.tarndb.storage.format.Stored;
@@ -11,6 +14,15 @@ import org.tarndb.storage.format.Stored;
  */
 public record SequencePosition(
         @Stored(1) long value, @Stored(2) boolean called) {
+    /** Throws INVALID_PARAMETER_VALUE if writers have passed the new bounds of a sequence before its cut-over. */
+    public void checkBounds(SequenceDef sequence) {
+        if (value < sequence.options().min() || value > sequence.options().max()) {
+            throw new TarnException(
+                    ErrorCode.INVALID_PARAMETER_VALUE,
+                    "value " + value + " of " + sequence.describe() + " is outside its new bounds");
+        }
+    }
+
     public void write(ByteWriter writer) {
         writer.putLong(value).putBoolean(called);
     }

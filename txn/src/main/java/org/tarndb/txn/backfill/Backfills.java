@@ -107,7 +107,7 @@ public final class Backfills {
      */
     private Round round(RunningStatement statement, boolean mayGrow) {
         roundStartNanos = nanoTime();
-        Round round = new Round(statement, job == null ? () -> {} : job::poll);
+        Round round = new Round(statement, job);
         Completed last = reusable;
         reusable = null;
         if (last != null

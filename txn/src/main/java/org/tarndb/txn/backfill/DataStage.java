@@ -164,8 +164,15 @@ final class DataStage extends Stage {
             return;
         }
         lastInputs = Map.of(target.id(), firstRun.open(round, inputs.read(round, target.id())));
-        inputs.evaluate(round, settings, () -> runAll(round, lastInputs, firstRun));
+        evaluate(round, () -> runAll(round, lastInputs, firstRun));
         firstRun.catchUp(Objects.requireNonNull(result), () -> update(round));
+    }
+
+    private void evaluate(Round round, Runnable work) {
+        inputs.evaluate(round, settings, () -> {
+            work.run();
+            statement.body().requireSameDefinitions();
+        });
     }
 
     private void update(Round round) {
@@ -178,7 +185,7 @@ final class DataStage extends Stage {
             changed = changed || Objects.requireNonNull(lastInputs.get(id)).rows() != input.rows();
         }
         if (changed) {
-            inputs.evaluate(round, settings, () -> {
+            evaluate(round, () -> {
                 authorize(round);
                 SortedStore units =
                         result == null || isRepeatedIn(round, current) ? null : affectedUnits(round, current);
@@ -355,7 +362,7 @@ final class DataStage extends Stage {
         if (isRepeatedIn(round, lastInputs)) {
             return;
         }
-        inputs.evaluate(round, settings, () -> {
+        evaluate(round, () -> {
             written(round);
             for (int i = 1; i < sources.size(); i++) {
                 LinkIndex own = ownIndexes.get(i);
@@ -405,9 +412,10 @@ final class DataStage extends Stage {
                         data(lastInputs, source),
                         data(current, source),
                         affected.get(i).build());
-                affectsAll = source.parent() == Source.UNLINKED
-                        ? !values.isEmpty()
-                        : values.get(DataStatement.Link.FAILS) != null;
+                if (values.get(DataStatement.Link.FAILS) != null) {
+                    return null;
+                }
+                affectsAll = source.parent() == Source.UNLINKED && !values.isEmpty();
             }
             if (affectsAll && !(inserts && ownIndexes.get(0) == null)) {
                 return null;
@@ -679,23 +687,25 @@ final class DataStage extends Stage {
         private Map<Long, TableVersion> slices(Set<byte[]> units) {
             Map<Long, TableVersion> slices = new HashMap<>();
             Map<Long, RowChanges> copies = new HashMap<>();
-            List<SortedStore> needed = new ArrayList<>();
+            List<@Nullable SortedStore> needed = new ArrayList<>(); // Null stands for the whole table.
             for (int i = 0; i < sources.size(); i++) {
                 Source source = sources.get(i);
                 TableVersion data = data(current, source);
                 RowChanges keys = new RowChanges(round);
                 if (i == 0) {
                     units.forEach(keys::add);
-                } else if (ownIndexes.get(i) == null) {
-                    slices.put(source.table().id(), data);
                 } else if (firstRows.get(i) != null) {
                     Optional.ofNullable(firstRows.get(i).keyIn(round, data)).ifPresent(keys::add);
-                } else {
-                    findNeeded(i, source.parent() == Source.UNLINKED ? null : needed.get(source.parent()), keys);
+                } else if (!findNeeded(i, needed, keys)) {
+                    boolean lacksIndexes = source.table().id() == target.id() && !Round.hasIndexes(target, data);
+                    slices.put(source.table().id(), lacksIndexes ? round.fork(target, data) : data);
+                    needed.add(null);
+                    continue;
                 }
-                needed.add(keys.build());
+                SortedStore found = keys.build();
+                needed.add(found);
                 RowChanges copy = copies.computeIfAbsent(source.table().id(), id -> new RowChanges(round));
-                round.forEach(i == 0 && inserts ? SortedStore.empty() : needed.get(i), (key, ignored) -> {
+                round.forEach(i == 0 && inserts ? SortedStore.empty() : found, (key, ignored) -> {
                     if (data.rows().get(key) != null) {
                         copy.copy(source.table(), data, key);
                     }
@@ -711,9 +721,17 @@ final class DataStage extends Stage {
             return slices;
         }
 
-        /** Adds the keys of the rows of a source that match some rows of its parent. */
-        private void findNeeded(int position, @Nullable SortedStore parentKeys, RowChanges keys) {
+        /**
+         * Adds the keys of the rows of a source that match the needed rows of its parent. Returns false if the plan needs
+         * the whole table. That includes a link that fails, because the plan may raise the error only if it finds rows.
+         */
+        private boolean findNeeded(int position, List<@Nullable SortedStore> needed, RowChanges keys) {
             Source source = sources.get(position);
+            LinkIndex own = ownIndexes.get(position);
+            SortedStore parentKeys = source.parent() == Source.UNLINKED ? null : needed.get(source.parent());
+            if (own == null || (parentKeys == null && source.parent() != Source.UNLINKED)) {
+                return false;
+            }
             TableVersion data = data(current, source);
             LinkIndex parent = parentIndexes.get(position);
             RowChanges values = new RowChanges(round);
@@ -730,13 +748,17 @@ final class DataStage extends Stage {
                     }
                 });
             }
-            LinkIndex own = Objects.requireNonNull(ownIndexes.get(position));
+            SortedStore links = values.build();
+            if (links.get(DataStatement.Link.FAILS) != null) {
+                return false;
+            }
             round.forEach(
-                    values.build(),
+                    links,
                     (value, ignored) -> own.find(round, data, value, key -> {
                         keys.add(key);
                         return source.extent() != Extent.ONE_MATCH;
                     }));
+            return true;
         }
     }
 }

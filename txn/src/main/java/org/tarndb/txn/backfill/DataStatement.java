@@ -41,6 +41,9 @@ public record DataStatement(
 
         /** Throws INSUFFICIENT_PRIVILEGE unless the statement's user may still run it. */
         void authorize();
+
+        /** Throws MIGRATION_CONFLICT if another transaction has changed an object that a routine may have looked up. */
+        void requireSameDefinitions();
     }
 
     /** The kind of statement. */

@@ -99,8 +99,7 @@ final class ReferenceStage extends Stage {
         TableVersion oldParents = lastParents != null ? lastParents : before(key.referencedTableId(), parents);
         RowChanges rows = new RowChanges(round);
         if (isFirst && cause == null) {
-            round.forEach(
-                    children.rows(), (rowKey, row) -> enforce(round, children, parents, rowKey, row, false, rows));
+            round.scan(children, (rowKey, row) -> enforce(round, children, parents, rowKey, row, false, rows));
         } else {
             round.forEachChange(oldChildren, children, change -> {
                 byte[] row = change.after();

@@ -22,6 +22,7 @@ import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.commit.ChangeApplier;
 import org.tarndb.txn.index.IndexLoader;
 import org.tarndb.txn.index.SortSpace;
+import org.tarndb.txn.job.StatementJob;
 import org.tarndb.txn.statement.RunningStatement;
 import org.tarndb.txn.view.WriteSet;
 
@@ -41,7 +42,7 @@ final class Round {
     private static final long RECOMPUTED_ROWS_PER_CHANGE = 200;
 
     private final RunningStatement statement;
-    private final Runnable pacer;
+    private final @Nullable StatementJob job;
     private final DatabaseVersion version;
     /** The results of the stages so far, by table ID. */
     private final Map<Long, TableVersion> results = new HashMap<>();
@@ -57,8 +58,8 @@ final class Round {
     private long changedRows;
 
     /** Waits until the tip is confirmed, because an error must not depend on a commit that may roll back. */
-    Round(RunningStatement statement, Runnable pacer) {
-        this.pacer = pacer;
+    Round(RunningStatement statement, @Nullable StatementJob job) {
+        this.job = job;
         this.statement = statement;
         this.version = statement.tip();
 
@@ -150,7 +151,9 @@ final class Round {
     }
 
     void throwIfCancelled() {
-        pacer.run();
+        if (job != null) {
+            job.poll();
+        }
         statement.transaction().migration().pollWriters();
         statement.throwIfCancelled();
     }
@@ -176,6 +179,16 @@ final class Round {
             countRow();
             action.accept(entry.key(), entry.value());
         }
+    }
+
+    /** Visits the rows of a table for the first result of a stage, within the rate limit of its job. */
+    void scan(TableVersion table, BiConsumer<byte[], byte[]> action) {
+        forEach(table.rows(), (key, row) -> {
+            if (job != null) {
+                job.afterRead(1);
+            }
+            action.accept(key, row);
+        });
     }
 
     /** Returns a row with all its large values, so that it can be written to another version of its table. */

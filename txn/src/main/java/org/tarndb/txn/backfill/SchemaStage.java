@@ -153,7 +153,7 @@ final class SchemaStage extends Stage {
             TableVersion old = result;
             if (old == null || lastInput == null) {
                 if (changesRows || checksRows()) {
-                    round.forEach(input.rows(), (key, row) -> add(key, row, changesRows, SortedStore.empty()));
+                    round.scan(input, (key, row) -> add(key, row, changesRows, SortedStore.empty()));
                 }
                 old = changesRows ? withoutIndexes() : input;
                 old = round.fork(after, old);

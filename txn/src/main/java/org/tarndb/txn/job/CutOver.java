@@ -48,13 +48,24 @@ final class CutOver extends LockOwner implements AutoCloseable {
         context.locks.acquireTables(this, job.target().id(), modes, Waits.NO_DEADLINE, cancellation);
     }
 
-    /** Prepares the commit. The locks must be held. Throws FOREIGN_KEY_VIOLATION for the default of a new column. */
+    /**
+     * Prepares the commit. The locks must be held. Throws FOREIGN_KEY_VIOLATION for the default of a new column, and
+     * INVALID_PARAMETER_VALUE for a sequence that has passed its new bounds.
+     */
     StepOutcome prepare() {
         long tableId = job.target().id();
         List<CatalogChange> changes = new ArrayList<>(CatalogChange.decode(completion.changes()));
         changes.add(0, new CatalogChange.CutOver(tableId, List.of(job.id())));
         try (Pin pin = context.stores.pin()) {
             DatabaseVersion before = context.pipeline.tip();
+            for (CatalogChange change : changes) {
+                if (change instanceof CatalogChange.PutObject put
+                        && put.object() instanceof SequenceDef sequence
+                        && before.catalog().object(sequence.id()) instanceof SequenceDef committed
+                        && committed.counterId() == sequence.counterId()) {
+                    context.sequences.position(committed).checkBounds(sequence);
+                }
+            }
             try {
                 checkConstantKeys(before, changes);
             } catch (TarnException e) {

@@ -20,6 +20,7 @@ import org.tarndb.storage.catalog.Namespace;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.PartitionBound;
 import org.tarndb.storage.catalog.Partitions;
+import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -284,6 +285,11 @@ public final class ConstraintEditor {
             if (check.name().equals(name)) {
                 if (!check.validated()) {
                     recordScan(table, DdlPlan.Work.Kind.CHECK, name);
+                    if (transaction.deferred().locks().keySet().stream()
+                            .anyMatch(id -> statement.catalog().object(id) instanceof RoutineDef)) {
+                        // Until the cut-over, writers test their rows with the old definition of a replaced routine.
+                        statement.lock(LockKey.table(table.id()), LockMode.SHARE_ROW_EXCLUSIVE);
+                    }
                     schema.runAsOwner(table, () -> validate(table, check, statement.defers(table.id())));
                 }
                 return;

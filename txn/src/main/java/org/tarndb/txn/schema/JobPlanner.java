@@ -438,6 +438,11 @@ final class JobPlanner {
                     "Foreign key \"" + key.name() + "\" uses values or a key that the transaction has changed.");
         } else if (!enforced) {
             addTemporaryKey(key, columns);
+        } else if (Stream.concat(
+                        Stream.of(committed), statement.tip().catalog().withPartitions(committedParent).stream())
+                .anyMatch(table -> table.disabledKeyIds().contains(key.id()))) {
+            // A scan proves a constraint only if the writers enforce it until the cut-over.
+            recorder.requireStages("The triggers of foreign key \"" + key.name() + "\" are disabled.");
         }
     }
 

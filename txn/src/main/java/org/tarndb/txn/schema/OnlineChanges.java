@@ -13,7 +13,6 @@ import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SequenceDef;
-import org.tarndb.storage.catalog.SequenceOptions;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableEngine;
 import org.tarndb.storage.error.Cancellation;
@@ -222,23 +221,13 @@ public final class OnlineChanges {
                 : null;
         SequenceDef used = committed == null ? null : transaction.migration().usedCopyOf(sequence);
         SequencePosition position = transaction.context().sequences.position(used == null ? sequence : used);
-        checkBounds(sequence, position);
+        position.checkBounds(sequence);
         if (committed != null && (used != null || !committed.options().equals(sequence.options()))) {
             SchemaEditor schema = new SchemaEditor(statement);
             schema.replaceObject(transaction.migration().copyOf(sequence, () -> {
                 schema.continueSequence(sequence, position);
                 return (SequenceDef) statement.catalog().containerOf(ObjectAddress.of(sequence));
             }));
-        }
-    }
-
-    /** Repeats the check of ALTER SEQUENCE, because writers have drawn values since. */
-    private static void checkBounds(SequenceDef sequence, SequencePosition position) {
-        SequenceOptions options = sequence.options();
-        if (position.value() < options.min() || position.value() > options.max()) {
-            throw new TarnException(
-                    ErrorCode.INVALID_PARAMETER_VALUE,
-                    "value " + position.value() + " of " + sequence.describe() + " is outside its new bounds");
         }
     }
 

@@ -44,6 +44,7 @@ import org.tarndb.planner.optimizer.rewrite.Rels;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
 import org.tarndb.txn.backfill.DataStatement.Extent;
 
 /**
@@ -71,7 +72,7 @@ public final class TableLinks {
         }
     }
 
-    /** A deterministic expression over one row of a reference. */
+    /** An expression over one row of a reference, which has the same value in every round. */
     public record Term(Reference reference, Expr expr) {}
 
     /** A link, of which the second term belongs to the restricted reference. */
@@ -85,6 +86,7 @@ public final class TableLinks {
      * @param isOuter whether an outer join can replace the value with null
      * @param readsRows whether it depends on the data at all
      * @param isInexact whether it stands for a group of equal values that an expression can tell apart, as 1.0 and 1.00
+     * @param isUnique whether each row gets a new value, from a sequence or as a random UUID
      */
     public record Column(
             List<Term> terms,
@@ -92,12 +94,13 @@ public final class TableLinks {
             boolean isOuter,
             boolean isVolatile,
             boolean readsRows,
-            boolean isInexact) {
+            boolean isInexact,
+            boolean isUnique) {
         /** A value that no condition can restrict. */
         public static final Column OPAQUE = new Column(List.of(), Set.of(), false, false);
 
         private Column(List<Term> terms, Set<Term> inputs, boolean isOuter, boolean isInexact) {
-            this(terms, inputs, isOuter, false, true, isInexact);
+            this(terms, inputs, isOuter, false, true, isInexact, false);
         }
 
         /** Returns whether any new value is as good as another, like the next value of a sequence. */
@@ -106,13 +109,13 @@ public final class TableLinks {
         }
 
         private Column withTerms(List<Term> changed) {
-            return new Column(changed, inputs, isOuter, isVolatile, readsRows, isInexact);
+            return new Column(changed, inputs, isOuter, isVolatile, readsRows, isInexact, isUnique);
         }
 
         private Column asGroupKey() {
             boolean isExact =
                     terms.stream().allMatch(term -> term.expr.type().baseType().hasLosslessKey());
-            return new Column(terms, inputs, isOuter, isVolatile, readsRows, !isExact);
+            return new Column(terms, inputs, isOuter, isVolatile, readsRows, !isExact, isUnique);
         }
     }
 
@@ -531,6 +534,9 @@ public final class TableLinks {
         List<Reference> origins = used.isEmpty() ? List.of() : originsOf(used.get(0));
         boolean hasTerms = !isVolatile
                 && !Subqueries.occurIn(expr)
+                && !Exprs.contains(
+                        expr,
+                        part -> part instanceof Call call && !call.function().isReproducible())
                 && used.stream().allMatch(column -> originsOf(column).equals(origins) && !column.isInexact)
                 && (!isOuter || (expr instanceof CastExpr cast && cast.operand() instanceof ColumnRef));
         return new Column(
@@ -541,7 +547,19 @@ public final class TableLinks {
                 isOuter,
                 isVolatile,
                 Subqueries.occurIn(expr) || used.stream().anyMatch(Column::readsRows),
-                false);
+                false,
+                isUnique(expr, row));
+    }
+
+    private boolean isUnique(Expr expr, List<Column> row) {
+        if (expr instanceof Call call) {
+            Function function = call.function();
+            return function.onlyDrawsValues()
+                    || (function.input() == Function.Input.LEADER && call.type().kind() == TypeKind.UUID);
+        }
+        return expr instanceof CastExpr cast
+                ? isUnique(cast.operand(), row)
+                : expr instanceof ColumnRef && columnOf(expr, row).isUnique;
     }
 
     private void collect(Expr expr, List<Column> row, List<Column> used) {
