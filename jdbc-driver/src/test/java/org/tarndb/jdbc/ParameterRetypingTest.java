@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.TimeZone;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -110,6 +111,19 @@ class ParameterRetypingTest {
             update.setObject(1, LocalDateTime.parse("2020-01-02T05:00"));
             assertEquals(1, update.executeUpdate());
             assertEquals(List.of("2020-01-02 05:00:00+00"), column(connection, "SELECT at::text FROM event"));
+        }
+    }
+
+    /** PostgreSQL rejects this statement, because it takes a list of untyped values for text. */
+    @Test
+    void timestampKeepsItsTimeBesideDate() throws SQLException {
+        try (Connection connection = DriverManager.getConnection("jdbc:tarn:mem:")) {
+            run(connection, "CREATE TABLE event AS SELECT localtimestamp AS at");
+            PreparedStatement update = connection.prepareStatement("UPDATE event SET at = coalesce(?, ?)");
+            update.setTimestamp(1, Timestamp.valueOf("2020-01-02 10:00:00"));
+            update.setDate(2, java.sql.Date.valueOf("2020-01-02"));
+            update.executeUpdate();
+            assertEquals(List.of("2020-01-02 10:00:00"), column(connection, "SELECT at::text FROM event"));
         }
     }
 

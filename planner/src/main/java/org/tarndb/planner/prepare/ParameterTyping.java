@@ -63,7 +63,7 @@ public final class ParameterTyping {
         return others;
     }
 
-    /** Returns some types without those of the {@link Parameters.Untyped} values, which the statement then infers. */
+    /** Returns a copy of a list of types, with null for each {@link Parameters.Untyped} value. */
     public static List<@Nullable SqlType> withoutUntyped(List<@Nullable SqlType> types, Parameters parameters) {
         List<@Nullable SqlType> others = new ArrayList<>();
         for (int i = 0; i < types.size(); i++) {

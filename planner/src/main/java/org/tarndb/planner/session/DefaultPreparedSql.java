@@ -53,9 +53,6 @@ import org.tarndb.txn.statement.RowTracker;
  * thread-safe.
  */
 final class DefaultPreparedSql implements PreparedSql {
-    /** Bounds the plans for a statement with many untyped values that need a declaration, such as a long CASE. */
-    private static final int MAX_INFERENCE_ATTEMPTS = 32;
-
     private final DefaultSession session;
     private ParsedStatement parsed;
     private final StatementKind kind;
@@ -63,6 +60,7 @@ final class DefaultPreparedSql implements PreparedSql {
     /** The variant last used for parameter values that did not fit the inferred types, or null. */
     private @Nullable DefaultPreparedSql retyped;
 
+    /** The types of those values. Without an inferred plan, a second copy follows that has null for untyped values. */
     private List<@Nullable SqlType> retypedFor = List.of();
 
     /** The types that a {@link #retyped} variant declares, with null for those that it infers. */
@@ -319,8 +317,13 @@ final class DefaultPreparedSql implements PreparedSql {
     private DefaultPreparedSql variantFor(Parameters values, Function<ParsedStatement, PlannedStatement> planner) {
         List<@Nullable SqlType> types = ParameterTyping.typesOf(parameterTypes(), values);
         if (!isTyped()) {
-            DefaultPreparedSql base = typedFor(types, values, planner);
-            return base.bind(values) ? base : base.variantFor(values, planner);
+            List<@Nullable SqlType> key = new ArrayList<>(types);
+            key.addAll(ParameterTyping.withoutUntyped(types, values));
+            if (retyped == null || !retypedFor.equals(key)) {
+                retyped = declareFewest(types, values, planner);
+                retypedFor = key;
+            }
+            return retyped.bind(values) ? retyped : retyped.variantFor(values, planner);
         }
         if (retyped == null || !retypedFor.equals(types)) {
             retyped = tryTypes(types, planner);
@@ -335,35 +338,20 @@ final class DefaultPreparedSql implements PreparedSql {
     }
 
     /**
-     * Plans a statement that needs declared types. It infers as many others as possible, so that the meaning of a value
-     * does not depend on the rest of the statement.
+     * Plans a statement that needs declared parameter types. It declares as few as possible, so that the meaning of a
+     * value does not depend on the rest of the statement.
      */
-    private DefaultPreparedSql typedFor(
+    private DefaultPreparedSql declareFewest(
             List<@Nullable SqlType> types, Parameters values, Function<ParsedStatement, PlannedStatement> planner) {
-        List<@Nullable SqlType> fewest = ParameterTyping.withoutUntyped(types, values);
-        List<@Nullable SqlType> key = new ArrayList<>(types);
-        key.addAll(fewest);
-        if (retyped != null && retypedFor.equals(key)) {
-            return retyped;
-        }
         List<@Nullable SqlType> all = ParameterTyping.declaredTypes(values);
-        DefaultPreparedSql base = null;
-        for (List<@Nullable SqlType> attempt :
-                new LinkedHashSet<>(List.of(fewest, ParameterTyping.withoutUntyped(all, values), types))) {
-            base = base != null ? base : tryTypes(attempt, planner);
-        }
-        base = base != null ? base : withTypes(all, planner);
-        for (int i = 0, attempts = 0; i < types.size() && attempts < MAX_INFERENCE_ATTEMPTS; i++) {
-            if (values.isUntyped(i) && base.declared.get(i) != null) {
-                List<@Nullable SqlType> fewer = new ArrayList<>(base.declared);
-                fewer.set(i, null);
-                base = Objects.requireNonNullElse(tryTypes(fewer, planner), base);
-                attempts++;
+        for (List<@Nullable SqlType> attempt : new LinkedHashSet<>(List.of(
+                ParameterTyping.withoutUntyped(types, values), ParameterTyping.withoutUntyped(all, values), types))) {
+            DefaultPreparedSql variant = tryTypes(attempt, planner);
+            if (variant != null) {
+                return variant;
             }
         }
-        retyped = base;
-        retypedFor = key;
-        return base;
+        return withTypes(all, planner);
     }
 
     private @Nullable DefaultPreparedSql tryTypes(

@@ -411,7 +411,7 @@ final class SessionBackfills {
 
     /** Runs the statement of a job as a stage, whatever the size of its table, and cuts over. */
     void runJob(StatementJob job, OnlineDmlPlan plan, DefaultPreparedSql prepared, StatementContext context) {
-        StatementJobs.requireSameObjects(job, prepared);
+        StatementJobs.requireSameObjects(job, prepared, context);
         if (plan.dml().table().id() != job.tableId()) {
             throw StatementJobs.changedName();
         }

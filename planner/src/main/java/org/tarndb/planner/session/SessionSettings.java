@@ -521,6 +521,7 @@ final class SessionSettings {
     }
 
     private void assign(String name, @Nullable String value) {
+        hidden.remove(name);
         if (value == null) {
             if (name.equals("role") && defaultRole != null) {
                 session.identity().restore(name, defaultRole);
@@ -824,7 +825,6 @@ final class SessionSettings {
         }
         version++;
         snapshot = null;
-        hidden.remove(name);
         if (!parameters.containsKey(name)
                 && (stored(name) != null || (name.contains(".") && parameters.size() < MAX_CUSTOM_PARAMETERS))) {
             defineStored(name);

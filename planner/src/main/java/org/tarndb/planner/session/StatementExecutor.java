@@ -621,7 +621,7 @@ final class StatementExecutor {
         }
         if (job != null && plan instanceof DdlCommand ddl && context.isOutermost()) {
             transaction.current().executeJob(job, context.cancellation(), () -> {
-                StatementJobs.requireSameObjects(job, prepared);
+                StatementJobs.requireSameObjects(job, prepared, context);
                 ddl.runInJob(new CommandSession(session, prepared, context), job.tableId());
                 return 0;
             });

@@ -1,8 +1,10 @@
 package org.tarndb.planner.session;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.statement.OnlineDml;
@@ -10,6 +12,7 @@ import org.tarndb.parser.ast.statement.TransactionModes.IsolationLevel;
 import org.tarndb.planner.analyzer.ParameterTypes;
 import org.tarndb.planner.analyzer.RequiredPrivileges.Requirement;
 import org.tarndb.planner.api.Parameters;
+import org.tarndb.planner.command.ddl.DdlCommand;
 import org.tarndb.planner.command.ddl.OnlineDmlPlan;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.prepare.ParsedStatement;
@@ -70,34 +73,18 @@ final class StatementJobs {
                 DateTimes.toMicros(context.statementTime()),
                 indexName != null,
                 Objects.requireNonNullElse(indexName, ""),
-                indexName == null ? namedObjects(prepared) : mentionedAddresses(prepared));
+                namedObjects(prepared, context));
     }
 
-    /** Returns the objects that have a word of a statement as their name. They include all that the statement names. */
+    /** Returns every object whose name occurs as a word in a statement. */
     static Stream<SchemaObject> mentionedObjects(DefaultPreparedSql prepared) {
         Catalog catalog = prepared.session().catalog();
         return LateBoundNames.wordsOf(prepared.sql()).stream().flatMap(word -> catalog.objectsWithName(word).stream());
     }
 
-    private static List<ObjectAddress> mentionedAddresses(DefaultPreparedSql prepared) {
-        return mentionedObjects(prepared)
-                .filter(object -> !object.name().isTemporary())
-                .map(ObjectAddress::of)
-                .distinct()
-                .toList();
-    }
-
-    /** Throws UNDEFINED_TABLE if another object may have taken the name of one that the job's statement has used. */
-    static void requireSameObjects(StatementJob job, DefaultPreparedSql prepared) {
-        List<ObjectAddress> sent = job.request().named();
-        boolean same;
-        if (job.request().isDdl()) { // DDL resolves its names only while it runs.
-            List<ObjectAddress> current = mentionedAddresses(prepared);
-            same = current.containsAll(sent) || sent.containsAll(current);
-        } else {
-            same = namedObjects(prepared).equals(sent);
-        }
-        if (!same) {
+    /** Throws UNDEFINED_TABLE if a name in a job's statement no longer refers to the same object. */
+    static void requireSameObjects(StatementJob job, DefaultPreparedSql prepared, StatementContext context) {
+        if (!namedObjects(prepared, context).equals(job.request().named())) {
             throw changedName();
         }
     }
@@ -108,7 +95,16 @@ final class StatementJobs {
     }
 
     /** Returns the relations and columns to which the names in a statement refer. */
-    private static List<ObjectAddress> namedObjects(DefaultPreparedSql prepared) {
+    private static List<ObjectAddress> namedObjects(DefaultPreparedSql prepared, StatementContext context) {
+        if (prepared.planned().plan() instanceof DdlCommand ddl) { // DDL resolves its names only while it runs.
+            Set<Long> locked = ddl.lockedIds(new CommandSession(prepared.session(), prepared, context));
+            return mentionedObjects(prepared)
+                    .filter(object -> locked.contains(object.id()))
+                    .sorted(Comparator.comparingLong(SchemaObject::id))
+                    .map(ObjectAddress::of)
+                    .distinct()
+                    .toList();
+        }
         return prepared.privileges().requirements().stream()
                 .filter(Requirement::isNamed)
                 .flatMap(Requirement::addresses)

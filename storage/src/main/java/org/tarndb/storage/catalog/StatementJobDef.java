@@ -31,8 +31,7 @@ public record StatementJobDef(
      * @param settings the configuration parameters that differ from their defaults
      * @param nowMicros the value of {@code now()}
      * @param indexName the index that DDL creates, or an empty string
-     * @param named the relations and columns that the statement named when it was sent. For DDL, all objects whose name
-     *     was one of its words.
+     * @param named the relations and columns that the statement named when it was sent
      */
     public record Request(
             @Stored(1) String sql,

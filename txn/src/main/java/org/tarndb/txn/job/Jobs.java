@@ -178,7 +178,7 @@ public final class Jobs implements AutoCloseable {
                 }
             }
         }
-        found.sort(Comparator.comparingLong(Job::id)); // A parent must be running before its provisional jobs.
+        found.sort(Comparator.comparingLong(Job::id)); // A parent has a lower ID than its jobs, and starts first.
         found.forEach(this::launch);
     }
 
@@ -473,7 +473,7 @@ public final class Jobs implements AutoCloseable {
             }
             track(job);
             Job parent = jobs.get(job.parentId());
-            if (parent != null) {
+            if (parent != null && !(job.isForeign() && pipeline.isLeader())) { // An orphan is only removed.
                 parent.control(job);
             }
             running.add(job);

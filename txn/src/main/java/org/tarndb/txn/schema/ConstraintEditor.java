@@ -273,7 +273,7 @@ public final class ConstraintEditor {
 
     /**
      * Validates a NOT VALID constraint without blocking writers. They cannot add a violation, so it is enough to scan
-     * the tip.
+     * the tip. If the transaction defers a change that affects the constraint, a job or a stage checks the rows instead.
      *
      * @throws TarnException SQLSTATE class 23 for a violation, WRONG_OBJECT_TYPE for a unique or primary key, or
      *     OBJECT_IN_USE during an online build
@@ -285,8 +285,10 @@ public final class ConstraintEditor {
             if (check.name().equals(name)) {
                 if (!check.validated()) {
                     recordScan(table, DdlPlan.Work.Kind.CHECK, name);
-                    if (transaction.deferred().locks().keySet().stream()
-                            .anyMatch(id -> statement.catalog().object(id) instanceof RoutineDef)) {
+                    if (check.condition().uses().stream()
+                                    .anyMatch(used -> used.kind().isRoutine())
+                            && transaction.deferred().locks().keySet().stream()
+                                    .anyMatch(id -> statement.catalog().object(id) instanceof RoutineDef)) {
                         // Until the cut-over, writers test their rows with the old definition of a replaced routine.
                         statement.lock(LockKey.table(table.id()), LockMode.SHARE_ROW_EXCLUSIVE);
                     }

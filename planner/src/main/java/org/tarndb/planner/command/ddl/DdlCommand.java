@@ -1,6 +1,7 @@
 package org.tarndb.planner.command.ddl;
 
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -171,6 +172,11 @@ public abstract class DdlCommand implements CommandPlan {
     /** Returns false if the statement concerns a temporary object. Throws the errors that need no rows. */
     public boolean startsMigration(SessionControl session) {
         return online == null && !dryRun(session).isTemporary();
+    }
+
+    /** Returns the IDs of the objects that the statement would lock. */
+    public Set<Long> lockedIds(SessionControl session) {
+        return dryRun(session).locks().keySet();
     }
 
     private DdlPlan dryRun(SessionControl session) {
