@@ -787,3 +787,35 @@ ALTER TABLE tags ADD extra int
 -- during: INSERT INTO c VALUES (-1)
 CREATE OR REPLACE FUNCTION ok(int) RETURNS bool LANGUAGE plpgsql IMMUTABLE AS 'BEGIN RETURN $1 > 0; END'; ALTER TABLE c VALIDATE CONSTRAINT k
 ALTER TABLE tags ADD extra int
+
+-- upsert a row that a writer has deleted
+-- compare: SELECT k, token = 'old' FROM copy
+-- before: CREATE TABLE copy (id serial PRIMARY KEY, k int UNIQUE, v int, token text DEFAULT gen_random_uuid())
+-- before: CREATE TABLE source AS SELECT id FROM users; INSERT INTO copy (k, v, token) SELECT id, 0, 'old' FROM source
+-- during: DELETE FROM copy WHERE k = 5
+CREATE TABLE unrelated (); INSERT INTO copy (k, v) SELECT id, id FROM source ON CONFLICT (k) DO UPDATE SET v = excluded.v
+ALTER TABLE tags ADD extra int
+
+-- select distinct values by a condition that fails for rows outside its key range
+-- before: CREATE TABLE f (id int PRIMARY KEY, total int, qty int, g int NOT NULL); INSERT INTO f SELECT i, 0, 0, i % 8 FROM generate_series(1, 3000) i
+-- before: INSERT INTO f VALUES (5000, 500, 1, 5); ANALYZE f
+-- during: INSERT INTO f VALUES (6000, 1, 1, 6)
+CREATE TABLE unrelated (); CREATE TABLE groups AS SELECT DISTINCT g FROM f WHERE (total / qty > 100 AND id = 5000) OR id = 6000
+ALTER TABLE tags ADD extra int
+
+-- test the existence of a row that a writer makes invalid
+-- error: 22P02
+-- before: CREATE TABLE flags (id int PRIMARY KEY, v text); INSERT INTO flags VALUES (1, '1')
+-- during: UPDATE flags SET v = 'off'
+CREATE TABLE unrelated (); DELETE FROM tags WHERE EXISTS (SELECT FROM flags WHERE v::int = 1)
+ALTER TABLE tags ADD extra int
+
+-- join by a function that raises an error for the rows that a condition excludes
+-- before: CREATE FUNCTION parse(s text) RETURNS int IMMUTABLE LANGUAGE plpgsql AS $$BEGIN IF s = 't1' THEN RAISE 'bad'; END IF; RETURN substr(s, 2); END$$
+CREATE TABLE unrelated (); UPDATE tags SET owner = CASE WHEN name <> 't1' THEN (SELECT age FROM users WHERE id = parse(name)) END
+
+-- skip conflicts beside a computed key, and join by a validated cast
+-- compare: SELECT email, (SELECT sum(age) FROM users) FROM emails
+CREATE TABLE emails (id text PRIMARY KEY DEFAULT 'u' || gen_random_uuid(), email text UNIQUE)
+INSERT INTO emails (email) SELECT email FROM users ON CONFLICT DO NOTHING
+UPDATE users SET age = 0 WHERE id NOT IN (SELECT substr(name, 2)::int FROM tags WHERE pg_input_is_valid(substr(name, 2), 'int'))

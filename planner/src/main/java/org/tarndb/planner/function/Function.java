@@ -53,6 +53,7 @@ public sealed interface Function permits Intrinsic, FunctionDefinition {
                 || input().compareTo(Input.CLOCK) <= 0
                 || switch (sqlName()) {
                     case "current_setting",
+                            "current_database",
                             "statement_timestamp",
                             "current_user",
                             "session_user",

@@ -319,7 +319,12 @@ public final class BackfillPlanner {
         sources.add(source);
     }
 
-    private static void requireLinked(@Nullable Reference unlinked) {
+    private void requireLinked(@Nullable Reference unlinked) {
+        if (unlinked != null && links.changingFunction() != null) {
+            throw new BlockingRequiredException("Function " + links.changingFunction()
+                    + " may return another result later, so it cannot match the rows of " + unlinked.table.describe()
+                    + ". Store its result in a column first, or use an IMMUTABLE function.");
+        }
         if (unlinked != null) {
             throw new BlockingRequiredException("Any row of " + unlinked.table.describe()
                     + " can affect the whole result, as with LIMIT or a global aggregate."
@@ -375,7 +380,8 @@ public final class BackfillPlanner {
         return ordinals;
     }
 
-    /** Returns the columns of the keys on which ON CONFLICT acts. For DO NOTHING, omits keys that are always new. */
+    /** Returns the columns of the keys on which ON CONFLICT acts. For DO NOTHING, omits the keys that do not
+     * relate rows: those with a unique value, and those that are entirely generated. */
     private List<List<Integer>> conflictKeys() {
         TableModify.OnConflict conflict = plan.onConflict();
         Upsert.Arbiters arbiters = conflict == null ? null : conflict.arbiters();
@@ -393,8 +399,9 @@ public final class BackfillPlanner {
         }
         IntPredicate isNew =
                 ordinal -> values.containsKey(ordinal) && values.get(ordinal).isUnique();
-        keys.removeIf(
-                key -> conflict == null || (!updatesOnConflict() && key.stream().anyMatch(isNew::test)));
+        keys.removeIf(key -> conflict == null
+                || (!updatesOnConflict()
+                        && (key.stream().anyMatch(isNew::test) || key.stream().allMatch(this::isGenerated))));
         return keys;
     }
 
@@ -419,7 +426,13 @@ public final class BackfillPlanner {
         for (int i = 0; i < origins.size(); i++) {
             Reference origin = origins.get(i);
             DataStatement.Link own = new RowLink(
-                    origin.table, origin.filters, termsOf(unit, i), codec, keyParts.isEmpty(), !keyParts.isEmpty());
+                            origin.table,
+                            origin.filters,
+                            termsOf(unit, i),
+                            codec,
+                            keyParts.isEmpty(),
+                            !keyParts.isEmpty())
+                    .forExtent(extentOf(unit));
             add(origin, new Source(origin.table, origin.reads::get, 0, own, null, extentOf(unit)));
         }
     }
@@ -470,8 +483,9 @@ public final class BackfillPlanner {
                     && !linked.contains(reference)
                     && (reference.extent != Extent.MATCHES
                             || reference.filters.stream().anyMatch(BackfillPlanner::isConstantKey))) {
-                DataStatement.Link filter =
-                        new RowLink(reference.table, reference.filters, List.of(), null, true, false);
+                DataStatement.Link filter = new RowLink(
+                                reference.table, reference.filters, List.of(), null, true, false)
+                        .forExtent(reference.extent);
                 add(
                         reference,
                         new Source(
@@ -652,6 +666,9 @@ public final class BackfillPlanner {
         private final boolean isRowKey;
         private final Map<Long, DataStatement.Link> inPartitions = new HashMap<>();
 
+        /** Whether one row stands for all others with its value, so that it must be certain to pass the filters. */
+        private boolean selectsOneRow;
+
         RowLink(
                 TableDef table,
                 List<Expr> filters,
@@ -665,6 +682,11 @@ public final class BackfillPlanner {
             this.codec = codec;
             this.matchesNulls = matchesNulls;
             this.isRowKey = isRowKey;
+        }
+
+        RowLink forExtent(Extent extent) {
+            selectsOneRow = extent != Extent.MATCHES;
+            return this;
         }
 
         private List<RowExpr> compile(List<Expr> exprs) {
@@ -702,19 +724,26 @@ public final class BackfillPlanner {
 
         private byte @Nullable [] valueOf(RowExpr.Input input) {
             EvaluationContext running = context.get();
+            boolean fails = false;
             for (RowExpr filter : filters) {
-                if (!passes(filter, input, running)) {
-                    return null;
+                try {
+                    if (!filter.test(input, running)) {
+                        return null;
+                    }
+                } catch (TarnException e) {
+                    requireRowError(e);
+                    fails = true; // The statement may not evaluate the filter for this row.
                 }
+            }
+            if (fails && selectsOneRow) {
+                return DataStatement.Link.FAILS;
             }
             @Nullable Object[] key = new @Nullable Object[parts.size()];
             for (int i = 0; i < key.length; i++) {
                 try {
                     key[i] = parts.get(i).evaluate(input, running);
                 } catch (TarnException e) {
-                    if (!RowConversion.isRowError(e)) {
-                        throw e;
-                    }
+                    requireRowError(e);
                     return DataStatement.Link.FAILS;
                 }
                 if (key[i] == null && !matchesNulls) {
@@ -725,15 +754,9 @@ public final class BackfillPlanner {
             return value.length <= StoreSpace.MAX_KEY_BYTES ? value : digest(value);
         }
 
-        /** Leaves a row that causes an error to the statement, which may not evaluate the filter for it. */
-        private boolean passes(RowExpr filter, RowExpr.Input input, EvaluationContext running) {
-            try {
-                return filter.test(input, running);
-            } catch (TarnException e) {
-                if (RowConversion.isRowError(e)) {
-                    return true;
-                }
-                throw e;
+        private static void requireRowError(TarnException error) {
+            if (!DataStatement.dependsOnRow(error)) {
+                throw error;
             }
         }
     }

@@ -112,9 +112,8 @@ final class DataStage extends Stage {
                 : indexes.computeIfAbsent(link, unused -> new LinkIndex(source.table(), source.reads(), link));
         for (Source source : sources) {
             LinkIndex own = indexOf.apply(source, source.own());
-            boolean needsOneRow = source.extent() == Extent.ANY_ROW || source.extent() == Extent.FIRST_ROW;
             ownIndexes.add(own);
-            firstRows.add(own != null && needsOneRow ? new FirstRow(own) : null);
+            firstRows.add(own == null ? null : new FirstRow(own));
             parentIndexes.add(indexOf.apply(sources.get(Math.max(0, source.parent())), source.inParent()));
         }
     }
@@ -367,8 +366,8 @@ final class DataStage extends Stage {
             for (int i = 1; i < sources.size(); i++) {
                 LinkIndex own = ownIndexes.get(i);
                 LinkIndex parent = parentIndexes.get(i);
-                if (firstRows.get(i) != null) {
-                    byte[] unused = firstRows.get(i).keyIn(round, data(lastInputs, sources.get(i)));
+                if (needsOneRow(sources.get(i))) {
+                    byte[] unused = firstRow(round, i, lastInputs);
                 } else if (own != null) {
                     own.update(round, data(lastInputs, sources.get(i)));
                 }
@@ -401,22 +400,18 @@ final class DataStage extends Stage {
         sources.forEach(source -> affected.add(new RowChanges(round)));
         for (int i = sources.size() - 1; i > 0; i--) {
             Source source = sources.get(i);
-            SortedStore values = SortedStore.empty();
-            boolean affectsAll;
-            if (firstRows.get(i) != null) {
-                affectsAll = !hasSameFirstRow(round, i, current);
-            } else {
-                values = affectedValues(
-                        round,
-                        i,
-                        data(lastInputs, source),
-                        data(current, source),
-                        affected.get(i).build());
-                if (values.get(DataStatement.Link.FAILS) != null) {
-                    return null;
-                }
-                affectsAll = source.parent() == Source.UNLINKED && !values.isEmpty();
+            SortedStore values = affectedValues(
+                    round,
+                    i,
+                    data(lastInputs, source),
+                    data(current, source),
+                    affected.get(i).build());
+            if (values.get(DataStatement.Link.FAILS) != null) {
+                return null;
             }
+            boolean affectsAll = needsOneRow(source)
+                    ? !hasSameFirstRow(round, i, current)
+                    : source.parent() == Source.UNLINKED && !values.isEmpty();
             if (affectsAll && !(inserts && ownIndexes.get(0) == null)) {
                 return null;
             }
@@ -424,6 +419,8 @@ final class DataStage extends Stage {
             LinkIndex parent = parentIndexes.get(i);
             if (affectsAll) {
                 parentKeys.add(EMPTY);
+            } else if (source.parent() == Source.UNLINKED) {
+                continue;
             } else if (parent == null) {
                 round.forEach(values, (unit, ignored) -> parentKeys.add(unit));
             } else {
@@ -445,9 +442,17 @@ final class DataStage extends Stage {
         return affected.get(0).build();
     }
 
+    private static boolean needsOneRow(Source source) {
+        return source.extent() == Extent.ANY_ROW || source.extent() == Extent.FIRST_ROW;
+    }
+
+    private byte @Nullable [] firstKey(Round round, int position, Map<Long, TableVersion> tables) {
+        return Objects.requireNonNull(firstRows.get(position)).keyIn(round, data(tables, sources.get(position)));
+    }
+
     private byte @Nullable [] firstRow(Round round, int position, Map<Long, TableVersion> tables) {
         TableVersion data = data(tables, sources.get(position));
-        byte[] key = Objects.requireNonNull(firstRows.get(position)).keyIn(round, data);
+        byte[] key = firstKey(round, position, tables);
         return key == null ? null : data.rows().get(key);
     }
 
@@ -509,9 +514,7 @@ final class DataStage extends Stage {
                     .skip(inserts ? 1 : 0)
                     .map(source -> source.table().id())
                     .toList();
-            // A function can raise any error. Only conflicts, cancellations and system errors are independent of rows.
-            if (e.code().sqlState().matches("(40|53|57|58|XX)...")
-                    || Set.copyOf(readIds).size() == readIds.size()) {
+            if (!DataStatement.dependsOnRow(e) || Set.copyOf(readIds).size() == readIds.size()) {
                 throw e;
             }
             return false;
@@ -658,11 +661,13 @@ final class DataStage extends Stage {
             byte[] row = Round.attach(target, slice, newRow);
             if (slice.rows().get(key) == null) {
                 // Keeping the generated values of an unchanged row spares the later stages that have used them. A
-                // statement that runs again as a whole must agree with currval instead.
+                // statement that runs again as a whole must agree with currval instead. A row that an upsert has only
+                // updated has no such values.
                 List<byte[]> before = keysOf(unit, 2);
                 if (before.size() == 1
                         && ownIndexes.get(0) != null
                         && rows.get(before.get(0)) == WriteSet.DELETED
+                        && data(lastInputs, sources.get(0)).rows().get(before.get(0)) == null
                         && haveSameValues(target, statement.stable(), old.rows().get(before.get(0)), newRow)) {
                     key = before.get(0);
                     row = Round.attach(target, old, old.rows().get(key));
@@ -694,8 +699,8 @@ final class DataStage extends Stage {
                 RowChanges keys = new RowChanges(round);
                 if (i == 0) {
                     units.forEach(keys::add);
-                } else if (firstRows.get(i) != null) {
-                    Optional.ofNullable(firstRows.get(i).keyIn(round, data)).ifPresent(keys::add);
+                } else if (needsOneRow(sources.get(i))) {
+                    Optional.ofNullable(firstKey(round, i, current)).ifPresent(keys::add);
                 } else if (!findNeeded(i, needed, keys)) {
                     boolean lacksIndexes = source.table().id() == target.id() && !Round.hasIndexes(target, data);
                     slices.put(source.table().id(), lacksIndexes ? round.fork(target, data) : data);
@@ -723,7 +728,7 @@ final class DataStage extends Stage {
 
         /**
          * Adds the keys of the rows of a source that match the needed rows of its parent. Returns false if the plan needs
-         * the whole table. That includes a link that fails, because the plan may raise the error only if it finds rows.
+         * the whole table.
          */
         private boolean findNeeded(int position, List<@Nullable SortedStore> needed, RowChanges keys) {
             Source source = sources.get(position);
@@ -750,7 +755,11 @@ final class DataStage extends Stage {
             }
             SortedStore links = values.build();
             if (links.get(DataStatement.Link.FAILS) != null) {
-                return false;
+                // A join raises the error only if its other side has a row, and a further join could reject any one.
+                if (sources.stream().anyMatch(child -> child.parent() == position)) {
+                    return false;
+                }
+                Optional.ofNullable(firstKey(round, position, current)).ifPresent(keys::add);
             }
             round.forEach(
                     links,

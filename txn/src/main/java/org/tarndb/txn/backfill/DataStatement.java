@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.error.TarnException;
 
 /**
  * An INSERT, UPDATE or DELETE whose result can be repaired by running it again on a few rows.
@@ -53,13 +54,21 @@ public record DataStatement(
         DELETE
     }
 
+    /**
+     * Returns whether the values of a row may have caused an error. A function can raise any error, except for
+     * conflicts, cancellations and system errors.
+     */
+    public static boolean dependsOnRow(TarnException error) {
+        return !error.code().sqlState().matches("(40|53|57|58|XX)...");
+    }
+
     /** The numbers of rows that one run of the statement has affected, and has read beyond those of a small table. */
     public record Counts(long affected, long excessReads) {}
 
     /** One side of an equality condition. */
     @FunctionalInterface
     public interface Link {
-        /** The value of a row for which an expression fails. Only a complete run can tell whether the statement does. */
+        /** The value of a row for which an expression fails. Only the plan can tell whether the statement fails. */
         byte[] FAILS = {(byte) 0xff};
 
         /**

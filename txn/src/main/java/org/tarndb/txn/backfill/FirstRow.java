@@ -23,14 +23,14 @@ final class FirstRow {
             Cursor<byte[]> row = data.rows().cursor(new KeyRange(key, true, null, true));
             while (first == null && row.next()) {
                 round.countRow();
-                first = link.valueOf(data, row.value()) == null ? null : row.key();
+                first = matches(data, row.value()) ? row.key() : null;
             }
         }
         byte[] @Nullable [] lowest = {first};
         if (searched != null) {
             round.forEachChange(searched, data, change -> {
                 if ((lowest[0] == null || Arrays.compareUnsigned(change.key(), lowest[0]) < 0)
-                        && link.valueOf(data, change.after()) != null) {
+                        && matches(data, change.after())) {
                     lowest[0] = change.key();
                 }
             });
@@ -38,5 +38,10 @@ final class FirstRow {
         searched = data;
         key = lowest[0];
         return key;
+    }
+
+    private boolean matches(TableVersion data, byte @Nullable [] row) {
+        byte[] value = link.valueOf(data, row);
+        return value != null && !Arrays.equals(value, DataStatement.Link.FAILS);
     }
 }

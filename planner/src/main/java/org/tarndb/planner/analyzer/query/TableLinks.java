@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -36,6 +37,7 @@ import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.CorrelationRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.Subquery;
 import org.tarndb.planner.function.AggregateFunction;
 import org.tarndb.planner.function.Function;
@@ -126,12 +128,17 @@ public final class TableLinks {
      */
     private record Input(List<Column> columns, @Nullable Reference onlyReference) {}
 
+    private static final Pattern FIXED_TYPE = Pattern.compile(
+            "(?i)(int[248]?|integer|smallint|bigint|numeric|decimal|bool|boolean|uuid|date|timestamp|timestamptz|jsonb?)"
+                    + "(\\([\\d, ]+\\))?");
+
     private final QueryCompilation compilation;
     private final List<Reference> references = new ArrayList<>();
     private final List<Link> links = new ArrayList<>();
     private final Map<Integer, List<Column>> outerRows = new HashMap<>();
     private final List<Column> output;
     private @Nullable String blockingReason;
+    private @Nullable String changingFunction;
     private final boolean isOrdered;
     private boolean hasOrderDependentCall;
     private boolean isDistinct;
@@ -179,6 +186,11 @@ public final class TableLinks {
     /** Returns why running the query again for some of its rows could change the result, or null. */
     public @Nullable String blockingReason() {
         return blockingReason;
+    }
+
+    /** Returns the name of a stable function that has kept an expression from being a term, or null. */
+    public @Nullable String changingFunction() {
+        return changingFunction;
     }
 
     /** Returns whether the query returns its rows in the order of an ORDER BY clause. */
@@ -534,9 +546,7 @@ public final class TableLinks {
         List<Reference> origins = used.isEmpty() ? List.of() : originsOf(used.get(0));
         boolean hasTerms = !isVolatile
                 && !Subqueries.occurIn(expr)
-                && !Exprs.contains(
-                        expr,
-                        part -> part instanceof Call call && !call.function().isReproducible())
+                && (used.isEmpty() || !Exprs.contains(expr, this::mayChange))
                 && used.stream().allMatch(column -> originsOf(column).equals(origins) && !column.isInexact)
                 && (!isOuter || (expr instanceof CastExpr cast && cast.operand() instanceof ColumnRef));
         return new Column(
@@ -549,6 +559,20 @@ public final class TableLinks {
                 Subqueries.occurIn(expr) || used.stream().anyMatch(Column::readsRows),
                 false,
                 isUnique(expr, row));
+    }
+
+    private boolean mayChange(Expr expr) {
+        if (!(expr instanceof Call call) || call.function().isReproducible()) {
+            return false;
+        }
+        // This is the usual guard of a cast. The catalog does not affect these types.
+        if (call.function().sqlName().equals("pg_input_is_valid")
+                && call.arguments().get(1) instanceof Literal type
+                && FIXED_TYPE.matcher(String.valueOf(type.value())).matches()) {
+            return false;
+        }
+        changingFunction = call.function().sqlName();
+        return true;
     }
 
     private boolean isUnique(Expr expr, List<Column> row) {
