@@ -805,9 +805,9 @@ ALTER TABLE tags ADD extra int
 
 -- test the existence of a row that a writer makes invalid
 -- error: 22P02
--- before: CREATE TABLE flags (id int PRIMARY KEY, v text); INSERT INTO flags VALUES (1, '1')
+-- before: CREATE TABLE flags (id int PRIMARY KEY, v text); INSERT INTO flags VALUES (1, '1'); CREATE TABLE kept AS SELECT id FROM tags
 -- during: UPDATE flags SET v = 'off'
-CREATE TABLE unrelated (); DELETE FROM tags WHERE EXISTS (SELECT FROM flags WHERE v::int = 1)
+CREATE TABLE unrelated (); DELETE FROM kept WHERE EXISTS (SELECT FROM flags WHERE v::int = 1)
 ALTER TABLE tags ADD extra int
 
 -- join by a function that raises an error for the rows that a condition excludes
