@@ -257,7 +257,7 @@ class QueryPlanningTest {
                 + repeat(60, " AND ", i -> "t.id = t" + i + ".id");
         try (Connection timed = DriverManager.getConnection("jdbc:tarn:mem:query-planning");
                 Statement statement = timed.createStatement()) {
-            statement.execute("SET statement_timeout = 300");
+            statement.execute("SET statement_timeout = 30"); // A warm planner needs about ten times as long.
             SQLException error = assertThrows(
                     SQLException.class,
                     () -> statement.execute("EXPLAIN WITH j AS NOT MATERIALIZED (" + join + ") "
