@@ -490,8 +490,9 @@ public final class Backfills {
      */
     public void runDdl(RunningStatement statement, DdlRecorder recorder, TransactionState.Mark before) {
         transaction.setDeferred(transaction.deferred().withRewritesOf(before.deferred()));
-        Catalog oldCatalog = transaction.withChangesUpTo(before, statement.tip().catalog());
-        Catalog catalog = statement.catalog();
+        Catalog committed = statement.tip().catalog();
+        Catalog oldCatalog = transaction.withChangesUpTo(before, committed);
+        Catalog catalog = transaction.withOwnChanges(committed);
         Inputs inputs = new Inputs(before.changes(), oldCatalog);
         Inputs altered = new Inputs(transaction.changes(), catalog);
         RowEvaluator.Settings settings = transaction.evaluator().captureSettings();

@@ -181,8 +181,8 @@ final class JobPlanner {
         if (fills.isEmpty()) {
             return List.of();
         }
-        Catalog own = statement.catalog();
         Catalog shared = statement.tip().catalog();
+        Catalog own = statement.transaction().withOwnChanges(shared);
         Set<RoutineDef> routines = routinesOf(fills, own);
         List<SchemaObject> carried = Stream.concat(
                         own.extensions().stream(),

@@ -28,7 +28,6 @@ import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.constraint.ReferenceScan;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.ddl.DdlPlan;
-import org.tarndb.txn.ddl.JobConflicts;
 import org.tarndb.txn.job.Job;
 import org.tarndb.txn.job.JobSettings;
 import org.tarndb.txn.job.JobStatus;
@@ -83,7 +82,7 @@ public final class OnlineChanges {
     private void apply(RunningStatement statement, Runnable ddl) {
         removeUndone(); // The statement may have restarted.
         ddl.run();
-        JobConflicts.check(statement.tip().catalog(), statement.catalog());
+        transaction.checkJobConflicts(statement.tip().catalog());
     }
 
     private List<JobPlanner.Plan> plan(RunningStatement statement, DdlRecorder recorder, Runnable ddl) {
@@ -134,8 +133,8 @@ public final class OnlineChanges {
     }
 
     private static List<ObjectName> newNames(RunningStatement statement, TableDef target) {
-        Catalog own = statement.catalog();
         Catalog committed = statement.tip().catalog();
+        Catalog own = statement.transaction().withOwnChanges(committed);
         return Stream.of(
                         Stream.of(target.name()),
                         Stream.concat(target.indexes().stream(), Stream.of(target.primaryKeyIndex()))

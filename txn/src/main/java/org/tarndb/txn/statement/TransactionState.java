@@ -914,9 +914,14 @@ public final class TransactionState extends ActiveTransaction {
             Catalog tip = context.pipeline.tipFor(this).catalog();
             changes.requireUnreferenced(
                     withOwnChanges(tip), since.changes.catalogChanges().size());
-            JobConflicts.check(tip, withOwnChanges(tip));
+            checkJobConflicts(tip);
             setPendingDdl(changes.catalogChanges());
         });
+    }
+
+    /** Throws OBJECT_IN_USE if this transaction's changes to the tip's catalog affect a job. */
+    public void checkJobConflicts(Catalog tip) {
+        JobConflicts.check(tip, withOwnChanges(tip));
     }
 
     /**
