@@ -97,6 +97,35 @@ class SmallHeapTest {
 
     @Test
     @Tag("slow")
+    void memoryTablesNeverExhaustHeap(@TempDir Path directory) throws Exception {
+        runChild(MemoryTables.class, "-XX:+ExitOnOutOfMemoryError", directory);
+    }
+
+    /** A program that inserts into an in-memory database until a commit fails. */
+    static final class MemoryTables {
+        public static void main(String[] args) throws Exception {
+            try (Connection connection = DriverManager.getConnection("jdbc:tarn:mem:")) {
+                run(connection, "CREATE TABLE t (id serial PRIMARY KEY, v text); CREATE INDEX ON t (left(v, 30))");
+                String insert = "INSERT INTO t (v) SELECT rpad(i::text, 500) FROM generate_series(1, 500) i";
+                long[] rows = {0};
+                assertState("53200", () -> {
+                    for (int i = 0; i < 1000; i++) {
+                        run(connection, insert);
+                        rows[0] += 500;
+                    }
+                });
+                assertTrue(rows[0] > 50_000, "the rows should fill at least half of the heap");
+                assertEquals(List.of(rows[0]), column(connection, "SELECT count(*) FROM t"));
+                run(connection, "UPDATE t SET v = v WHERE id = 1");
+                run(connection, "DELETE FROM t WHERE id <= 2000");
+                run(connection, insert);
+            }
+            System.out.println("done");
+        }
+    }
+
+    @Test
+    @Tag("slow")
     void cachedPlansNeverExhaustHeap(@TempDir Path directory) throws Exception {
         runChild(CachedPlans.class, "-XX:+ExitOnOutOfMemoryError", directory);
     }

@@ -29,6 +29,7 @@ import org.tarndb.txn.commit.ActiveTransaction;
 import org.tarndb.txn.commit.CommitPipeline;
 import org.tarndb.txn.commit.ConfirmedState;
 import org.tarndb.txn.commit.LogPosition;
+import org.tarndb.txn.commit.MemoryTableLimit;
 import org.tarndb.txn.commit.PendingCommit;
 import org.tarndb.txn.ddl.CatalogLocks;
 import org.tarndb.txn.history.VersionHistory;
@@ -134,6 +135,7 @@ final class DatabaseRuntime {
             publications.onConfirmed(confirmed);
             notifyArchiver(confirmed);
         });
+        pipeline.setLimit(new MemoryTableLimit(stores, memory.limitBytes(), log != null));
 
         this.activity =
                 new DatabaseActivity(env.clock(), metrics, () -> pipeline.tip().catalog(), this::ddlAgeNanos);

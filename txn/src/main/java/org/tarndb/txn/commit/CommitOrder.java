@@ -35,7 +35,7 @@ final class CommitOrder {
 
     private TransactionOutcomes outcomes;
     private long lastCsn;
-    private CommitPipeline.Limit limit = (before, after) -> {};
+    private @Nullable MemoryTableLimit limit;
 
     private volatile long epoch;
     private volatile @Nullable LogPosition position;
@@ -105,7 +105,7 @@ final class CommitOrder {
         position = applied;
     }
 
-    void setLimit(CommitPipeline.Limit newLimit) {
+    void setLimit(MemoryTableLimit newLimit) {
         limit = newLimit;
     }
 
@@ -124,7 +124,7 @@ final class CommitOrder {
 
         DatabaseVersion before = tip;
 
-        if (!preparation.isLocal()) {
+        if (limit != null && !preparation.isLocal()) {
             limit.check(before, changed);
         }
         DatabaseVersion version = preparation.isLocal()

@@ -276,12 +276,8 @@ public final class CommitPipeline implements Journal.Listener {
         roleListeners.add(listener);
     }
 
-    /** A check that runs under the latch before a commit enters the limbo, and rejects it by throwing. */
-    public interface Limit {
-        void check(DatabaseVersion before, DatabaseVersion after);
-    }
-
-    public void setLimit(Limit limit) {
+    /** Sets the limit that a commit must observe to enter the limbo. */
+    public void setLimit(MemoryTableLimit limit) {
         underLatch(() -> order.setLimit(limit));
     }
 

@@ -335,7 +335,6 @@ public final class Replica {
                 if (term > spentTerm && term == position.term()) {
                     spentTerm = term;
                     journal.setQueue(new SendQueue(position, csn(), encryption));
-                    pipeline.setLimit(new MemoryTableLimit(context.memory.limitBytes()));
                     pipeline.promote(position.epoch());
                     TransientObjects.dropAll(pipeline);
                 }
