@@ -182,6 +182,25 @@ class AccessPathsTest {
     }
 
     @Test
+    void samplesSearchCondition() {
+        client.run("CREATE TABLE buyer (id int PRIMARY KEY, name text)");
+        client.run("INSERT INTO buyer SELECT n, 'Name' || n FROM generate_series(0, 2999) n");
+        String join = "SELECT o.id FROM orders o JOIN buyer b ON b.id = o.customer WHERE %s ORDER BY o.id LIMIT 20";
+        String sql = join.formatted("b.name ILIKE ?");
+        PlannedStatement common = planFor(sql, "name%");
+        PlannedStatement rare = planFor(sql, "%me599%");
+        assertSame(common, planFor(sql, "%e1%"));
+        assertSame(rare, planFor(sql, "nobody"));
+        assertTrue(client.text("EXPLAIN " + sql, "name%").contains("KeyLookup buyer"));
+        assertTrue(client.text("EXPLAIN " + sql, "%me599%").contains("TableScan buyer"));
+        assertTrue(client.text("EXPLAIN " + join.formatted("lower(b.name) = 'name599'"))
+                .contains("TableScan buyer"));
+        // Only the execution may report an error, and only for a row that it reads.
+        client.run("SELECT FROM buyer WHERE id > 100 AND 1 / id = 1");
+        assertEstimate(300, "SELECT FROM buyer WHERE 1 / id = 1");
+    }
+
+    @Test
     void countsOnlyChosenKeyOfCheapPlan() {
         String sql = "SELECT note FROM orders WHERE status = 'done' AND due > ? AND created > '2024-01-02'";
         PlannedStatement few = planFor(sql, "2025-06-20");

@@ -20,7 +20,6 @@ import org.tarndb.planner.exec.scan.TableScan;
 import org.tarndb.planner.exec.setop.UnionAll;
 import org.tarndb.planner.exec.sort.Limit;
 import org.tarndb.planner.expr.Call;
-import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.CompiledExpr;
 import org.tarndb.planner.expr.CorrelationRef;
 import org.tarndb.planner.expr.DomainCheck;
@@ -37,6 +36,7 @@ import org.tarndb.planner.function.Function;
 import org.tarndb.planner.function.SessionInfo;
 import org.tarndb.planner.optimizer.predicate.KeyAccess;
 import org.tarndb.storage.env.Entropy;
+import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.view.ReadView;
 
@@ -215,10 +215,14 @@ public final class PlanGuards {
 
     /** Returns whether an expression can be evaluated before the statement runs, cheaply and without any effect. */
     public static boolean isObservable(Expr expr) {
+        return !Exprs.usesColumns(expr) && isObservableForRow(expr);
+    }
+
+    /** Returns whether an expression is {@linkplain #isObservable observable}, given the values of its columns. */
+    static boolean isObservableForRow(Expr expr) {
         return !Exprs.contains(
                         expr,
-                        node -> node instanceof ColumnRef
-                                || node instanceof CorrelationRef
+                        node -> node instanceof CorrelationRef
                                 || node instanceof Subquery
                                 || node instanceof DomainCheck
                                 || (node instanceof Call call
@@ -312,6 +316,11 @@ public final class PlanGuards {
         @Override
         public SessionInfo session() {
             return execution.session();
+        }
+
+        @Override
+        public Cancellation cancellation() {
+            return execution.cancellation();
         }
 
         @Override

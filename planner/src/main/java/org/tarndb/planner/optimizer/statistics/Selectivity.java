@@ -135,15 +135,24 @@ final class Selectivity {
         if (condition instanceof InSet in) {
             return Math.min(0.9, in.items().size() / distinct(rel, Rexes.toRex(in.operand()), true));
         }
-        return condition instanceof Call call && call.function().sqlName().startsWith("~") ? PATTERN : UNKNOWN;
+        return condition instanceof Call call && call.function().sqlName().startsWith("~")
+                ? sampled(rel, condition, PATTERN)
+                : UNKNOWN;
+    }
+
+    /** Corrects the guess for a search condition, which often selects hardly any rows. */
+    private double sampled(RelNode rel, Expr condition, double guess) {
+        CatalogTable table = CatalogTable.of(rel);
+        return table == null ? guess : statistics.sampleSelectivity(table.table(), condition, guess);
     }
 
     private double equality(RelNode rel, RexCall call) {
         for (RexNode operand : call.getOperands()) {
             if (Rexes.usesFields(operand, 0, Integer.MAX_VALUE)) {
+                Expr condition = Rexes.toExpr(call);
                 // Each candidate for a lookup join has such a comparison, which does not justify reading rows.
-                return 1
-                        / distinct(rel, operand, !Exprs.contains(Rexes.toExpr(call), CorrelationRef.class::isInstance));
+                double guess = 1 / distinct(rel, operand, !Exprs.contains(condition, CorrelationRef.class::isInstance));
+                return operand instanceof RexInputRef || guess < EQUALITY ? guess : sampled(rel, condition, guess);
             }
         }
         return EQUALITY;

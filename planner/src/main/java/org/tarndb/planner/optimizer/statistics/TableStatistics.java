@@ -24,6 +24,7 @@ import org.tarndb.planner.expr.CompiledExpr;
 import org.tarndb.planner.expr.CorrelationRef;
 import org.tarndb.planner.expr.DomainCheck;
 import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.ExprCompiler;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.expr.Literal;
@@ -73,6 +74,12 @@ public final class TableStatistics {
 
     /** The part of a table that a search of an inverted index for unknown values is assumed to find. */
     private static final double UNKNOWN_KEY_FRACTION = 0.002;
+
+    /** A condition is rare if fewer rows of a sample satisfy it. */
+    private static final int MIN_COMMON_MATCHES = 3;
+
+    /** The part of a table that a rare condition is assumed to select. */
+    private static final double RARE_FRACTION = 0.001;
 
     /** The relative change of a count at which a sample is taken again. */
     private static final double MAX_DRIFT = 0.125;
@@ -464,6 +471,48 @@ public final class TableStatistics {
             sampledValues.put(Map.entry(table, column), estimate);
         }
         return OptionalDouble.of(estimate);
+    }
+
+    /**
+     * Returns a guessed selectivity, unless a sample shows that a condition is rare. There are only these two outcomes,
+     * so that a statement needs few plans, and the test of a common condition ends after a few rows.
+     */
+    double sampleSelectivity(TableDef table, Expr condition, double guess) {
+        if (table.isPartitioned()
+                || rows(table) * guess <= SMALL_TABLE_ROWS
+                || !PlanGuards.isObservableForRow(condition)) {
+            return guess;
+        }
+        CompiledExpr test = ExprCompiler.compile(condition);
+        boolean usesParameters = PlanGuards.usesParameters(condition);
+        double matches = observe(
+                table,
+                List.of(table, condition),
+                (view, values) -> usesParameters && PlanGuards.isPreparing(values)
+                        ? Double.NaN
+                        : view.estimate() * (isRare(view, table, test, values) ? RARE_FRACTION : guess),
+                () -> rows(table) * guess);
+        return matches < rows(table) * guess / 2 ? RARE_FRACTION : guess;
+    }
+
+    private static boolean isRare(TableView rows, TableDef table, CompiledExpr test, EvaluationContext context) {
+        @Nullable Object[] values = new @Nullable Object[table.columns().size()];
+        int matches = 0;
+        for (RowCursor cursor : split(rows, SAMPLES)) {
+            for (int row = 0; row < ROWS_PER_SAMPLE && cursor.next(); row++) {
+                for (int column : test.inputColumns()) {
+                    if (column >= values.length || table.layout().largeValue(cursor.row(), column) != null) {
+                        return false;
+                    }
+                    values[column] = table.layout().get(cursor.row(), column);
+                }
+                if (Boolean.TRUE.equals(context.bounded(inner -> test.value(values, inner)))
+                        && ++matches == MIN_COMMON_MATCHES) {
+                    return false;
+                }
+            }
+        }
+        return true;
     }
 
     /** Returns the estimate of an earlier statement if no row has changed since. */
