@@ -134,3 +134,27 @@ SELECT (SELECT id <= ANY (WITH RECURSIVE r (n) AS (SELECT id UNION ALL SELECT n 
 --> true
 SELECT DISTINCT (SELECT count(*) FROM a WHERE id IN (SELECT id FROM a WHERE id <> o.k ORDER BY random() LIMIT 2)) FROM o;
 --> 2
+
+-- One copy of an inlined WITH query runs inside another.
+CREATE TABLE post (id int PRIMARY KEY, tags int[]);
+INSERT INTO post VALUES (1, '{1,9}'), (2, '{9}'), (3, '{3}');
+--> COUNT 3
+WITH c AS NOT MATERIALIZED (SELECT id, t FROM post, unnest(tags) t) SELECT * FROM c WHERE t = (SELECT max(t) FROM c);
+--> 1|9
+--> 2|9
+WITH c AS NOT MATERIALIZED (SELECT id, unnest(tags) t FROM post) SELECT * FROM c WHERE t = (SELECT max(t) FROM c);
+--> 1|9
+--> 2|9
+SELECT (WITH c AS (SELECT id, t FROM post, unnest(tags) t WHERE id <= p.id)
+    SELECT count(*) FROM c WHERE t = (SELECT max(t) FROM c)) FROM post p;
+--> 1
+--> 2
+--> 2
+WITH c AS NOT MATERIALIZED (SELECT id, (SELECT sum(t) FROM unnest(tags) t) n FROM post)
+SELECT * FROM c WHERE n > (SELECT avg(n) FROM c);
+--> 1|10
+--> 2|9
+WITH c AS NOT MATERIALIZED (SELECT id, t FROM post, unnest(tags) t)
+DELETE FROM post WHERE id IN (SELECT id FROM c WHERE t = (SELECT max(t) FROM c)) RETURNING id;
+--> 1
+--> 2

@@ -256,3 +256,12 @@ SELECT sum((SELECT max(sqrt(1 - v)) FROM measured m WHERE m.k = w.k)) FROM wante
 --> 0.0
 SELECT sum(s) FROM wanted w, LATERAL (SELECT sum(1 / (k - 2)) AS s FROM measured m WHERE m.k = w.k) x;
 --> -15000
+
+-- An operator can return NULL although neither operand is NULL.
+CREATE TABLE path_rule (doc jsonb NOT NULL, path jsonpath NOT NULL);
+INSERT INTO path_rule VALUES ('{"a": 1}', 'strict $.b');
+--> COUNT 1
+SELECT count(*) FROM path_rule WHERE doc @? ALL (SELECT path FROM path_rule);
+--> 0
+SELECT count(*) FROM path_rule WHERE NOT doc @@ ANY (SELECT path FROM path_rule);
+--> 0

@@ -50,7 +50,7 @@ public final class ExecutionContext implements PooledContext {
 
     /** Mutable state shared by all operators of the execution, including those that read an earlier version. */
     private static final class Bindings {
-        private @Nullable Map<Integer, Binding> correlations;
+        private @Nullable Map<Integer, @Nullable Binding> correlations;
         private @Nullable Map<Integer, RowSpool> workTables;
         private long rowGoal = Long.MAX_VALUE;
         private boolean orderSensitive;
@@ -326,12 +326,21 @@ public final class ExecutionContext implements PooledContext {
         return row;
     }
 
-    /** Binds a correlation variable to a row, replacing any previous binding. */
-    public void bind(int correlationId, Binding row) {
+    /**
+     * Binds a correlation variable to a row while an action runs. The copies of an inlined query share their variables,
+     * and one copy can run inside another, so the previous binding is restored afterwards.
+     */
+    public <T extends @Nullable Object> T withBinding(int correlationId, Binding row, Supplier<T> action) {
         if (bindings.correlations == null) {
             bindings.correlations = new HashMap<>();
         }
-        bindings.correlations.put(correlationId, row);
+        Map<Integer, @Nullable Binding> rows = bindings.correlations;
+        Binding previous = rows.put(correlationId, row);
+        try {
+            return action.get();
+        } finally {
+            rows.put(correlationId, previous);
+        }
     }
 
     public void setWorkTable(int id, RowSpool rows) {

@@ -52,6 +52,7 @@ import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.Logical;
 import org.tarndb.planner.expr.ParameterRef;
 import org.tarndb.planner.expr.Subquery;
+import org.tarndb.planner.function.Function.NullPolicy;
 import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.planner.optimizer.predicate.Sargable;
 import org.tarndb.planner.optimizer.predicate.TableTerms;
@@ -87,10 +88,6 @@ final class Subqueries {
     private record Definition(SubqueryRunner runner, RelNode rel, Expr test, AnalyzedQuery query) {
         boolean isOuterValue(Expr expr) {
             return expr instanceof CorrelationRef reference && reference.correlationId() == runner.correlationId();
-        }
-
-        boolean nullable() {
-            return query.columns().stream().anyMatch(column -> column.column().nullable());
         }
     }
 
@@ -292,10 +289,7 @@ final class Subqueries {
             return null; // A join might compare the rows that the subquery's correlated conditions reject.
         }
         // NOT IN and ALL also reject a row if the comparison is NULL.
-        boolean nullAware = negated
-                && !operands.isEmpty()
-                && (definition.nullable() || operands.stream().anyMatch(Expr::nullable));
-        Expr test = nullAware ? trueOrNull(definition, operands) : definition.test;
+        Expr test = negated && !operands.isEmpty() ? trueOrNull(definition, operands) : definition.test;
         JoinRelType type = negated ? JoinRelType.ANTI : JoinRelType.SEMI;
         if (outerValues == 0) {
             Projection withOperands = new Projection();
@@ -528,11 +522,14 @@ final class Subqueries {
             boolean nullable = Exprs.contains(
                     part,
                     node -> node instanceof ColumnRef column
-                            && (column.index() < operands.size()
+                            ? (column.index() < operands.size()
                                     ? operands.get(column.index()).nullable()
                                     : columns.get(column.index() - operands.size())
                                             .column()
-                                            .nullable()));
+                                            .nullable())
+                            : node instanceof Call call
+                                    && call.nullable()
+                                    && call.function().nullPolicy() != NullPolicy.STRICT);
             parts.add(nullable ? Call.of(Intrinsic.IS_NOT_FALSE, SqlType.BOOLEAN, part) : part);
         }
         return Logical.and(parts);

@@ -106,10 +106,8 @@ public record Correlate(Plan left, Plan right, JoinKind kind, int correlationId,
                     nextLeftRow = 0;
                     continue;
                 }
-                // Another copy of this join may have run in the meantime.
-                context.bind(plan.correlationId, this);
                 size = 0;
-                Batch rows = match();
+                Batch rows = context.withBinding(plan.correlationId, this, this::match);
                 if (size > 0) {
                     return output(rows);
                 }

@@ -3,6 +3,7 @@ package org.tarndb.planner.exec.subquery;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.BatchCursor;
 import org.tarndb.planner.exec.ExecutionContext;
@@ -99,8 +100,7 @@ public record SubqueryRunner(
             runsForEachRow |= !(children.get(i) instanceof CorrelationRef);
         }
         if (runsForEachRow) {
-            bind(values, context);
-            return run(values, context);
+            return withOuterValues(values, context, () -> run(values, context));
         }
         Cache cache = context.shared(plan, Cache.class, () -> new Cache(outerValues, context));
         for (int i = 0; i < outerValues; i++) {
@@ -108,8 +108,8 @@ public record SubqueryRunner(
         }
         if (!cache.isValid) {
             cache.discard(); // An earlier run may have failed.
-            bind(values, context);
-            cache.result = kind == Kind.ANY ? materialize(cache, context) : run(values, context);
+            cache.result = withOuterValues(
+                    values, context, () -> kind == Kind.ANY ? materialize(cache, context) : run(values, context));
             cache.isValid = true;
         }
         return cache.result instanceof AnyMatcher.Candidates candidates
@@ -117,11 +117,10 @@ public record SubqueryRunner(
                 : cache.result;
     }
 
-    private void bind(@Nullable Object[] values, ExecutionContext context) {
+    private @Nullable Object withOuterValues(
+            @Nullable Object[] values, ExecutionContext context, Supplier<@Nullable Object> action) {
         context.cancellation().throwIfCancelled();
-        if (outerValues > 0) {
-            context.bind(correlationId, index -> values[index]);
-        }
+        return outerValues == 0 ? action.get() : context.withBinding(correlationId, index -> values[index], action);
     }
 
     private @Nullable Object[] operands(@Nullable Object[] values) {
