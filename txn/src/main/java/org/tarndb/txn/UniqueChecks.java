@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.sort.SpillQueue;
@@ -16,9 +17,12 @@ import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.storage.version.TableVersion;
+import org.tarndb.txn.commit.ChangeApplier;
+import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.index.DuplicateKeys;
 import org.tarndb.txn.index.EntryChange;
 import org.tarndb.txn.index.EntryChangeSorter;
+import org.tarndb.txn.index.IndexLoader;
 import org.tarndb.txn.index.KeyHints;
 import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
@@ -97,16 +101,53 @@ final class UniqueChecks {
         }
     }
 
-    /** Checks the keys that the whole write set adds to the selected deferrable indexes. */
+    /** Returns whether statements may leave a conflict in an index to {@link #checkWriteSet}. */
+    private static boolean checksLate(IndexEntries index, Changes changes) {
+        IndexDef def = index.index();
+        return def.unique()
+                && (def.deferral().isDeferrable()
+                        || (def.shape().excludesOverlaps()
+                                && changes.builtIndexes().containsKey(def.id())));
+    }
+
+    /** Checks the keys that the whole write set adds to the selected indexes, among those that are checked late. */
     void checkWriteSet(Predicate<IndexEntries> selected) {
-        WriteSet writeSet = statement.changes().writeSet();
+        Changes changes = statement.changes();
+        WriteSet writeSet = changes.writeSet();
         for (int i = 0; i < writeSet.tableCount(); i++) {
             TableDef table = statement.catalog().table(writeSet.tableId(i));
-            for (IndexEntries index : table == null ? List.<IndexEntries>of() : table.deferrableKeys()) {
-                if (selected.test(index)) {
+            for (IndexEntries index : table == null ? List.<IndexEntries>of() : table.entries()) {
+                if (!checksLate(index, changes) || writeSet.writes(i).isEmpty() || !selected.test(index)) {
+                    continue;
+                }
+                SortedStore built = changes.builtIndexes().get(index.index().id());
+                if (built != null && IndexLoader.findDuplicate(index, built, statement::throwIfCancelled) != null) {
+                    checkAllRows(index);
+                }
+                if (index.index().deferral().isDeferrable()) {
                     checkRows(index, writeSet.changes(i));
                 }
             }
+        }
+    }
+
+    /**
+     * Checks an index that the transaction could build only because it had replaced conflicting rows. All other checks
+     * assume that the committed rows have no conflict, and so skip a row that returns to its committed key.
+     */
+    private void checkAllRows(IndexEntries index) {
+        DatabaseVersion tip = statement.tip();
+        TableVersion data = ChangeApplier.preview(
+                tip.withCatalog(transaction.withOwnChanges(tip.catalog())),
+                statement.changes(),
+                index.table().id(),
+                transaction.sorts(),
+                statement::throwIfCancelled);
+        SortedStore entries =
+                Objects.requireNonNull(data.index(index.index().id())).entries();
+        IndexLoader.Duplicate found = IndexLoader.findDuplicate(index, entries, statement::throwIfCancelled);
+        if (found != null) {
+            throw DuplicateKeys.violation(index, found.next(), found.entry());
         }
     }
 
