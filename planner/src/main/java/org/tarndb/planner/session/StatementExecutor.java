@@ -53,6 +53,7 @@ import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.ViewDef;
+import org.tarndb.storage.catalog.Volatility;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -917,6 +918,10 @@ final class StatementExecutor {
         @Override
         public @Nullable Object call(
                 Routine routine, @Nullable Object[] arguments, @Nullable Consumer<@Nullable Object> rows) {
+            if (caller.parameters().isBatch() && routine.definition().volatility() != Volatility.IMMUTABLE) {
+                // The routine must see the rows of the earlier entries. The driver now runs each entry separately.
+                throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "cannot combine inserts that call a routine");
+            }
             return session.routines().call(caller, routine, arguments, rows, null);
         }
 
