@@ -158,3 +158,23 @@ WITH c AS NOT MATERIALIZED (SELECT id, t FROM post, unnest(tags) t)
 DELETE FROM post WHERE id IN (SELECT id FROM c WHERE t = (SELECT max(t) FROM c)) RETURNING id;
 --> 1
 --> 2
+
+-- An aggregate in the select list reads the rows that a correlated WITH query has for the current outer row.
+CREATE TABLE many (id int PRIMARY KEY);
+INSERT INTO many SELECT generate_series(1, 1500);
+--> COUNT 1500
+SELECT p.n, s.* FROM (VALUES (1), (2)) p (n), LATERAL (
+    WITH c AS (SELECT id FROM many WHERE id >= p.n * 10 ORDER BY id LIMIT 2)
+    SELECT id, (SELECT sum(d.id * 2) FROM c d WHERE d.id = c.id), 'x' FROM c) s;
+--> 1|10|20|x
+--> 1|11|22|x
+--> 2|20|40|x
+--> 2|21|42|x
+WITH RECURSIVE r (n) AS (SELECT 1 UNION ALL (
+    WITH w AS (SELECT * FROM r) SELECT (SELECT max(y.n + 1) FROM w y WHERE y.n = z.n) FROM w z WHERE n < 5))
+SELECT * FROM r;
+--> 1
+--> 2
+--> 3
+--> 4
+--> 5

@@ -311,3 +311,13 @@ SELECT set_config('timezone', zone, false), timestamptz '2020-01-01 00:00+00'::t
 
 SELECT set_config('search_path', 'pg_catalog', false), current_schema();
 --> pg_catalog|pg_catalog
+
+-- A row comparison evaluates each field at most once.
+RESET search_path;
+CREATE SEQUENCE field_calls;
+SELECT (nextval('field_calls'), 1) < (2, 0), currval('field_calls');
+--> true|1
+SELECT (nextval('field_calls'), nextval('field_calls'), 1) >= (2, 3, 1), currval('field_calls');
+--> true|3
+SELECT (NULL::int, 1) < (nextval('field_calls'), 2), ('b'::text || nextval('field_calls'), 1) > ('a', 2), currval('field_calls');
+--> NULL|true|5

@@ -244,9 +244,15 @@ final class ComparisonBinder {
         Expr result = pairs.get(pairs.size() - 1);
         for (int i = pairs.size() - 2; i >= 0; i--) {
             List<Expr> operands = pairs.get(i).arguments();
-            result = Logical.and(List.of(
-                    Call.of(inclusive, SqlType.BOOLEAN, operands),
-                    Logical.or(List.of(Call.of(strict, SqlType.BOOLEAN, operands), result))));
+            Expr rest = result;
+            Function<List<Expr>, Expr> test = pair -> Logical.and(List.of(
+                    Call.of(inclusive, SqlType.BOOLEAN, pair),
+                    Logical.or(List.of(Call.of(strict, SqlType.BOOLEAN, pair), rest))));
+            result = Lists.anyMatch(operands, Exprs::isVolatile)
+                    ? reuse(
+                            RowScope.rowOf(Lists.map(operands, operand -> OutputColumn.of("", operand))),
+                            pair -> test.apply(RowField.all(pair)))
+                    : test.apply(operands);
         }
         BindContext.checkLimit(Exprs.size(result), BindContext.MAX_EXPANSION, "terms in a row comparison");
         return result;

@@ -27,6 +27,7 @@ import org.tarndb.planner.exec.setop.RecursiveUnion;
 import org.tarndb.planner.exec.setop.WorkTableScan;
 import org.tarndb.planner.exec.subquery.CteScan;
 import org.tarndb.planner.exec.subquery.SubPlan;
+import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Lists;
@@ -112,7 +113,18 @@ final class CommonTableDefinition {
         }
         List<SubPlan> subPlans =
                 tables.stream().map(CommonTableDefinition::subPlan).toList();
-        RelNode input = query.input();
+        // The subqueries of the select list can read the tables too, so they must run inside the scope.
+        List<Expr> projected = new ArrayList<>(Rels.columns(query.input()));
+        List<OutputColumn> columns = new ArrayList<>();
+        for (OutputColumn column : query.columns()) {
+            Expr value = column.expr();
+            if (Subqueries.occurIn(value)) {
+                projected.add(value);
+                value = new ColumnRef(projected.size() - 1, value.type(), value.nullable());
+            }
+            columns.add(column.withExpr(value));
+        }
+        RelNode input = inside.subqueries().project(query.input(), projected);
         return new AnalyzedQuery(
                 new OperatorRel(
                                 input.getCluster(),
@@ -122,7 +134,7 @@ final class CommonTableDefinition {
                                 true,
                                 plans -> new CteScan.Scope(plans.get(0), subPlans))
                         .asNonRepeatable(),
-                query.columns());
+                columns);
     }
 
     /** Collects the expressions of a tree without their columns, which would refer to the wrong row. */
