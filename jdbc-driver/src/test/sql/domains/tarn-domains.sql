@@ -4,6 +4,10 @@ ALTER TABLE t ADD CHECK (i::d > 0);
 --> ERROR 0A000
 CREATE TABLE u (v d CHECK (v > 0::d));
 --> ERROR 0A000
+CREATE FUNCTION is_small(x int) RETURNS boolean IMMUTABLE LANGUAGE plpgsql AS 'BEGIN RETURN x < 9; END';
+CREATE DOMAIN small AS int CHECK (is_small(VALUE));
+ALTER TABLE t ADD CHECK (i::small > 0) NOT VALID;
+--> ERROR 0A000
 CREATE INDEX ON t ((i::d));
 --> ERROR 0A000
 CREATE INDEX ON t (i) WHERE v > 0::d;

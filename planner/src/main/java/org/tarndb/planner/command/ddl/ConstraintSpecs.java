@@ -146,11 +146,11 @@ final class ConstraintSpecs {
         BindContext context = ddl.newBindContext();
         Expr bound =
                 new ExpressionBinder(context, RowScope.of(table), "check constraint").bindCondition(node.condition());
-        if (context.coercer().routines().isEmpty()) {
+        StoredSql sql = ddl.store(node.condition(), table.name(), table, context);
+        if (!sql.callsRoutines()) { // Writers bind such a check in this way.
             new RowExpressionBinder(table, "check constraint", node.condition()).bindCheck();
             DomainBinder.checkConstants(bound, ddl.session().context());
         }
-        StoredSql sql = ddl.store(node.condition(), table.name(), table, context);
         if (ObjectReferences.hasWholeRow(sql, table, context.tree())) { // Schema changes track only columns.
             throw StatementErrors.unsupported("a whole-row reference in a check constraint", node);
         }
