@@ -735,3 +735,29 @@ w: ALTER DOMAIN d ADD CHECK (VALUE > 1); DELETE FROM t
 --> w: 1
 m: COMMIT
 --> m: error 40001
+
+-- Objects of the same name in another schema do not affect a backfill.
+m: CREATE SCHEMA a; CREATE SCHEMA b; CREATE SEQUENCE a.s; CREATE TABLE b.copy (id int)
+m: CREATE TABLE a.t AS SELECT id, 0::bigint AS n FROM generate_series(1, 1500) id
+--> m: 1500
+m: CREATE FUNCTION a.g(x bigint) RETURNS bigint LANGUAGE plpgsql IMMUTABLE AS 'BEGIN RETURN -x;END'
+m: CREATE FUNCTION a.f(x bigint) RETURNS bigint LANGUAGE plpgsql IMMUTABLE AS 'BEGIN RETURN a.g(x);END'
+m: CREATE FUNCTION b.g() RETURNS int LANGUAGE sql AS 'SELECT max(id) FROM b.copy'
+m: SET online_ddl = require; BEGIN; CREATE TABLE a.copy AS TABLE a.t; UPDATE a.t SET n = a.f(nextval('a.s'))
+--> m: 1500
+w: CREATE SEQUENCE b.s; INSERT INTO a.t VALUES (0, 0)
+--> w: 1
+m: COMMIT; SELECT count(*), (SELECT count(*) FROM a.copy) FROM a.t WHERE n < 0
+--> m: [[1501, 1501]]
+
+-- A backfill fails if a new object on the search path hides one that it names.
+m: CREATE SCHEMA a; CREATE SEQUENCE s; SET search_path = a, public
+m: CREATE TABLE public.t AS SELECT id, 0::bigint AS n FROM generate_series(1, 1500) id
+--> m: 1500
+m: CREATE FUNCTION public.f() RETURNS bigint LANGUAGE plpgsql AS 'BEGIN RETURN nextval(''s''::text);END'
+m: SET online_ddl = require; BEGIN; ALTER TABLE t ADD b int; UPDATE t SET n = f()
+--> m: 1500
+w: CREATE SEQUENCE a.s; INSERT INTO t VALUES (0, 0)
+--> w: 1
+m: COMMIT
+--> m: error 40001

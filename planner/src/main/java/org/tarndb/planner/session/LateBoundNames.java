@@ -1,35 +1,58 @@
 package org.tarndb.planner.session;
 
-import java.util.Collection;
 import java.util.HashSet;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.job.StatementJob;
 
 /**
- * The names that a stage may look up while it runs: each word in its routines and in the literals of {@code nextval}.
- * No lock protects their meaning, so the stage checks after each round that all its rows have used the same one.
- * Computed names are not covered.
+ * The names that a statement may look up while it runs: each word in its routines and in the literals of
+ * {@code nextval}. No lock protects their meaning, so a stage checks after each round that all its rows have used the
+ * same one. Computed names are not covered. Not thread-safe.
  */
 final class LateBoundNames {
     private static final Pattern WORD = Pattern.compile("(?U)[\\w$]+|\"(?=([^\"]+)\")");
     private static final Pattern SEQUENCE = Pattern.compile("(?i)nextval\\s*\\(\\s*'([^']*)'");
 
+    private final SearchPath path;
     private final Set<String> names = new HashSet<>();
+    private final Set<RoutineDef> routines = new HashSet<>();
+    private boolean mayChangePath;
     private Catalog checked;
 
-    /** Collects the names. Later checks compare their meaning with that in the {@code committed} catalog. */
-    LateBoundNames(String sql, Collection<RoutineDef> routines, Catalog committed) {
+    /** Starts with the names in a statement's text. The first check compares their meaning with that in a catalog. */
+    LateBoundNames(String sql, SearchPath path, Catalog committed) {
         SEQUENCE.matcher(sql).results().forEach(call -> names.addAll(wordsOf(call.group(1))));
-        routines.forEach(routine -> names.addAll(wordsOf(routine.body().text())));
-        checked = committed;
+        this.path = path;
+        this.checked = committed;
+    }
+
+    /** Adds the names in a routine. Returns false if it has been added before. */
+    boolean add(RoutineDef routine) {
+        if (!routines.add(routine)) {
+            return false;
+        }
+        names.addAll(wordsOf(routine.body().text()));
+        mayChangePath |= routine.attributes().changesSession() || names.contains("search_path");
+        return true;
+    }
+
+    /** Returns the objects to which a name may refer, with or without the name of their schema. */
+    Stream<SchemaObject> find(String name, Catalog catalog) {
+        return catalog.objectsWithName(name).stream()
+                .filter(object -> mayChangePath
+                        || names.contains(object.name().schema())
+                        || path.includes(object.name().schema()));
     }
 
     /** Returns the words of a text, folded like identifiers. */
@@ -57,13 +80,10 @@ final class LateBoundNames {
         checked = committed;
     }
 
-    private static Set<String> meaning(String name, Catalog catalog) {
-        Set<String> found = new HashSet<>();
-        for (SchemaObject object : catalog.objectsWithName(name)) {
-            if (!object.name().isTemporary()) {
-                found.add(StatementJob.definitionOf(object));
-            }
-        }
-        return found;
+    private Set<String> meaning(String name, Catalog catalog) {
+        return find(name, catalog)
+                .filter(object -> !object.name().isTemporary())
+                .map(StatementJob::definitionOf)
+                .collect(Collectors.toSet());
     }
 }

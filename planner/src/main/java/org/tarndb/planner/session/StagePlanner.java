@@ -2,12 +2,10 @@ package org.tarndb.planner.session;
 
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
@@ -220,16 +218,12 @@ final class StagePlanner {
             if (guards.hidesRows()) { // A repair would evaluate its conditions for all changed rows.
                 throw new BlockingRequiredException("Row-level security or a security barrier hides rows from it.");
             }
-            Set<RoutineDef> routines = requireNoOtherEffects(plan, planned);
+            LateBoundNames names = new LateBoundNames(prepared.sql(), session.searchPath(), committedCatalog());
+            requireNoOtherEffects(plan, planned, names);
             if (locksDefinitions) {
                 transaction.openDefinitions(planned, true, caller.cancellation());
             }
-            Body body = new Body(
-                    plan,
-                    planned,
-                    prepared.sql(),
-                    parameters,
-                    new LateBoundNames(prepared.sql(), routines, committedCatalog()));
+            Body body = new Body(plan, planned, prepared.sql(), parameters, names);
             TableLinks links = compilation.links();
             // The conditions may contain inlined routines, so pruning must use the plan whose definitions are locked.
             boolean isPruned = statement instanceof InPartition part
@@ -334,9 +328,9 @@ final class StagePlanner {
     /**
      * Predicts what the sandbox of a stage would reject, possibly only when a repair meets a row that causes it.
      *
-     * @return the routines that the statement may call
+     * @param names receives the routines that the statement may call
      */
-    private Set<RoutineDef> requireNoOtherEffects(TableModify plan, PlannedStatement planned) {
+    private void requireNoOtherEffects(TableModify plan, PlannedStatement planned, LateBoundNames names) {
         if (!plan.returning().isEmpty()) {
             throw new BlockingRequiredException("It returns rows. Remove RETURNING.");
         }
@@ -354,8 +348,6 @@ final class StagePlanner {
                     "It matches the rows of a partitioned table. Use a statement for each partition.");
         }
         Catalog catalog = planned.catalog();
-        Set<RoutineDef> seen = new HashSet<>();
-
         for (TriggerDef trigger : plan.table().triggers()) {
             if (!trigger.isEnabled(session.settings().isReplica()) || !canFire(trigger, plan)) {
                 continue;
@@ -363,18 +355,17 @@ final class StagePlanner {
             if (trigger.timing() != TriggerDef.Timing.BEFORE
                     || !trigger.forEachRow()
                     || (trigger.function() != null
-                            && hasEffects(catalog.object(trigger.function().id()), catalog, seen))) {
+                            && hasEffects(catalog.object(trigger.function().id()), catalog, names))) {
                 throw new BlockingRequiredException("Trigger \"" + trigger.name()
                         + "\" does more than assign to NEW. Disable it for the statement if it need not fire.");
             }
         }
         for (RequiredPrivileges.Requirement used : planned.privileges().requirements()) {
-            if (hasEffects(used.object(), catalog, seen)) {
+            if (hasEffects(used.object(), catalog, names)) {
                 throw new BlockingRequiredException("It calls " + used.object().describe()
                         + ", which uses a table. Write the function's query as a subquery.");
             }
         }
-        return seen;
     }
 
     private static boolean canFire(TriggerDef trigger, TableModify plan) {
@@ -386,8 +377,8 @@ final class StagePlanner {
     }
 
     /** Returns whether an object is a routine whose text suggests that it uses a table or has another effect. */
-    private static boolean hasEffects(@Nullable SchemaObject object, Catalog catalog, Set<RoutineDef> seen) {
-        if (!(object instanceof RoutineDef routine) || !seen.add(routine)) {
+    private static boolean hasEffects(@Nullable SchemaObject object, Catalog catalog, LateBoundNames names) {
+        if (!(object instanceof RoutineDef routine) || !names.add(routine)) {
             return false;
         }
         for (Matcher use = USES.matcher(routine.body().resolve(catalog).text()); use.find(); ) {
@@ -395,9 +386,9 @@ final class StagePlanner {
             if (use.group("effect") != null
                     || (name != null
                             && Stream.of(name, name.toLowerCase(Locale.ROOT))
-                                    .flatMap(spelling -> catalog.objectsWithName(spelling).stream())
+                                    .flatMap(spelling -> names.find(spelling, catalog))
                                     .anyMatch(found -> found instanceof RoutineDef
-                                            ? hasEffects(found, catalog, seen)
+                                            ? hasEffects(found, catalog, names)
                                             : use.group("table") != null
                                                     && found.kind().isRelation()))) {
                 return true;

@@ -70,6 +70,13 @@ public record SearchPath(List<String> schemas, @Nullable String temporarySchema,
         return temporarySchema != null && schema.equals(TEMPORARY_ALIAS) ? temporarySchema : schema;
     }
 
+    /** Returns whether an unqualified name can refer to an object of a schema, once that schema exists. */
+    public boolean includes(String schema) {
+        return Catalog.isSystemSchema(schema)
+                || schema.equals(temporarySchema)
+                || schemas.stream().anyMatch(listed -> expand(listed).equals(schema));
+    }
+
     /** Returns the schemas to search. The temporary schema comes first unless the path lists it. */
     public List<String> lookupOrder(Catalog catalog) {
         Map.Entry<SearchPath, List<String>> latest = catalog.latestLookupOrder;

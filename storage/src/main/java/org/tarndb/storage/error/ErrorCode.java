@@ -153,6 +153,8 @@ public enum ErrorCode {
     OBJECT_NOT_IN_STATE(1316, "55000", false),
     /** A write cannot proceed until a migration has committed or rolled back. */
     MIGRATION_CONFLICT(1317, "40001", true),
+    /** Other DDL has invalidated an earlier data statement of a migration, so the whole migration must be repeated. */
+    BACKFILL_OUTDATED(1318, "40001", true),
     /** The version requested with AS OF is no longer retained or not yet confirmed. */
     VERSION_NOT_AVAILABLE(1341, "72000", false),
     /** A lock requested with NOWAIT is held by another transaction. */

@@ -125,6 +125,11 @@ public final class Backfills {
                         .withDetail(e.reason())
                         .withHint("Run the migration with online_ddl = off.");
             } catch (TarnException e) {
+                if (e.code() == ErrorCode.MIGRATION_CONFLICT || e.code() == ErrorCode.SCHEMA_CHANGED) {
+                    // These codes restart the current statement, which would meet the same stage again.
+                    throw new TarnException(ErrorCode.BACKFILL_OUTDATED, e.primaryMessage(), e)
+                            .withHint("Retry the transaction.");
+                }
                 if (stages.get(i) instanceof ReferenceStage check
                         && check.isDeferredViolation(e, transaction.constraintModes())
                         && (mayGrow || stages.stream().skip(i + 1L).anyMatch(check::dependsOn))) {

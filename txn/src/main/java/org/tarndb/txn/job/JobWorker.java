@@ -49,6 +49,7 @@ final class JobWorker implements Runnable {
 
     /** The errors that end an attempt to run a statement but not its job. The SQL layer closes before the jobs do. */
     private static final Set<ErrorCode> INTERRUPTIONS = Set.of(
+            ErrorCode.BACKFILL_OUTDATED,
             ErrorCode.COMMIT_ROLLED_BACK,
             ErrorCode.DATABASE_CLOSED,
             ErrorCode.DEADLOCK_DETECTED,

@@ -142,8 +142,10 @@ public class CreateTableAsPlan implements CommandPlan {
         DdlContext.run(session, scope, ddl -> {
             ObjectName name = ddl.nameForCreate(node.name(), node.temporary());
             if (ddl.reserve(name, node.ifNotExists())) {
-                if (!scope.view().catalog().objectsWithName(name.name()).isEmpty()) {
-                    throw new BlockingRequiredException("Another object has the name of the new table.");
+                if (scope.view().catalog().objectsWithName(name.name()).stream()
+                        .anyMatch(other ->
+                                session.searchPath().includes(other.name().schema()))) {
+                    throw new BlockingRequiredException("Another object on the search path has the new table's name.");
                 }
                 scope.schema().reserveInputs(sourceIds);
                 fill.set(define(name, ddl));
