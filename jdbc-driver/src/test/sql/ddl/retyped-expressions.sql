@@ -106,3 +106,9 @@ DROP FUNCTION weight(text);
 --> ERROR 2BP01
 ALTER TABLE weighed ALTER a TYPE numeric;
 --> ERROR 42883
+
+-- A default keeps the unit that it had from the fields of its interval type.
+CREATE TABLE waits (minutes interval minute DEFAULT '30', days interval day DEFAULT '7');
+ALTER TABLE waits ALTER minutes TYPE interval, ALTER days TYPE interval day to second;
+INSERT INTO waits DEFAULT VALUES RETURNING minutes::text, days::text;
+--> 00:30:00|7 days

@@ -262,3 +262,8 @@ SELECT 1 AS k, lag(n, 1) OVER (ORDER BY n), grouping(1), generate_series(1, 1) F
 SELECT 2 + 0 AS k, 2 + 0 AS k, rank() OVER (ORDER BY 2 + 0) FROM pair GROUP BY ROLLUP (k) ORDER BY k;
 --> 2|2|1
 --> NULL|2|2
+
+-- An argument that its function ignores still determines the query of an aggregate.
+CREATE FUNCTION always_one(x int) RETURNS int IMMUTABLE LANGUAGE sql AS 'SELECT 1';
+SELECT (SELECT sum(always_one(v.a))) FROM (VALUES (5), (6)) v (a);
+--> 2

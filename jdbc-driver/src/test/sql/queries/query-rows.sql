@@ -31,3 +31,8 @@ SELECT * FROM nested;
 --> 1|pen|0
 SELECT ARRAY[ROW(1, 'a'::varchar), ROW(2.50, 'b'::text)];
 --> {"(1,a)","(2.50,b)"}
+
+-- VALUES is sorted before its rows are converted for the target.
+CREATE TABLE sorted_target (s text);
+INSERT INTO sorted_target VALUES (10), (9) ORDER BY 1 LIMIT 1 RETURNING s;
+--> 9

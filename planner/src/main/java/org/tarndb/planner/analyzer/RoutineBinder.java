@@ -31,6 +31,7 @@ import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.expr.Case;
 import org.tarndb.planner.expr.CastExpr;
 import org.tarndb.planner.expr.ColumnRef;
+import org.tarndb.planner.expr.CorrelationRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Let;
@@ -491,7 +492,9 @@ public final class RoutineBinder {
                 uses[i]++;
             }
             if (uses[i] == 0
-                    ? context.hasVirtualColumns() && Exprs.usesColumns(argument)
+                    // An outer reference determines the query to which an enclosing aggregate belongs.
+                    ? (context.hasVirtualColumns() && Exprs.usesColumns(argument))
+                            || Exprs.contains(argument, CorrelationRef.class::isInstance)
                     : uses[i] > 1 && Exprs.contains(argument, RoutineBinder::isExpensive)) {
                 return null;
             }

@@ -140,7 +140,10 @@ final class QueryAnalyzer implements QueryVisitor<AnalyzedQuery> {
         if (node.body() instanceof SetOperation) {
             inherited.rejectWith(SET_OPERATIONS);
         }
-        QueryAnalyzer body = new QueryAnalyzer(inner, targets);
+        // Rows are sorted in their own types, and not in those of the columns that receive them.
+        QueryAnalyzer body = node.body() instanceof Values && !node.orderBy().isEmpty()
+                ? new QueryAnalyzer(inner)
+                : new QueryAnalyzer(inner, targets);
         if (node.orderBy().isEmpty() && node.limit() == null) {
             return body.analyze(node.body());
         }

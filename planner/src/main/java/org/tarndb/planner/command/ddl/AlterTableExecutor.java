@@ -66,7 +66,9 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.Collation;
+import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TextStyle;
+import org.tarndb.storage.type.TypeKind;
 import org.tarndb.txn.ddl.IndexSpec;
 import org.tarndb.txn.ddl.TableAlteration;
 import org.tarndb.txn.lock.LockMode;
@@ -711,8 +713,8 @@ final class AlterTableExecutor {
         }
         if (isUntyped(before, column)) { // The default or generation expression keeps the old type.
             Expression typed = new SqlParser()
-                    .parseExpression("CAST(" + before.defaultSql() + " AS "
-                            + DdlGenerator.type(before.type().unconstrained()) + ")");
+                    .parseExpression(
+                            "CAST(" + before.defaultSql() + " AS " + DdlGenerator.type(literalType(before)) + ")");
             change(
                     before.isGenerated()
                             ? storedColumns.withExpression(before, typed, table)
@@ -763,7 +765,14 @@ final class AlterTableExecutor {
         return "NULL".equals(before.defaultSql())
                 || (before.defaultSql() != null
                         && defaultOf(before) instanceof Literal.StringLiteral
-                        && !before.type().unconstrained().equals(after.type().unconstrained()));
+                        && !literalType(before).equals(literalType(after)));
+    }
+
+    /** Returns the type in which a column reads a literal. The fields of an interval type supply the default unit. */
+    private static SqlType literalType(ColumnDef column) {
+        return column.type().kind() == TypeKind.INTERVAL
+                ? column.type()
+                : column.type().unconstrained();
     }
 
     /** Parses the default or generation expression of a column, and checks it against the new type. */
