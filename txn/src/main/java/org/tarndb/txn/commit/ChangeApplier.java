@@ -1,8 +1,10 @@
 package org.tarndb.txn.commit;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.IndexDef;
@@ -32,6 +34,9 @@ public final class ChangeApplier {
 
     private final SortSpace sorts;
     private Runnable cancellationCheck = () -> {};
+
+    /** The indexes that get their entries after the last catalog change. Null if there are none. */
+    private @Nullable Set<Long> unbuiltIds;
 
     ChangeApplier(Changes changes, boolean follower, SortSpace sorts) {
         this.changes = changes;
@@ -106,7 +111,9 @@ public final class ChangeApplier {
         DatabaseVersion version = DatabaseVersion.empty()
                 .withCatalog(Catalog.empty().withShadow(table))
                 .withTable(table.id(), data);
-        return requireTable(applier.applyRows(version, table, writes, Set.of(), null), table.id());
+        // The transaction may have built any of the indexes.
+        Set<Long> indexIds = table.indexes().stream().map(IndexDef::id).collect(Collectors.toSet());
+        return requireTable(applier.applyRows(version, table, writes, indexIds, null), table.id());
     }
 
     /** Empties the truncated tables, which completes the entries of any index that is being built on them. */
@@ -158,9 +165,36 @@ public final class ChangeApplier {
         }
         changes.requireUnreferenced(version.catalog(), 0);
         for (long tableId : changes.tableIds()) {
+            version = buildRemaining(version, tableId);
             requireEntriesForCentroids(base, version, tableId);
         }
         return version;
+    }
+
+    /**
+     * Returns a placeholder for an index. Only the final rows of a table are known to suit its final indexes, so
+     * nothing is built for an index, a table or rows that a later change of the commit discards.
+     */
+    private IndexVersion buildLater(IndexDef index) {
+        if (unbuiltIds == null) {
+            unbuiltIds = new HashSet<>();
+        }
+        unbuiltIds.add(index.id());
+        return IndexVersion.empty(index.id());
+    }
+
+    private DatabaseVersion buildRemaining(DatabaseVersion version, long tableId) {
+        TableDef table = version.catalog().table(tableId);
+        if (table == null || unbuiltIds == null) {
+            return version;
+        }
+        TableVersion data = requireTable(version, tableId);
+        for (IndexDef index : table.indexes()) {
+            if (unbuiltIds.contains(index.id())) {
+                data = data.withIndex(build(version.catalog(), index, data));
+            }
+        }
+        return version.withTable(tableId, data);
     }
 
     /** Rejects a commit that gives an index other centroids but keeps its entries, as an outdated definition would. */
@@ -245,7 +279,7 @@ public final class ChangeApplier {
             TableVersion table = requireTable(version, adopt.shadowId());
             for (IndexDef index :
                     Objects.requireNonNull(catalog.table(adopt.tableId())).indexes()) {
-                table = table.withIndex(build(catalog, index, table));
+                table = table.withIndex(buildLater(index));
             }
             return changed.withTable(adopt.tableId(), table);
         }
@@ -255,14 +289,14 @@ public final class ChangeApplier {
         if (change instanceof CatalogChange.CreateIndex create) {
             IndexDef index = create.index();
             TableVersion table = requireTable(version, index.tableId());
-            if (table.index(index.id()) != null || (!table.rows().isEmpty() && isDroppedLater(index))) {
-                return changed; // A job has built the index, or it is never used.
+            if (table.index(index.id()) != null) {
+                return changed; // A job has built the index.
             }
             boolean startsBuild =
                     !index.isActive() || (create.background() && !table.rows().isEmpty());
             return changed.withTable(
                     index.tableId(),
-                    table.withIndex(startsBuild ? IndexVersion.startBuild(index.id()) : build(catalog, index, table)));
+                    table.withIndex(startsBuild ? IndexVersion.startBuild(index.id()) : buildLater(index)));
         }
 
         if (change instanceof CatalogChange.ActivateIndex activate) {
@@ -313,12 +347,6 @@ public final class ChangeApplier {
         return changed;
     }
 
-    private boolean isDroppedLater(IndexDef index) {
-        return changes.catalogChanges().stream()
-                .anyMatch(change -> change instanceof CatalogChange.DropIndex drop
-                        && drop.index().id() == index.id());
-    }
-
     /** Adopts the stores of a job. Rows cannot be incomplete, so a follower that lags behind copies the rest now. */
     private TableVersion cutOver(DatabaseVersion version, CatalogChange.CutOver cutOver) {
         TableDef table = Objects.requireNonNull(version.catalog().table(cutOver.tableId()));
@@ -366,7 +394,7 @@ public final class ChangeApplier {
         if (index == null) {
             throw TarnException.internal("index " + reindex.indexId() + " to be rebuilt is not in the catalog");
         }
-        return table.withIndex(build(version.catalog(), index, table));
+        return table.withIndex(buildLater(index));
     }
 
     /** Activates an index. Recovery builds it here if no checkpoint has stored the complete entries. */
