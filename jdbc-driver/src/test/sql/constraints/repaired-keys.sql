@@ -71,3 +71,43 @@ DO 'BEGIN
     ALTER TABLE e ADD EXCLUDE USING gist (r WITH &&); --
     UPDATE e SET r = int4range(400, 401) WHERE id = 200; END';
 --> ERROR 23P01
+DO 'BEGIN
+    DELETE FROM e WHERE id > 0; --
+    ALTER TABLE e ADD EXCLUDE USING gist (r WITH &&) DEFERRABLE; --
+    INSERT INTO e VALUES (200, int4range(400, 401)); END';
+--> ERROR 23P01
+
+-- A rewrite replaces the entries of the new key.
+CREATE TABLE rewritten (id int PRIMARY KEY, a int, b int UNIQUE DEFERRABLE INITIALLY DEFERRED, c int);
+INSERT INTO rewritten VALUES (1, 1, 2, 0), (2, 1, 3, 0);
+--> COUNT 2
+BEGIN;
+ALTER TABLE rewritten ADD UNIQUE (a, b) DEFERRABLE INITIALLY DEFERRED;
+ALTER TABLE rewritten ALTER a TYPE numeric;
+COMMIT;
+
+-- Checking the new key does not check the other deferred keys.
+BEGIN;
+UPDATE rewritten SET c = 1 WHERE id = 2;
+--> COUNT 1
+ALTER TABLE rewritten ADD CONSTRAINT by_c UNIQUE (c) DEFERRABLE INITIALLY DEFERRED;
+UPDATE rewritten SET b = 2 WHERE id = 2;
+--> COUNT 1
+SET CONSTRAINTS by_c IMMEDIATE;
+UPDATE rewritten SET b = 4 WHERE id = 2;
+--> COUNT 1
+COMMIT;
+TABLE rewritten;
+--> 1|1|2|0
+--> 2|1|4|1
+
+-- An index on a stored function rewrites every row without changing it. A later index must still reject such a row.
+CREATE FUNCTION same(int) RETURNS int IMMUTABLE LANGUAGE sql AS 'SELECT $1';
+CREATE TABLE filled (id int PRIMARY KEY, v int);
+INSERT INTO filled VALUES (0, 0), (1, 1);
+--> COUNT 2
+BEGIN;
+CREATE INDEX ON filled (same(id));
+CREATE INDEX ON filled ((100 / v));
+--> ERROR 22012
+ROLLBACK;

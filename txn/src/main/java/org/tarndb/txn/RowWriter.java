@@ -951,6 +951,7 @@ public final class RowWriter {
         Predicate<Deferral.Constraint> due = key -> (before.isDeferred(key) || fired.isDeferred(key))
                 && (keys == null || keys.stream().anyMatch(named -> named.id() == key.id()));
         uniqueChecks().checkWriteSet(index -> due.test(index.index()) && !UniqueChecks.isDeferred(index, after));
+        uniqueChecks().checkRepaired(index -> due.test(index.index()));
         checkForeignKeys(due::test);
         transaction.setConstraintModes(change.apply(fired));
     }

@@ -1044,15 +1044,13 @@ public final class Transaction {
         ConstraintModes modes = state.constraintModes();
         for (int i = 0; i < writeSet.tableCount(); i++) {
             TableDef table = catalog.table(writeSet.tableId(i));
-            if (table != null
-                    && (!table.deferrableKeys().isEmpty()
-                            || !state.changes().builtIndexes().isEmpty())) {
-                commitTimeWriter()
-                        .uniqueChecks()
-                        .checkWriteSet(index ->
-                                !index.index().deferral().isDeferrable() || UniqueChecks.isDeferred(index, modes));
+            if (table != null && !table.deferrableKeys().isEmpty()) {
+                commitTimeWriter().uniqueChecks().checkWriteSet(index -> UniqueChecks.isDeferred(index, modes));
                 break;
             }
+        }
+        if (!writeSet.isEmpty() && !state.changes().builtIndexes().isEmpty()) {
+            commitTimeWriter().uniqueChecks().checkRepaired(index -> true);
         }
         if (!state.changes().deferredKeys().isEmpty()) {
             commitTimeWriter().checkForeignKeys(key -> true);

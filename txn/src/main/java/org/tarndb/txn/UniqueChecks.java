@@ -101,30 +101,13 @@ final class UniqueChecks {
         }
     }
 
-    /** Returns whether statements may leave a conflict in an index to {@link #checkWriteSet}. */
-    private static boolean checksLate(IndexEntries index, Changes changes) {
-        IndexDef def = index.index();
-        return def.unique()
-                && (def.deferral().isDeferrable()
-                        || (def.shape().excludesOverlaps()
-                                && changes.builtIndexes().containsKey(def.id())));
-    }
-
-    /** Checks the keys that the whole write set adds to the selected indexes, among those that are checked late. */
+    /** Checks the keys that the whole write set adds to the selected deferrable indexes. */
     void checkWriteSet(Predicate<IndexEntries> selected) {
-        Changes changes = statement.changes();
-        WriteSet writeSet = changes.writeSet();
+        WriteSet writeSet = statement.changes().writeSet();
         for (int i = 0; i < writeSet.tableCount(); i++) {
             TableDef table = statement.catalog().table(writeSet.tableId(i));
-            for (IndexEntries index : table == null ? List.<IndexEntries>of() : table.entries()) {
-                if (!checksLate(index, changes) || writeSet.writes(i).isEmpty() || !selected.test(index)) {
-                    continue;
-                }
-                SortedStore built = changes.builtIndexes().get(index.index().id());
-                if (built != null && IndexLoader.findDuplicate(index, built, statement::throwIfCancelled) != null) {
-                    checkAllRows(index);
-                }
-                if (index.index().deferral().isDeferrable()) {
+            for (IndexEntries index : table == null ? List.<IndexEntries>of() : table.deferrableKeys()) {
+                if (selected.test(index)) {
                     checkRows(index, writeSet.changes(i));
                 }
             }
@@ -132,15 +115,39 @@ final class UniqueChecks {
     }
 
     /**
-     * Checks an index that the transaction could build only because it had replaced conflicting rows. All other checks
-     * assume that the committed rows have no conflict, and so skip a row that returns to its committed key.
+     * Checks all entries of the selected indexes that the transaction could build only because it had replaced
+     * conflicting rows. The late checks of deferrable keys and of ranges assume that committed rows do not conflict,
+     * and so skip a row that returns to its committed key.
      */
-    private void checkAllRows(IndexEntries index) {
+    void checkRepaired(Predicate<IndexEntries> selected) {
+        Changes changes = statement.changes();
+        WriteSet writeSet = changes.writeSet();
+        for (int i = 0; i < writeSet.tableCount() && !changes.builtIndexes().isEmpty(); i++) {
+            TableDef table = statement.catalog().table(writeSet.tableId(i));
+            // A truncation makes the built entries obsolete.
+            if (table == null || writeSet.writes(i).isEmpty() || writeSet.isTruncated(table.id())) {
+                continue;
+            }
+            for (IndexEntries index : table.entries()) {
+                IndexDef def = index.index();
+                SortedStore built = changes.builtIndexes().get(def.id());
+                if (built != null
+                        && (def.deferral().isDeferrable() || def.shape().excludesOverlaps())
+                        && selected.test(index)
+                        && IndexLoader.findDuplicate(index, built, statement::throwIfCancelled) != null) {
+                    checkAllEntries(index);
+                }
+            }
+        }
+    }
+
+    private void checkAllEntries(IndexEntries index) {
         DatabaseVersion tip = statement.tip();
         TableVersion data = ChangeApplier.preview(
                 tip.withCatalog(transaction.withOwnChanges(tip.catalog())),
                 statement.changes(),
                 index.table().id(),
+                false,
                 transaction.sorts(),
                 statement::throwIfCancelled);
         SortedStore entries =

@@ -76,8 +76,13 @@ public final class ChangeApplier {
      * @param base a version whose catalog, but not whose data, includes the changes
      */
     public static TableVersion preview(
-            DatabaseVersion base, Changes changes, long tableId, SortSpace sorts, Runnable cancellationCheck) {
-        ChangeApplier applier = new ChangeApplier(changes, false, sorts);
+            DatabaseVersion base,
+            Changes changes,
+            long tableId,
+            boolean checksUniqueness,
+            SortSpace sorts,
+            Runnable cancellationCheck) {
+        ChangeApplier applier = new ChangeApplier(changes, !checksUniqueness, sorts);
         applier.cancellationCheck = cancellationCheck;
         TableDef table = Objects.requireNonNull(base.catalog().table(tableId));
         TableVersion stored = changes.writeSet().baseIn(base, tableId);

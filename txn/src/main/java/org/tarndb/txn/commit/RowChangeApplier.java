@@ -108,7 +108,10 @@ final class RowChangeApplier {
         boolean onlyFills = !all.isEmpty() && table.layout().sameVersion(oldRow, newRow);
         for (int i = 0; i < all.size(); i++) {
             IndexEntries index = all.get(i);
-            if (onlyFills ? !index.followsFills() : index.keepsEntries(oldRow, newRow)) {
+            // A build by this transaction has left the check of each written row to this method.
+            boolean isUnchanged =
+                    onlyFills && !builtIndexIds.contains(index.index().id());
+            if (!(onlyFills && index.followsFills()) && (isUnchanged || index.keepsEntries(oldRow, newRow))) {
                 continue;
             }
             indexes = indexes == NO_INDEXES ? new IndexUpdate[all.size()] : indexes;

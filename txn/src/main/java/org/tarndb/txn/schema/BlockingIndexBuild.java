@@ -103,7 +103,7 @@ final class BlockingIndexBuild {
         }
         DatabaseVersion defined = tip.withCatalog(transaction.withOwnChanges(tip.catalog()));
         TableVersion after = ChangeApplier.preview(
-                defined, changed, index.tableId(), transaction.sorts(), statement::throwIfCancelled);
+                defined, changed, index.tableId(), true, transaction.sorts(), statement::throwIfCancelled);
         IndexVersion version = after.index(index.id());
         return version == null ? loaded : version.entries();
     }

@@ -158,7 +158,7 @@ final class TableRewriter {
                 .anyMatch(index -> index.unique() || index.shape().isComputed())) {
             DatabaseVersion defined = version.withCatalog(transaction.withOwnChanges(version.catalog()));
             ChangeApplier.preview(
-                    defined, transaction.changes(), table.id(), transaction.sorts(), statement::throwIfCancelled);
+                    defined, transaction.changes(), table.id(), true, transaction.sorts(), statement::throwIfCancelled);
         }
     }
 
