@@ -35,7 +35,7 @@ final class CommitOrder {
 
     private TransactionOutcomes outcomes;
     private long lastCsn;
-    private @Nullable MemoryTableLimit limit;
+    private CommitPipeline.Limit limit = (before, after) -> {};
 
     private volatile long epoch;
     private volatile @Nullable LogPosition position;
@@ -105,7 +105,7 @@ final class CommitOrder {
         position = applied;
     }
 
-    void setLimit(MemoryTableLimit newLimit) {
+    void setLimit(CommitPipeline.Limit newLimit) {
         limit = newLimit;
     }
 
@@ -124,7 +124,7 @@ final class CommitOrder {
 
         DatabaseVersion before = tip;
 
-        if (limit != null && !preparation.isLocal()) {
+        if (!preparation.isLocal()) {
             limit.check(before, changed);
         }
         DatabaseVersion version = preparation.isLocal()

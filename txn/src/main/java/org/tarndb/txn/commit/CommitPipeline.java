@@ -276,8 +276,12 @@ public final class CommitPipeline implements Journal.Listener {
         roleListeners.add(listener);
     }
 
-    /** Sets the limit that a commit must observe to enter the limbo. */
-    public void setLimit(MemoryTableLimit limit) {
+    /** A check that runs under the latch before a commit enters the limbo, and rejects it by throwing. */
+    public interface Limit {
+        void check(DatabaseVersion before, DatabaseVersion after);
+    }
+
+    public void setLimit(Limit limit) {
         underLatch(() -> order.setLimit(limit));
     }
 

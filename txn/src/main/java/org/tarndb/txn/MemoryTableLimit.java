@@ -1,4 +1,4 @@
-package org.tarndb.txn.commit;
+package org.tarndb.txn;
 
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.TableDef;
@@ -11,13 +11,14 @@ import org.tarndb.storage.store.StoreStatus;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.storage.version.TableVersion;
+import org.tarndb.txn.commit.CommitPipeline;
 import org.tarndb.txn.memory.MemoryAccount;
 
 /**
  * The bound on the memory tables of a database, which are not part of the memory pool. In a cluster, the leader must
  * also protect its followers, which cannot reject a commit once it is in the log.
  */
-public final class MemoryTableLimit {
+final class MemoryTableLimit implements CommitPipeline.Limit {
     /** The part of the maximum heap that the tables may use outside a cluster. */
     private static final double HEAP_FRACTION = 0.7;
 
@@ -29,7 +30,7 @@ public final class MemoryTableLimit {
     private long allowanceBytes;
 
     /** @param poolBytes the size of the memory pool, which is the limit in a cluster, and otherwise its minimum */
-    public MemoryTableLimit(StoreManager stores, long poolBytes, boolean replicated) {
+    MemoryTableLimit(StoreManager stores, long poolBytes, boolean replicated) {
         this.stores = stores;
         this.replicated = replicated;
         this.limitBytes = replicated
@@ -38,7 +39,8 @@ public final class MemoryTableLimit {
     }
 
     /** Throws OUT_OF_MEMORY if a commit grows the memory tables, and they then exceed the limit. */
-    void check(DatabaseVersion before, DatabaseVersion after) {
+    @Override
+    public void check(DatabaseVersion before, DatabaseVersion after) {
         if (!replicated && Runtime.getRuntime().totalMemory() < limitBytes) {
             allowanceBytes = 0; // The whole heap is still within the limit, so most commits measure nothing.
             return;
