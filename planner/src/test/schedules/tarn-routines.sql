@@ -237,3 +237,13 @@ b: SELECT f()
 b: SELECT 1
 --> b: error 25P02
 b: ROLLBACK
+
+-- A search of an index on a stored function still conflicts with a delete after the index has been rebuilt.
+a: CREATE FUNCTION f(n int) RETURNS int IMMUTABLE LANGUAGE plpgsql AS 'BEGIN RETURN n + 1;END'; CREATE TABLE k (n int)
+a: CREATE TABLE t AS SELECT v FROM generate_series(1, 500) v; CREATE INDEX i ON t (f(v))
+a: BEGIN ISOLATION LEVEL SERIALIZABLE; INSERT INTO k VALUES (5); SELECT count(*) FROM t WHERE f(v) = 5
+--> a: [[1]]
+b: REINDEX INDEX i ONLINE
+b: BEGIN ISOLATION LEVEL SERIALIZABLE; SELECT count(*) FROM k; DELETE FROM t WHERE v = 4; COMMIT
+a: COMMIT
+--> a: error 40001

@@ -44,7 +44,7 @@ final class TableValidation {
         this.reads = reads;
         this.from = from;
         this.to = to;
-        this.wholeTable = !hasSameKeyEncoding(before, now) || !hasAllIndexes(now, reads.indexes());
+        this.wholeTable = !hasSameKeyEncoding(before, now) || !hasSameIndexes(before, now, reads.indexes());
         this.entries = wholeTable
                 ? List.of()
                 : reads.indexes().stream()
@@ -52,10 +52,15 @@ final class TableValidation {
                         .toList();
     }
 
-    private static boolean hasAllIndexes(TableDef now, List<IndexReads> read) {
+    /** Returns whether the indexes that were read still exist, and derive their keys in the same way. */
+    private static boolean hasSameIndexes(TableDef before, TableDef now, List<IndexReads> read) {
         for (IndexReads indexReads : read) {
             IndexDef index = now.index(indexReads.indexId());
-            if (index == null || !index.isActive()) {
+            IndexDef old = before.index(indexReads.indexId());
+            if (index == null
+                    || old == null
+                    || !index.isActive()
+                    || !before.entries(old).hasSameKeys(now.entries(index))) {
                 return false;
             }
         }
