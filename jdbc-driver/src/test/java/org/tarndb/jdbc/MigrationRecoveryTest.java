@@ -15,6 +15,7 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.planner.session.DatabaseRegistry;
@@ -77,11 +78,38 @@ class MigrationRecoveryTest {
             expected = contents(reference);
         }
         SimulatedFileSystem files = new SimulatedFileSystem();
-        try (Connection live = open(files)) {
+        try (Connection live = open(files, "")) {
             runEach(live, "SET online_ddl = prefer; " + script);
-            try (Connection recovered = open(files.kill())) {
-                assertEquals(expected, contents(live), statements);
-                assertEquals(expected, contents(recovered), statements);
+            assertRecovers(expected, live, files, statements);
+        }
+    }
+
+    /** The fills of a job are committed for rows that the job later rejects. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            22012 | ALTER TABLE t ADD u uuid DEFAULT gen_random_uuid(), ALTER v TYPE int USING 1 / v ONLINE
+            23505 | CREATE UNIQUE INDEX ON t (half(id)) ONLINE""")
+    void recoversFailedJob(String state, String job) throws SQLException {
+        SimulatedFileSystem files = new SimulatedFileSystem();
+        try (Connection live = open(files, "")) {
+            Sql.run(
+                    live,
+                    "CREATE FUNCTION half(n int) RETURNS int IMMUTABLE LANGUAGE plpgsql AS 'BEGIN RETURN n / 2; END'");
+            runEach(live, SETUP + "; UPDATE t SET s = repeat('x', 500); CHECKPOINT");
+            List<Object> expected = contents(live);
+            Sql.assertState(state, () -> runEach(live, job));
+            assertRecovers(expected, live, files, job);
+        }
+    }
+
+    /** With a small memtable, recovery spills the commits that the database has applied on the heap. */
+    private static void assertRecovers(
+            List<Object> expected, Connection live, SimulatedFileSystem files, String message) throws SQLException {
+        SimulatedFileSystem crashed = files.kill();
+        assertEquals(expected, contents(live), message);
+        for (String options : List.of("", ";memtable_size=32KB")) {
+            try (Connection recovered = open(crashed.kill(), options)) {
+                assertEquals(expected, contents(recovered), message + options);
             }
         }
     }
@@ -105,12 +133,12 @@ class MigrationRecoveryTest {
         recoversMigration(statements);
     }
 
-    private static Connection open(SimulatedFileSystem files) throws SQLException {
+    private static Connection open(SimulatedFileSystem files, String options) throws SQLException {
         String name = UUID.randomUUID().toString();
         Env env = Env.system().withFiles(files);
         DatabaseRegistry.registerInMemory(
-                name, (address, options) -> Database.open(Path.of("/db").toAbsolutePath(), env, options));
-        return DriverManager.getConnection("jdbc:tarn:mem:" + name + ";keep_open=false");
+                name, (address, parsed) -> Database.open(Path.of("/db").toAbsolutePath(), env, parsed));
+        return DriverManager.getConnection("jdbc:tarn:mem:" + name + ";keep_open=false" + options);
     }
 
     private static void runEach(Connection connection, String script) throws SQLException {

@@ -362,6 +362,16 @@ public sealed class IndexEntries permits TaskEntries {
     }
 
     /**
+     * Returns whether a commit must ignore a row change for this index. Recovery may apply a commit in another way than
+     * the database did, so all of them use this rule. A row that has only gained fills was never checked by a writer.
+     *
+     * @param isNew whether the commit builds the index. Its build has left the checks of all written rows to the commit.
+     */
+    public boolean ignores(byte @Nullable [] before, byte @Nullable [] after, boolean isNew) {
+        return !isNew && (table.layout().sameVersion(before, after) ? !followsFills() : keepsEntries(before, after));
+    }
+
+    /**
      * Returns the same key as {@link #key}, but names the index and the row if an expression fails, and {@linkplain
      * TableDef#checkKeyLength rejects an overlong entry}.
      */

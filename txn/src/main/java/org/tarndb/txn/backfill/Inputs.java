@@ -88,6 +88,6 @@ final class Inputs {
         }
         return changes.writeSet().writesOf(table.id()).isEmpty()
                 ? data
-                : round.apply(table, data.fork(), changes.writeSet(), false);
+                : round.apply(table, data.fork(), changes, false);
     }
 }

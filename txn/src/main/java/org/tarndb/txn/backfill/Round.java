@@ -20,6 +20,7 @@ import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.commit.ChangeApplier;
+import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.index.IndexLoader;
 import org.tarndb.txn.index.SortSpace;
 import org.tarndb.txn.job.StatementJob;
@@ -284,7 +285,12 @@ final class Round {
     }
 
     TableVersion apply(TableDef table, TableVersion data, WriteSet changes, boolean checksUniqueness) {
-        TableVersion after = applyOnHeap(table, data, changes, checksUniqueness);
+        return apply(table, data, Changes.ofRows(changes), checksUniqueness);
+    }
+
+    TableVersion apply(TableDef table, TableVersion data, Changes changes, boolean checksUniqueness) {
+        TableVersion after =
+                ChangeApplier.applyRows(table, data, changes, checksUniqueness, sorts(), this::throwIfCancelled);
         if (after != data) {
             spill(sorts().stores().space(table), after.rows(), data.rows());
             for (IndexEntries index : table.entries()) {
@@ -306,7 +312,8 @@ final class Round {
 
     /** Applies a few changes without a spill, which would also write the memtable that the table shares with others. */
     TableVersion applyOnHeap(TableDef table, TableVersion data, WriteSet changes, boolean checksUniqueness) {
-        return ChangeApplier.applyRows(table, data, changes, checksUniqueness, sorts(), this::throwIfCancelled);
+        return ChangeApplier.applyRows(
+                table, data, Changes.ofRows(changes), checksUniqueness, sorts(), this::throwIfCancelled);
     }
 
     private void spill(StoreSpace space, SortedStore store, SortedStore earlier) {

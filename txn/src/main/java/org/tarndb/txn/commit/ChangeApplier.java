@@ -4,7 +4,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.IndexDef;
@@ -99,26 +98,25 @@ public final class ChangeApplier {
                         applier.applyRows(base.withTable(tableId, data), table, rows, builtIndexIds, null), tableId);
     }
 
-    /** Applies a write set's rows for one table to a private version of that table. Throws like {@link #apply}. */
+    /** Applies only the row changes for one table to a private version of that table. Throws like {@link #apply}. */
     public static TableVersion applyRows(
             TableDef table,
             TableVersion data,
-            WriteSet rows,
+            Changes rows,
             boolean checksUniqueness,
             SortSpace sorts,
             Runnable cancellationCheck) {
-        TableWrites writes = rows.writesOf(table.id());
+        TableWrites writes = rows.writeSet().writesOf(table.id());
         if (writes.isEmpty()) {
             return data;
         }
-        ChangeApplier applier = new ChangeApplier(Changes.ofRows(rows), !checksUniqueness, sorts);
+        ChangeApplier applier = new ChangeApplier(rows, !checksUniqueness, sorts);
         applier.cancellationCheck = cancellationCheck;
         DatabaseVersion version = DatabaseVersion.empty()
                 .withCatalog(Catalog.empty().withShadow(table))
                 .withTable(table.id(), data);
-        // The transaction may have built any of the indexes.
-        Set<Long> indexIds = table.indexes().stream().map(IndexDef::id).collect(Collectors.toSet());
-        return requireTable(applier.applyRows(version, table, writes, indexIds, null), table.id());
+        return requireTable(
+                applier.applyRows(version, table, writes, rows.builtIndexes().keySet(), null), table.id());
     }
 
     /** Empties the truncated tables, which completes the entries of any index that is being built on them. */
@@ -248,7 +246,8 @@ public final class ChangeApplier {
             SpilledRows.spillForIndexes(table, before, rows, sorts, cancellationCheck);
         }
         return rows.hasRuns()
-                ? new SpilledRows(table.id(), changes.writeSet(), !follower, sorts, cancellationCheck).prepare(version)
+                ? new SpilledRows(table.id(), changes.writeSet(), builtIndexIds, !follower, sorts, cancellationCheck)
+                        .prepare(version)
                 : version.withTable(
                         table.id(),
                         new RowChangeApplier(table, before, rows, builtIndexIds, !follower, prefetched).apply());

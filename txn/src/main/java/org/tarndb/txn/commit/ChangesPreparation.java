@@ -109,8 +109,13 @@ public final class ChangesPreparation implements Preparation {
             if (allRows.writes(i).hasRuns()) {
                 sorts.stores().changeSpace().flatten(allRows.changes(i), cancellation::throwIfCancelled);
                 if (!ChangeApplier.isDropped(all, allRows.tableId(i))) {
-                    spilled.add(
-                            new SpilledRows(allRows.tableId(i), allRows, true, sorts, cancellation::throwIfCancelled));
+                    spilled.add(new SpilledRows(
+                            allRows.tableId(i),
+                            allRows,
+                            all.builtIndexIds(),
+                            true,
+                            sorts,
+                            cancellation::throwIfCancelled));
                 }
             }
         }

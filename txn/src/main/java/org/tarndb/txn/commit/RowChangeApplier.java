@@ -105,13 +105,13 @@ final class RowChangeApplier {
     private void applyToIndexes(byte[] key, byte @Nullable [] oldRow, byte @Nullable [] newRow) {
         // The fill of an online job precedes the entries that are derived from it.
         List<IndexEntries> all = table.entries();
-        boolean onlyFills = !all.isEmpty() && table.layout().sameVersion(oldRow, newRow);
         for (int i = 0; i < all.size(); i++) {
             IndexEntries index = all.get(i);
-            // A build by this transaction has left the check of each written row to this method.
-            boolean isUnchanged =
-                    onlyFills && !builtIndexIds.contains(index.index().id());
-            if (!(onlyFills && index.followsFills()) && (isUnchanged || index.keepsEntries(oldRow, newRow))) {
+            if (index.ignores(
+                    oldRow,
+                    newRow,
+                    !builtIndexIds.isEmpty()
+                            && builtIndexIds.contains(index.index().id()))) {
                 continue;
             }
             indexes = indexes == NO_INDEXES ? new IndexUpdate[all.size()] : indexes;

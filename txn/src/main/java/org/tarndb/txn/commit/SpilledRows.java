@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -53,6 +54,7 @@ final class SpilledRows {
     private final long tableId;
     private final WriteSet writeSet;
     private final SortedStore changes;
+    private final Set<Long> builtIndexIds;
     private final boolean checksUniqueness;
     private final SortSpace sorts;
     private final Runnable cancellationCheck;
@@ -66,7 +68,13 @@ final class SpilledRows {
     private SortedStore checkedRows = SortedStore.empty();
 
     SpilledRows(
-            long tableId, WriteSet writeSet, boolean checksUniqueness, SortSpace sorts, Runnable cancellationCheck) {
+            long tableId,
+            WriteSet writeSet,
+            Set<Long> builtIndexIds,
+            boolean checksUniqueness,
+            SortSpace sorts,
+            Runnable cancellationCheck) {
+        this.builtIndexIds = builtIndexIds;
         this.tableId = tableId;
         this.writeSet = writeSet;
         this.changes = writeSet.changesOf(tableId);
@@ -250,11 +258,15 @@ final class SpilledRows {
             cancellationCheck.run();
             byte[] oldRow = oldRows.find(rows);
             byte[] row = rows.value() == WriteSet.DELETED ? null : rows.value();
-            unchanged.removeIf(index -> !index.keepsEntries(oldRow, row));
+            unchanged.removeIf(index -> !ignores(index, oldRow, row));
         }
         for (IndexEntries index : unchanged) {
             indexLayers.put(index.index().id(), new IndexLayer(BuildCursor.END, UnaryOperator.identity(), 1));
         }
+    }
+
+    private boolean ignores(IndexEntries index, byte @Nullable [] oldRow, byte @Nullable [] row) {
+        return index.ignores(oldRow, row, builtIndexIds.contains(index.index().id()));
     }
 
     private UnaryOperator<SortedStore> writeIndex(IndexEntries index, TableVersion before) {
@@ -289,14 +301,18 @@ final class SpilledRows {
         try (EntryChangeSorter sorter = new EntryChangeSorter(index, changes.size(), sorts, cancellationCheck)) {
             for (Cursor<byte[]> rows = changes.uncachedCursor(KeyRange.all()); rows.next(); ) {
                 cancellationCheck.run();
-                byte[] row = rows.value();
+                byte[] oldRow = oldRows.find(rows);
+                byte[] row = rows.value() == WriteSet.DELETED ? null : rows.value();
+                if (ignores(index, oldRow, row)) {
+                    continue;
+                }
                 boolean isNeeded = checksAllRows || cursor.covers(rows.key());
                 EntryChange.forEach(
                         index,
                         before.largeValues(),
                         rows.key(),
-                        isNeeded ? oldRows.find(rows) : null,
-                        row == WriteSet.DELETED ? null : row,
+                        isNeeded ? oldRow : null,
+                        row,
                         false,
                         !checksUniqueness,
                         change -> {
