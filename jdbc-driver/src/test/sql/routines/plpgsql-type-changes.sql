@@ -55,3 +55,39 @@ CREATE TYPE rounded AS (a numeric(3, 1), b int);
 CREATE FUNCTION queried() RETURNS SETOF rounded LANGUAGE plpgsql AS 'BEGIN RETURN QUERY SELECT 1.55, 2; END';
 SELECT * FROM queried();
 --> ERROR 42804
+
+-- Cached statements follow the labels of an enum inside a record or a transition table.
+CREATE TYPE label AS ENUM ('a', 'c');
+CREATE TABLE labeled (e label, es label[]);
+INSERT INTO labeled VALUES ('a', '{a}');
+--> COUNT 1
+CREATE TABLE label_history (j text);
+CREATE FUNCTION save_labels() RETURNS text LANGUAGE plpgsql AS $$DECLARE r record; s text; BEGIN
+    FOR r IN SELECT * FROM labeled ORDER BY e LOOP
+        INSERT INTO label_history VALUES (to_jsonb(r)); SELECT to_jsonb(r) INTO s; END LOOP; RETURN s; END$$;
+CREATE FUNCTION list_labels() RETURNS trigger LANGUAGE plpgsql AS $$DECLARE s text; t text; BEGIN
+    SELECT max(e::text) INTO s FROM n; SELECT max(e::text) INTO t FROM n, pg_catalog.pg_am WHERE amname = 'btree'; --
+    INSERT INTO label_history VALUES (s || t); RETURN NULL; END$$;
+CREATE TRIGGER list_labels AFTER INSERT ON labeled REFERENCING NEW TABLE n EXECUTE FUNCTION list_labels();
+INSERT INTO labeled VALUES ('a');
+--> COUNT 1
+SELECT save_labels();
+--> {"e": "a", "es": null}
+ALTER TYPE label RENAME VALUE 'a' TO 'z';
+ALTER TYPE label ADD VALUE 'x';
+INSERT INTO labeled VALUES ('z');
+--> COUNT 1
+INSERT INTO labeled VALUES ('x');
+--> COUNT 1
+SELECT save_labels();
+--> {"e": "x", "es": null}
+TABLE label_history;
+--> aa
+--> xx
+--> zz
+--> {"e": "a", "es": ["a"]}
+--> {"e": "a", "es": null}
+--> {"e": "x", "es": null}
+--> {"e": "z", "es": ["z"]}
+--> {"e": "z", "es": null}
+--> {"e": "z", "es": null}

@@ -70,3 +70,16 @@ SELECT has_language_privilege('missing', 'USAGE');
 --> ERROR 42704
 SELECT has_language_privilege('missing', 'sql', 'USAGE');
 --> ERROR 42704
+
+-- A repeated query finds a new overload, although a built-in function has won before.
+RESET search_path;
+CREATE FUNCTION round(text) RETURNS text LANGUAGE sql AS 'SELECT $1';
+SELECT round(5)::text, lower('A');
+--> 5|a
+SELECT round(5)::text FROM pg_am WHERE amname = 'btree';
+--> 5
+CREATE FUNCTION round(int) RETURNS text LANGUAGE sql AS $$SELECT 'mine'$$;
+SELECT round(5)::text, lower('A');
+--> mine|a
+SELECT round(5)::text FROM pg_am WHERE amname = 'btree';
+--> mine

@@ -38,6 +38,24 @@ class BatchInsertTest {
     }
 
     @Test
+    void stableFunctionSeesEarlierEntriesOfBatch() throws SQLException {
+        try (Connection connection = Sql.connect()) {
+            Sql.run(connection, """
+                    CREATE TABLE t (id int, position int);
+                    CREATE FUNCTION size() RETURNS int STABLE LANGUAGE sql AS 'SELECT count(*) FROM t';
+                    ALTER TABLE t ALTER position SET DEFAULT size()""");
+            try (PreparedStatement insert = connection.prepareStatement("INSERT INTO t VALUES (?)")) {
+                for (int id = 0; id < 3; id++) {
+                    insert.setInt(1, id);
+                    insert.addBatch();
+                }
+                insert.executeBatch();
+            }
+            assertEquals(List.of(0, 1, 2), Sql.column(connection, "SELECT position FROM t ORDER BY id"));
+        }
+    }
+
+    @Test
     void keepsParameterTypesOfEachEntry() throws SQLException {
         try (Connection connection = DriverManager.getConnection("jdbc:tarn:mem:");
                 Statement statement = connection.createStatement()) {

@@ -59,6 +59,17 @@ class PlanReuseTest {
     }
 
     @Test
+    void databasesDoNotShareExpressionsOnDifferentRangeTypes() throws SQLException {
+        for (String subtype : List.of("float8", "int8")) {
+            try (Connection connection = Sql.connect()) {
+                run(connection, "CREATE TYPE r AS RANGE (subtype = " + subtype + "); CREATE TABLE t (v r)");
+                run(connection, "CREATE UNIQUE INDEX ON t (lower(v))");
+                assertEquals(1, run(connection, "INSERT INTO t VALUES ('[1,2)')"));
+            }
+        }
+    }
+
+    @Test
     void forksSharePlansButNotRows() throws SQLException {
         try (Connection first = fork();
                 Connection second = fork()) {

@@ -164,7 +164,7 @@ public final class PrivilegeCollector {
         return new RequiredPrivileges(
                 List.copyOf(requirements),
                 List.copyOf(schemas),
-                requirements.isEmpty() ? List.copyOf(builtIns) : List.of(),
+                requirements.isEmpty() && readsSystemView ? List.copyOf(builtIns) : List.of(),
                 Lists.allMatch(
                         requirements,
                         required -> required.object() instanceof TableDef

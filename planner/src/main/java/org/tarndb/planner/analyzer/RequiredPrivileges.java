@@ -23,7 +23,7 @@ import org.tarndb.storage.catalog.ViewDef;
  * The privileges that a plan needs. Plans are shared between users, so each execution checks them. Immutable.
  *
  * @param schemas the schemas that literals name, on which the user needs USAGE if they exist
- * @param builtIns if the statement names no user-defined relation, a test for each name that a catalog does not hide it
+ * @param builtIns if the statement reads only system views, a test for each name that a catalog does not hide it
  * @param usesOnlyPlainTables whether each requirement is for a table, without a view or policies. An execution by the
  *     built-in user then has nothing to check.
  */

@@ -132,12 +132,13 @@ public final class RoutineBinder {
                 path.add(null);
             }
         }
-        if (!found) {
-            SearchPath searched = names.path();
-            context.privileges()
-                    .addBuiltIn(catalog -> Routines.visible(new NameResolver(catalog, searched), name)
-                            .isEmpty());
-        }
+        SearchPath searched = names.path();
+        // If a built-in function wins against stored ones, any DDL may have added a better match.
+        boolean hasOverloads = found;
+        context.privileges()
+                .addBuiltIn(catalog -> !hasOverloads
+                        && Routines.visible(new NameResolver(catalog, searched), name)
+                                .isEmpty());
         if (found && Collections.frequency(path, null) > 1 && !BuiltinFunctions.REGISTRY.contains(last)) {
             path.remove(null); // The functions of an extension take the position of its schema.
         }

@@ -35,6 +35,7 @@ import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TypeDef;
 import org.tarndb.storage.catalog.ViewDef;
+import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.view.ReadView;
 
 /**
@@ -201,6 +202,7 @@ public record PlannedStatement(
                 && asOfNodes.isEmpty()
                 && !privileges.builtIns().isEmpty()
                 && plan.parameterTypes().stream()
+                        .flatMap(SqlType::withNestedTypes)
                         .allMatch(type -> TypeDef.addressesOf(type).isEmpty());
     }
 

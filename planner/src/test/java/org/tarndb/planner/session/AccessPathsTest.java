@@ -191,10 +191,10 @@ class AccessPathsTest {
         PlannedStatement rare = planFor(sql, "%me599%");
         assertSame(common, planFor(sql, "%e1%"));
         assertSame(rare, planFor(sql, "nobody"));
-        assertTrue(client.text("EXPLAIN " + sql, "name%").contains("KeyLookup buyer"));
-        assertTrue(client.text("EXPLAIN " + sql, "%me599%").contains("TableScan buyer"));
+        assertTrue(client.text("EXPLAIN " + sql, "name%").contains("TableScan orders"));
+        assertTrue(client.text("EXPLAIN " + sql, "%me599%").contains("by orders_customer_idx"));
         assertTrue(client.text("EXPLAIN " + join.formatted("lower(b.name) = 'name599'"))
-                .contains("TableScan buyer"));
+                .contains("by orders_customer_idx"));
         // Only the execution may report an error, and only for a row that it reads.
         client.run("SELECT FROM buyer WHERE id > 100 AND 1 / id = 1");
         assertEstimate(300, "SELECT FROM buyer WHERE 1 / id = 1");

@@ -1,5 +1,6 @@
 package org.tarndb.storage.catalog;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.tarndb.storage.format.Stored;
 import org.tarndb.storage.type.Collation;
@@ -54,8 +55,14 @@ public record TypeDef(@Stored(1) EnumDef definition) implements SchemaObject {
                 : CollationDef.addressesOf(Collation.of(base));
     }
 
-    /** Returns a catalog's version of a user-defined type or an array of one. Returns a current type itself. */
+    /**
+     * Returns a catalog's version of a user-defined type, or of an array or a record that contains one. Returns a
+     * current type itself.
+     */
     public static SqlType refresh(SqlType type, Catalog catalog) {
+        if (type.baseType().kind() == TypeKind.ROW && type.baseType().compositeDef() == null) {
+            return refreshRecord(type, catalog);
+        }
         List<ObjectAddress> used = addressesOf(type);
         SchemaObject found = used.isEmpty() ? null : catalog.object(used.get(0).id());
         if (type.baseType().kind() == TypeKind.RANGE) {
@@ -75,6 +82,24 @@ public record TypeDef(@Stored(1) EnumDef definition) implements SchemaObject {
             return type;
         }
         return type.kind() == TypeKind.ARRAY ? SqlType.array(current) : current;
+    }
+
+    /** Refreshes the labels of enums. A field keeps an earlier version of a row type, because its values do. */
+    @SuppressWarnings("ReferenceEquality") // The versions of an enum are equal.
+    private static SqlType refreshRecord(SqlType type, Catalog catalog) {
+        List<SqlType.Field> fields = new ArrayList<>(type.baseType().fields());
+        boolean changed = false;
+        for (int i = 0; i < fields.size(); i++) {
+            SqlType.Field field = fields.get(i);
+            SqlType current = refresh(field.type(), catalog);
+            if (current != field.type() && current.equals(field.type())) {
+                fields.set(i, new SqlType.Field(field.name(), current, field.domain()));
+                changed = true;
+            }
+        }
+        return !changed
+                ? type
+                : type.kind() == TypeKind.ARRAY ? SqlType.array(SqlType.row(fields)) : SqlType.row(fields);
     }
 
     @Override

@@ -69,7 +69,7 @@ public final class RangeType extends SqlType {
     @Override
     @Nullable
     Object identity() {
-        return definition == null ? null : name();
+        return definition == null ? null : List.of(name(), subtype); // Another database may use the same name and ID.
     }
 
     @Override
