@@ -178,3 +178,5 @@ SELECT * FROM r;
 --> 3
 --> 4
 --> 5
+SELECT count(*) FROM many WHERE EXISTS (WITH w AS MATERIALIZED (SELECT id - 1 x) SELECT (SELECT 1 / x FROM w) FROM w);
+--> 1500

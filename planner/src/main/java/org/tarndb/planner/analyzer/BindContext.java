@@ -528,7 +528,7 @@ public final class BindContext {
         ParameterRef parameter = parameters.use(node.index());
         ColumnDef declared = parameters.declarationOf(parameter);
         if (declared.domain() != null) {
-            privileges.addBuiltIn(catalog -> false); // The plan embeds the constraints.
+            privileges.dependOnCatalog(); // The plan embeds the constraints.
         }
         // The check runs only if the constraints change after the session has checked the argument, during a lock wait.
         Expr value = declared.domain() == null ? parameter : coercer.coerce(parameter, declared.type());
@@ -572,7 +572,7 @@ public final class BindContext {
     Collation collation(QualifiedName name) {
         Collation found = names.requireCollation(name);
         if (found.isUserDefined()) {
-            privileges.addBuiltIn(catalog -> false);
+            privileges.dependOnCatalog();
         }
         return found;
     }
@@ -659,7 +659,7 @@ public final class BindContext {
 
     private void useExtension(String name) {
         tree.use(ExtensionDef.address(name));
-        privileges.addBuiltIn(catalog -> false);
+        privileges.dependOnCatalog();
     }
 
     /** Returns whether a built-in function accepts any type without giving one to a parameter. */

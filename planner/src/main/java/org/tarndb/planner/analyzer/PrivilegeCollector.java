@@ -132,6 +132,11 @@ public final class PrivilegeCollector {
         builtIns.add(resolves);
     }
 
+    /** Records that any DDL can invalidate the plan, even if it reads only system views. */
+    public void dependOnCatalog() {
+        builtIns.add(catalog -> false);
+    }
+
     /** Records a system view like {@link #addBuiltIn}. Unlike other built-in objects, it belongs to one database. */
     public void addSystemView(Predicate<Catalog> resolves) {
         readsSystemView = true;

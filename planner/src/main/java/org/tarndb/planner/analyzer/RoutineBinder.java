@@ -132,13 +132,14 @@ public final class RoutineBinder {
                 path.add(null);
             }
         }
-        SearchPath searched = names.path();
-        // If a built-in function wins against stored ones, any DDL may have added a better match.
-        boolean hasOverloads = found;
-        context.privileges()
-                .addBuiltIn(catalog -> !hasOverloads
-                        && Routines.visible(new NameResolver(catalog, searched), name)
-                                .isEmpty());
+        if (found) {
+            context.privileges().dependOnCatalog(); // Any DDL may add a better match.
+        } else {
+            SearchPath searched = names.path();
+            context.privileges()
+                    .addBuiltIn(catalog -> Routines.visible(new NameResolver(catalog, searched), name)
+                            .isEmpty());
+        }
         if (found && Collections.frequency(path, null) > 1 && !BuiltinFunctions.REGISTRY.contains(last)) {
             path.remove(null); // The functions of an extension take the position of its schema.
         }

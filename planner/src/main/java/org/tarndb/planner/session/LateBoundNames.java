@@ -43,7 +43,10 @@ final class LateBoundNames {
             return false;
         }
         names.addAll(wordsOf(routine.body().text()));
-        mayChangePath |= routine.attributes().changesSession() || names.contains("search_path");
+        if (!mayChangePath && (routine.attributes().changesSession() || names.contains("search_path"))) {
+            mayChangePath = true;
+            routines.retainAll(Set.of(routine)); // The names in the others can now refer to more objects.
+        }
         return true;
     }
 

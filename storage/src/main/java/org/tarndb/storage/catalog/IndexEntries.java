@@ -362,8 +362,8 @@ public sealed class IndexEntries permits TaskEntries {
     }
 
     /**
-     * Returns whether a commit must ignore a row change for this index. Recovery may apply a commit in another way than
-     * the database did, so all of them use this rule. A row that has only gained fills was never checked by a writer.
+     * Returns whether a commit must ignore a row change for this index. Commits on the heap and spilled commits both use
+     * this rule, because recovery may choose the other way. No writer has checked a row that has only gained fills.
      *
      * @param isNew whether the commit builds the index. Its build has left the checks of all written rows to the commit.
      */

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.query.ModifyingQuery;
 import org.tarndb.parser.ast.query.NamedTable;
@@ -133,6 +134,7 @@ final class CommonTableDefinition {
                                 expressions,
                                 true,
                                 plans -> new CteScan.Scope(plans.get(0), subPlans))
+                        .withReadColumns(ImmutableBitSet.of())
                         .asNonRepeatable(),
                 columns);
     }

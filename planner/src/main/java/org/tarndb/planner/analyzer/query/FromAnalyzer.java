@@ -300,7 +300,7 @@ record FromAnalyzer(Environment environment, Environment lateral, Environment ou
     }
 
     private AnalyzedQuery transitionTable(Variables.Table table, NamedTable node) {
-        environment.context().privileges().addBuiltIn(catalog -> false); // DDL can change the types of its columns.
+        environment.context().privileges().dependOnCatalog(); // DDL can change the types of its columns.
         List<ResultColumn> columns = table.columns().stream()
                 .map(column -> column.refresh(environment.context().names().catalog()))
                 .map(column -> ResultColumn.of(column.name(), column.type()).withDomain(column.domain()))

@@ -313,7 +313,7 @@ public final class QueryCompilation implements QueryPlanner {
         boolean joins = kinds.contains(Join.class) || kinds.contains(Correlate.class);
         simplified = joins ? JoinDisjunctions.apply(OuterJoins.reduce(simplified)) : simplified;
         rel = simplified == rel ? rel : rules.apply(simplified);
-        RowEstimator estimator = new RowEstimator(statistics);
+        RowEstimator estimator = new RowEstimator(statistics, joins);
         rel = joins ? new JoinOrder(estimator, cancellation).apply(rel) : rel;
         rel = rules.apply(ColumnPruner.prune(rel));
         subqueries.planAll(rel);

@@ -57,9 +57,18 @@ public final class RowEstimator {
     private final RelMap<Double> cache = new RelMap<>();
 
     public RowEstimator(TableStatistics statistics) {
+        this(statistics, false);
+    }
+
+    /**
+     * Creates an estimator.
+     *
+     * @param joins whether the query has a join. Its order is worth a sample of rows, whereas a single scan adapts.
+     */
+    public RowEstimator(TableStatistics statistics, boolean joins) {
         this.statistics = statistics;
         this.keys = new KeyRangeEstimator(statistics);
-        this.selectivity = new Selectivity(this, statistics);
+        this.selectivity = new Selectivity(this, statistics, joins);
     }
 
     /** Returns an estimator for the partitions in a view. See {@link TableStatistics#withoutValues}. */

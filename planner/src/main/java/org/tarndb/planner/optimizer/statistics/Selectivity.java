@@ -41,7 +41,11 @@ final class Selectivity {
     private final RowEstimator estimator;
     private final TableStatistics statistics;
 
-    Selectivity(RowEstimator estimator, TableStatistics statistics) {
+    private final boolean samples;
+
+    /** @param samples whether to test search conditions on a sample of rows */
+    Selectivity(RowEstimator estimator, TableStatistics statistics, boolean samples) {
+        this.samples = samples;
         this.estimator = estimator;
         this.statistics = statistics;
     }
@@ -63,7 +67,9 @@ final class Selectivity {
             InvertedAccess inverted = statistics.invertedSearch(table, conjuncts);
             if (inverted != null) {
                 double found = Math.min(1, statistics.rows(table, inverted) / Math.max(1, statistics.rows(table)));
-                return inverted.unused().isEmpty() ? found : found * ofScan(scan, table, inverted.unused());
+                return inverted.unused().isEmpty()
+                        ? found
+                        : found * withoutSamples().ofScan(scan, table, inverted.unused());
             }
             double product = 1;
             double measured = 1;
@@ -78,7 +84,12 @@ final class Selectivity {
         double fraction = Math.min(1, estimator.keys().rows(best) / Math.max(1, statistics.rows(table)));
         return best.unused().isEmpty() || best.isUniqueLookup()
                 ? fraction
-                : fraction * ofScan(scan, table, best.unused());
+                : fraction * withoutSamples().ofScan(scan, table, best.unused());
+    }
+
+    /** Returns an instance for the rows that an index finds, which may cost less to read than a sample. */
+    private Selectivity withoutSamples() {
+        return samples ? new Selectivity(estimator, statistics, false) : this;
     }
 
     private double ofPartitions(RelNode scan, TableDef table, List<Expr> conjuncts) {
@@ -143,7 +154,7 @@ final class Selectivity {
     /** Corrects the guess for a search condition, which often selects hardly any rows. */
     private double sampled(RelNode rel, Expr condition, double guess) {
         CatalogTable table = CatalogTable.of(rel);
-        return table == null ? guess : statistics.sampleSelectivity(table.table(), condition, guess);
+        return table == null || !samples ? guess : statistics.sampleSelectivity(table.table(), condition, guess);
     }
 
     private double equality(RelNode rel, RexCall call) {

@@ -15,6 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.DoubleSupplier;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.ToDoubleBiFunction;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.scan.InvertedCondition;
@@ -75,11 +76,8 @@ public final class TableStatistics {
     /** The part of a table that a search of an inverted index for unknown values is assumed to find. */
     private static final double UNKNOWN_KEY_FRACTION = 0.002;
 
-    /** A condition is rare if fewer rows of a sample satisfy it. */
-    private static final int MIN_COMMON_MATCHES = 3;
-
-    /** The part of a table that a rare condition is assumed to select. */
-    private static final double RARE_FRACTION = 0.001;
+    /** The part of a table that a condition is assumed to select if no row of a sample satisfies it. */
+    private static final double RARE_FRACTION = 0.002;
 
     /** The relative change of a count at which a sample is taken again. */
     private static final double MAX_DRIFT = 0.125;
@@ -475,7 +473,7 @@ public final class TableStatistics {
 
     /**
      * Returns a guessed selectivity, unless a sample shows that a condition is rare. There are only these two outcomes,
-     * so that a statement needs few plans, and the test of a common condition ends after a few rows.
+     * so that a statement needs few plans. Each execution repeats the test, which ends at the first match.
      */
     double sampleSelectivity(TableDef table, Expr condition, double guess) {
         if (table.isPartitioned()
@@ -497,8 +495,7 @@ public final class TableStatistics {
 
     private static boolean isRare(TableView rows, TableDef table, CompiledExpr test, EvaluationContext context) {
         @Nullable Object[] values = new @Nullable Object[table.columns().size()];
-        int matches = 0;
-        for (RowCursor cursor : split(rows, SAMPLES)) {
+        Predicate<RowCursor> lacksMatch = cursor -> {
             for (int row = 0; row < ROWS_PER_SAMPLE && cursor.next(); row++) {
                 for (int column : test.inputColumns()) {
                     if (column >= values.length || table.layout().largeValue(cursor.row(), column) != null) {
@@ -506,13 +503,14 @@ public final class TableStatistics {
                     }
                     values[column] = table.layout().get(cursor.row(), column);
                 }
-                if (Boolean.TRUE.equals(context.bounded(inner -> test.value(values, inner)))
-                        && ++matches == MIN_COMMON_MATCHES) {
+                if (Boolean.TRUE.equals(context.bounded(inner -> test.value(values, inner)))) {
                     return false;
                 }
             }
-        }
-        return true;
+            return true;
+        };
+        // Often only the newest rows match.
+        return lacksMatch.test(rows.scan(KeyRange.all(), true)) && Lists.allMatch(split(rows, SAMPLES), lacksMatch);
     }
 
     /** Returns the estimate of an earlier statement if no row has changed since. */
