@@ -20,6 +20,7 @@ import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.sql.Types;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -43,6 +44,17 @@ class ExtensionTest {
             CREATE INDEX by_stop ON trip USING gin (r);
             CREATE INDEX ON trip (stop(r, 1));
             INSERT INTO trip SELECT g, ('s' || g || '>end')::route FROM generate_series(1, 2000) g""";
+
+    /** A follower, or recovery with less memory, could not apply a commit that had accepted the row. */
+    @Test
+    void operatorClassRejectsRowBeyondBuildCursor() throws SQLException {
+        try (Connection connection = Sql.connect();
+                Statement statement = connection.createStatement()) {
+            run(connection, TRIPS + "; DROP INDEX by_stop");
+            statement.execute("CREATE INDEX ON trip USING gin (r) WITH (max_rows_per_second = 1) ONLINE NOWAIT");
+            assertState("38000", () -> run(connection, "INSERT INTO trip VALUES (5000, 'nowhere')"));
+        }
+    }
 
     @Test
     void thirdPartyAddsTypeOperatorAndOperatorClass() throws SQLException {

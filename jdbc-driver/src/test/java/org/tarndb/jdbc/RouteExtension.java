@@ -48,6 +48,9 @@ public final class RouteExtension implements Extension {
 
         @Override
         public void keys(SqlType type, Object value, Consumer<byte[]> keys) {
+            if (((Route) value).stops().contains("nowhere")) {
+                throw new IllegalArgumentException("unknown stop");
+            }
             ((Route) value).stops().forEach(stop -> keys.accept(stop.getBytes(StandardCharsets.UTF_8)));
         }
 

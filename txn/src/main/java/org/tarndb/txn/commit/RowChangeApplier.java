@@ -9,6 +9,7 @@ import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.codec.LargeValue;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.index.KeyDictionary;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.store.StoreEditor;
 import org.tarndb.storage.tree.Cursor;
@@ -136,8 +137,9 @@ final class RowChangeApplier {
                         indexed,
                         !checksUniqueness,
                         change -> update.apply(key, change, true));
-            } else if (newRow != null && checksUniqueness && index.isComputed()) {
-                index.checkForWrite(key, values.attach(index, newRow));
+            } else if (newRow != null && checksUniqueness) {
+                // A follower's build may already cover the row, and could not reject it.
+                KeyDictionary unused = index.keysForWrite(key, values.attach(index, newRow));
             }
         }
     }

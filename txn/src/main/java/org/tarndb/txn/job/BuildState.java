@@ -45,7 +45,9 @@ record BuildState(DatabaseVersion version, TableDef table, TableVersion tableVer
 
     /** Returns whether a step that has scanned an earlier state can be installed in this one. */
     boolean continues(BuildState earlier) {
-        return index.cursor() == earlier.index.cursor() && entries().hasSameKeys(earlier.entries());
+        return index.cursor() == earlier.index.cursor()
+                && entries().hasSameKeys(earlier.entries())
+                && table.layout().canRead(earlier.table.layout().schemaId());
     }
 
     boolean isActive() {
