@@ -196,6 +196,20 @@ class BackfillTest {
         }
     }
 
+    /** A statement restarts after some conflicts, which would repeat the failure of an earlier one indefinitely. */
+    @Test
+    void outdatedBackfillReportsErrorThatRestartsNoStatement() throws SQLException {
+        String url = "jdbc:tarn:mem:backfill" + UUID.randomUUID();
+        try (Connection migrator = DriverManager.getConnection(url);
+                Connection other = DriverManager.getConnection(url)) {
+            run(other, "CREATE SCHEMA a; CREATE SEQUENCE a.s; CREATE TABLE t (n bigint); INSERT INTO t VALUES (0)");
+            run(migrator, "SET online_ddl = require; BEGIN; ALTER TABLE t ADD m int; UPDATE t SET n = nextval('a.s')");
+            run(other, "CREATE SEQUENCE s; INSERT INTO t VALUES (0)");
+            SQLException error = Sql.assertState("40001", () -> run(migrator, "COMMIT"));
+            assertEquals(1318, error.getErrorCode(), "BACKFILL_OUTDATED");
+        }
+    }
+
     /** A job of another session has checked or indexed only the committed rows. */
     @ParameterizedTest
     @ValueSource(

@@ -115,14 +115,14 @@ final class UniqueChecks {
     }
 
     /**
-     * Checks all entries of the selected indexes that the transaction could build only because it had replaced
-     * conflicting rows. The late checks of deferrable keys and of ranges assume that committed rows do not conflict,
-     * and so skip a row that returns to its committed key.
+     * Checks each selected index in full if the transaction has built it after changing rows that conflicted. The
+     * commit's checks of deferrable keys and exclusion constraints assume that committed rows do not conflict. They
+     * would therefore accept a row that returns to its committed key.
      */
     void checkRepaired(Predicate<IndexEntries> selected) {
         Changes changes = statement.changes();
         WriteSet writeSet = changes.writeSet();
-        for (int i = 0; i < writeSet.tableCount() && !changes.builtIndexes().isEmpty(); i++) {
+        for (int i = 0; i < writeSet.tableCount(); i++) {
             TableDef table = statement.catalog().table(writeSet.tableId(i));
             // A truncation makes the built entries obsolete.
             if (table == null || writeSet.writes(i).isEmpty() || writeSet.isTruncated(table.id())) {

@@ -362,10 +362,11 @@ public sealed class IndexEntries permits TaskEntries {
     }
 
     /**
-     * Returns whether a commit must ignore a row change for this index. Commits on the heap and spilled commits both use
-     * this rule, because recovery may choose the other way. No writer has checked a row that has only gained fills.
+     * Returns whether a commit must neither apply a row change to this index nor check it. Commits on the heap and
+     * spilled commits share this rule, because recovery can spill a commit that first ran on the heap. A row that has
+     * only gained fills is not checked, because it may violate an index that a job is still building.
      *
-     * @param isNew whether the commit builds the index. Its build has left the checks of all written rows to the commit.
+     * @param isNew whether the commit builds the index, and so must check all rows that it writes
      */
     public boolean ignores(byte @Nullable [] before, byte @Nullable [] after, boolean isNew) {
         return !isNew && (table.layout().sameVersion(before, after) ? !followsFills() : keepsEntries(before, after));

@@ -84,7 +84,7 @@ public record TypeDef(@Stored(1) EnumDef definition) implements SchemaObject {
         return type.kind() == TypeKind.ARRAY ? SqlType.array(current) : current;
     }
 
-    /** Refreshes the labels of enums. A field keeps an earlier version of a row type, because its values do. */
+    /** Refreshes the enums in a record. A field of an altered row type keeps its old type, which its values have. */
     @SuppressWarnings("ReferenceEquality") // The versions of an enum are equal.
     private static SqlType refreshRecord(SqlType type, Catalog catalog) {
         List<SqlType.Field> fields = new ArrayList<>(type.baseType().fields());

@@ -73,6 +73,7 @@ public final class ChangeApplier {
      * Returns one table as a commit would leave it, or throws the error that its rows would cause.
      *
      * @param base a version whose catalog, but not whose data, includes the changes
+     * @param checksUniqueness if false, duplicates are kept, and an index without prebuilt entries stays incomplete
      */
     public static TableVersion preview(
             DatabaseVersion base,

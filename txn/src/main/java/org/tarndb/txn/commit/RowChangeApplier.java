@@ -104,7 +104,6 @@ final class RowChangeApplier {
 
     // Not split up: the JIT compiler would otherwise compile the updates of indexes into the loop over the rows.
     private void applyToIndexes(byte[] key, byte @Nullable [] oldRow, byte @Nullable [] newRow) {
-        // The fill of an online job precedes the entries that are derived from it.
         List<IndexEntries> all = table.entries();
         for (int i = 0; i < all.size(); i++) {
             IndexEntries index = all.get(i);

@@ -147,7 +147,7 @@ final class ConstraintSpecs {
         Expr bound =
                 new ExpressionBinder(context, RowScope.of(table), "check constraint").bindCondition(node.condition());
         StoredSql sql = ddl.store(node.condition(), table.name(), table, context);
-        if (!sql.callsRoutines()) { // Writers bind such a check in this way.
+        if (!sql.callsRoutines()) { // Rejects what TableChecks.compile could not bind later.
             new RowExpressionBinder(table, "check constraint", node.condition()).bindCheck();
             DomainBinder.checkConstants(bound, ddl.session().context());
         }

@@ -63,7 +63,7 @@ public final class RowEstimator {
     /**
      * Creates an estimator.
      *
-     * @param joins whether the query has a join. Its order is worth a sample of rows, whereas a single scan adapts.
+     * @param joins whether the query has a join. Only the choice of a join order justifies sampling a condition.
      */
     public RowEstimator(TableStatistics statistics, boolean joins) {
         this.statistics = statistics;
