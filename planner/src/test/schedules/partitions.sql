@@ -121,3 +121,16 @@ b: INSERT INTO t VALUES (1), (1) ON CONFLICT (k) DO NOTHING
 --> b waits
 a: COMMIT
 --> b: 1
+
+-- A row that moves counts as updated for every foreign key, even after waiting for DDL on the referencing tables.
+a: CREATE TABLE p (id int PRIMARY KEY) PARTITION BY LIST (id); CREATE TABLE p1 PARTITION OF p FOR VALUES IN (1); CREATE TABLE p2 PARTITION OF p DEFAULT
+a: CREATE TABLE c (id int REFERENCES p ON UPDATE CASCADE ON DELETE CASCADE); CREATE TABLE d (id int REFERENCES p ON UPDATE CASCADE ON DELETE CASCADE); CREATE TABLE e (id int REFERENCES p ON UPDATE CASCADE ON DELETE SET NULL)
+a: INSERT INTO p VALUES (1); INSERT INTO c VALUES (1); INSERT INTO d VALUES (1); INSERT INTO e VALUES (1)
+--> a: 1
+a: BEGIN; ALTER TABLE c ADD note text; ALTER TABLE d ADD note text; ALTER TABLE e ADD note text
+b: UPDATE p SET id = 2
+--> b waits
+a: COMMIT
+--> b: 1
+b: SELECT c.id, d.id, e.id FROM c, d, e
+--> b: [[2, 2, 2]]

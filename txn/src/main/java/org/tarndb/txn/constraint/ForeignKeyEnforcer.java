@@ -116,15 +116,20 @@ public final class ForeignKeyEnforcer {
 
     /** Reports that a row leaves a partition. It counts as updated for the foreign keys to a common ancestor. */
     public void beforeMove(TableDef table, byte[] key, byte[] oldRow, TableDef into, byte[] newRow) {
-        List<ForeignKeyReference> kept = statement.catalog().referencesToRowsOf(into);
         for (ForeignKeyReference reference : statement.catalog().referencesToRowsOf(table)) {
-            if (reference.key().referencedTableId() != table.id() && !kept.contains(reference)) {
+            if (reference.key().referencedTableId() != table.id() && !references(reference, into)) {
                 throw new TarnException(
                         ErrorCode.FEATURE_NOT_SUPPORTED,
                         "cannot move tuple across partitions when a non-root ancestor of the source partition is directly referenced in a foreign key");
             }
         }
         trackKeyRemoval(table, key, oldRow, into, newRow);
+    }
+
+    /** Returns whether a key references a partition's rows. Compares IDs, because definitions change during a wait. */
+    private boolean references(ForeignKeyReference reference, TableDef partition) {
+        return statement.catalog().withAncestors(partition).stream()
+                .anyMatch(table -> table.id() == reference.key().referencedTableId());
     }
 
     /** Returns the keys of a row of a table as a row of the referenced table, which may be one of its ancestors. */
@@ -225,12 +230,7 @@ public final class ForeignKeyEnforcer {
             }
             ForeignKeyMapping mapping = mapping(reference);
             byte[] oldRow = asReferenced(mapping, table, removed);
-            byte[] newRow = added == null
-                            || (into != table
-                                    && !statement
-                                            .catalog()
-                                            .referencesToRowsOf(into)
-                                            .contains(reference))
+            byte[] newRow = added == null || (into != table && !references(reference, into))
                     ? null
                     : asReferenced(mapping, into, added);
             byte[] key = mapping.keyOf(oldRow);
