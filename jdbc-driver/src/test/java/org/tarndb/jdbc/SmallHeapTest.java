@@ -28,6 +28,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.storage.testkit.ChildJvm;
 import org.tarndb.storage.testkit.ExternalPrograms;
 import org.tarndb.storage.testkit.Sweep;
@@ -119,6 +121,63 @@ class SmallHeapTest {
                 run(connection, "UPDATE t SET v = v WHERE id = 1");
                 run(connection, "DELETE FROM t WHERE id <= 2000");
                 run(connection, insert);
+            }
+            System.out.println("done");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(classes = {CrashAfterIndexBuilds.class, CrashDuringBackfill.class})
+    @Tag("slow")
+    void recoveryFitsIntoSameHeap(Class<?> crash, @TempDir Path directory) throws Exception {
+        runChild(crash, "-XX:+ExitOnOutOfMemoryError", directory);
+        runChild(Reopen.class, "-XX:+ExitOnOutOfMemoryError", directory);
+    }
+
+    private static Connection withMemoryTable(String url, int thousands) throws SQLException {
+        Connection connection = DriverManager.getConnection(url);
+        run(connection, "CREATE TABLE m (id serial PRIMARY KEY, v text) WITH (engine = 'memory')");
+        for (int i = 0; i < thousands; i++) {
+            run(connection, "INSERT INTO m (v) SELECT rpad(i::text, 640) FROM generate_series(1, 1000) i");
+        }
+        return connection;
+    }
+
+    private static void crash() {
+        System.out.println("done");
+        Runtime.getRuntime().halt(0);
+    }
+
+    /** A program whose memory table makes it dump its new indexes without a checkpoint. */
+    static final class CrashAfterIndexBuilds {
+        public static void main(String[] args) throws Exception {
+            Connection connection = withMemoryTable(args[0], 20);
+            run(connection, "CREATE TABLE t AS SELECT repeat(md5(i::text), 4) v FROM generate_series(1, 3000) i");
+            run(connection, "CHECKPOINT");
+            for (int i = 0; i < 130; i++) {
+                run(connection, "CREATE INDEX ON t ((v || " + i + "))");
+            }
+            crash();
+        }
+    }
+
+    /** A program whose checkpoint contains a shadow table, which shares most of its rows with a memory table. */
+    static final class CrashDuringBackfill {
+        public static void main(String[] args) throws Exception {
+            Connection migration = withMemoryTable(args[0], 44);
+            run(migration, "SET online_ddl = prefer");
+            migration.setAutoCommit(false);
+            run(migration, "ALTER TABLE m ADD c int; UPDATE m SET c = 1 WHERE id % 12 = 0");
+            column(migration, "SELECT count(c) FROM m");
+            run(DriverManager.getConnection(args[0]), "CHECKPOINT");
+            crash();
+        }
+    }
+
+    static final class Reopen {
+        public static void main(String[] args) throws Exception {
+            try (Connection connection = DriverManager.getConnection(args[0])) {
+                assertEquals(List.of(true), column(connection, "SELECT count(*) = max(id) FROM m"));
             }
             System.out.println("done");
         }

@@ -39,7 +39,7 @@ public record StorageUsage(
         for (NamedStore named : active) {
             if (stores.engineOf(named.table()) == TableEngine.MEMORY) {
                 memoryTableBytes += named.store().heapBytes();
-                dumpDue |= named.store().hasRuns();
+                dumpDue |= named.store().hasRuns() && !named.isShadow();
                 continue;
             }
             memtableBytes += named.store().heapBytes();

@@ -158,11 +158,14 @@ public final class StoreMaintenance implements AutoCloseable {
         return checkpoints == null ? Optional.empty() : checkpoints.latest();
     }
 
-    /** Returns the version in a checkpoint. Reads the runs of memory tables, but not those of LSM tables. */
+    /**
+     * Returns the version in a checkpoint, and reads the runs of its memory tables. A shadow table stays in its runs
+     * until it is adopted, because it would no longer share its heap with the table that it was derived from.
+     */
     public DatabaseVersion load(Checkpoint checkpoint) {
         measureCheckpoint();
         DatabaseVersion version = NamedStore.replaceAll(checkpoint.version(), named -> {
-            if (isLsm(named)) {
+            if (isLsm(named) || named.isShadow()) {
                 return StoreTransitions.fork(named.store());
             }
             SortedStore loaded = named.store().detach();
@@ -225,7 +228,7 @@ public final class StoreMaintenance implements AutoCloseable {
         advanceOpenVersions();
         dumpFrozen(confirmed, pacer);
         confirmed.stream()
-                .filter(named -> named.store().hasRuns() && !isLsm(named))
+                .filter(named -> named.store().hasRuns() && !isLsm(named) && !named.isShadow())
                 .forEach(named -> {
                     stores.directory().markReferenced(named.store().runs());
                     StoreTransitions.load(named.store());

@@ -19,13 +19,15 @@ import org.tarndb.storage.store.SortedStore;
  * @param index the index, or null for the table's rows and large values
  * @param isWrittenKeys whether the store holds {@link IndexVersion#writtenKeys} instead of the index's entries
  * @param columnId the column whose {@link LargeValues} the store holds, or null
+ * @param isShadow whether the table is a shadow table
  */
 public record NamedStore(
         TableDef table,
         @Nullable IndexEntries index,
         SortedStore store,
         boolean isWrittenKeys,
-        @Nullable Integer columnId) {
+        @Nullable Integer columnId,
+        boolean isShadow) {
     /** The identity of a store in all versions. */
     public record Id(
             long objectId, boolean isWrittenKeys, @Nullable Integer columnId) {}
@@ -60,16 +62,17 @@ public record NamedStore(
         TableVersion data = Objects.requireNonNull(version.table(table.id()));
         List<NamedStore> stores = data.stores;
         if (stores == null || stores.get(0).table != table) {
+            boolean isShadow = version.catalog().object(table.id()) == null;
             stores = new ArrayList<>();
-            stores.add(new NamedStore(table, null, data.rows(), false, null));
+            stores.add(new NamedStore(table, null, data.rows(), false, null, isShadow));
             for (int columnId : data.largeValues().columnIds()) {
-                stores.add(new NamedStore(table, null, data.largeValues().store(columnId), false, columnId));
+                stores.add(new NamedStore(table, null, data.largeValues().store(columnId), false, columnId, isShadow));
             }
             for (IndexEntries index : table.entries()) {
                 IndexVersion contents = indexOf(data, index);
-                stores.add(new NamedStore(table, index, contents.entries(), false, null));
+                stores.add(new NamedStore(table, index, contents.entries(), false, null, isShadow));
                 if (contents.writtenKeys() != SortedStore.empty()) {
-                    stores.add(new NamedStore(table, index, contents.writtenKeys(), true, null));
+                    stores.add(new NamedStore(table, index, contents.writtenKeys(), true, null, isShadow));
                 }
             }
             stores = List.copyOf(stores);

@@ -20,9 +20,12 @@ import org.tarndb.storage.lsm.StoreManager;
 import org.tarndb.storage.lsm.WriteThrottle;
 import org.tarndb.storage.sort.SortFiles;
 import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.storage.version.TableVersion;
+import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.commit.CommitRecord;
 import org.tarndb.txn.commit.ConfirmedState;
 import org.tarndb.txn.commit.LogPosition;
+import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.index.SortSpace;
 import org.tarndb.txn.memory.MemoryAccount;
 import org.tarndb.txn.status.TransactionOutcomes;
@@ -119,11 +122,15 @@ public final class Recovery {
         return version;
     }
 
-    /** Applies the next record. */
-    public void apply(long csn, JournalRecord record) {
+    /** Applies the next record and returns its changes. */
+    public Changes apply(long csn, JournalRecord record) {
         Replay.Commit commit = replay.apply(version, csn, record);
         unmeasuredBytes += Math.max(record.sizeBytes(), commit.rows().appliedBytes(version, commit.version()));
         version = commit.version();
+        for (CatalogChange change : commit.changes().catalogChanges()) { // Any of them may have built an index.
+            TableVersion table = version.table(change.tableId());
+            unmeasuredBytes += table == null ? 0 : table.rows().size() * Changes.INDEX_ENTRY_BYTES;
+        }
         if (commit.id() != null) {
             properties.outcomes().markCommitted(commit.id());
         }
@@ -132,6 +139,7 @@ public final class Recovery {
             unmeasuredBytes = 0;
             limitMemtables();
         }
+        return commit.changes();
     }
 
     /** Returns the checkpoint properties of a database that belongs to no cluster. */

@@ -27,8 +27,12 @@ public final class Replay {
             ErrorCode.COLLATION_VERSION_MISMATCH,
             ErrorCode.OUT_OF_MEMORY);
 
-    /** The version that a record produced, its transaction, if any, and the rows that it wrote. */
-    public record Commit(DatabaseVersion version, @Nullable TransactionId id, WriteSet rows) {}
+    /** The version that a record produced, its transaction, if any, and its changes. */
+    public record Commit(DatabaseVersion version, @Nullable TransactionId id, Changes changes) {
+        public WriteSet rows() {
+            return changes.writeSet();
+        }
+    }
 
     private final SortSpace sorts;
     private final boolean follower;
@@ -54,9 +58,7 @@ public final class Replay {
                     ? ChangeApplier.replay(version, commit.changes(), sorts)
                     : recover(version, commit.changes());
             return new Commit(
-                    changed.withCommit(csn, CommitRecord.commitMicros(record)),
-                    commit.id(),
-                    commit.changes().writeSet());
+                    changed.withCommit(csn, CommitRecord.commitMicros(record)), commit.id(), commit.changes());
         } catch (TarnException | IllegalArgumentException e) {
             if (e instanceof TarnException error && error.code().sqlState().startsWith("22")) {
                 throw expressionError(csn, error);
