@@ -88,6 +88,33 @@ class TimeTravelTest {
     }
 
     @Test
+    void showsCurrentEnumLabels() throws SQLException {
+        run(connection, "CREATE TYPE e AS ENUM ('a'); CREATE TABLE u AS SELECT 'a'::e");
+        String old = "u AS OF CSN " + csn();
+        run(connection, "ALTER TYPE e RENAME VALUE 'a' TO 'z'; ALTER TYPE e ADD VALUE 'b'");
+        run(connection, "INSERT INTO u VALUES ('b')");
+        assertEquals(List.of("z", "z", "b"), column(connection, "SELECT e FROM " + old + " UNION ALL SELECT e FROM u"));
+    }
+
+    @Test
+    void routineArgumentsChooseTheVersion() throws SQLException {
+        long before = csn();
+        run(connection, "DELETE FROM t WHERE id = 2");
+        for (String body : List.of(
+                "LANGUAGE sql AS 'SELECT count(*) FROM t AS OF CSN c'",
+                "BEGIN ATOMIC SELECT count(*) FROM t AS OF CSN $1; END",
+                "LANGUAGE plpgsql AS 'BEGIN RETURN (SELECT count(*) FROM t AS OF CSN c); END'",
+                "LANGUAGE plpgsql AS $$ BEGIN EXECUTE 'SELECT count(*) FROM t AS OF CSN $1' INTO c USING c;"
+                        + " RETURN c; END $$")) {
+            run(connection, "CREATE OR REPLACE FUNCTION f(c bigint) RETURNS bigint " + body);
+            assertEquals(
+                    List.of(2L, 1L, 2L),
+                    column(connection, "SELECT f(" + before + " + i % 2) FROM generate_series(0, 2) i"),
+                    body);
+        }
+    }
+
+    @Test
     void viewFollowsRenamesAndCanBeRestored() throws SQLException {
         run(connection, "CREATE TABLE u (spare int, a int, b int)");
         run(connection, "INSERT INTO u VALUES (1, 2, 3)");

@@ -215,8 +215,13 @@ public final class ParameterTypes {
 
     /** Returns a reference to a parameter, whose type is UNKNOWN until it is inferred. */
     ParameterRef use(int index) {
-        uses.add(index);
+        recordUse(index);
         return infer(index, SqlType.UNKNOWN);
+    }
+
+    /** Records a reference to a parameter, or to a routine's variable that is passed as one. */
+    public void recordUse(int index) {
+        uses.add(index);
     }
 
     /** Gives a parameter a type unless it has one. The type has no modifiers, so that no value is truncated. */
@@ -246,7 +251,7 @@ public final class ParameterTypes {
                 ErrorCode.INDETERMINATE_DATATYPE, "could not determine data type of parameter $" + (index + 1));
     }
 
-    /** Returns the index of each parameter marker that has been bound, in binding order. */
+    /** Returns the index of each parameter or variable that has been bound, in binding order. */
     public List<Integer> uses() {
         return List.copyOf(uses);
     }

@@ -120,6 +120,7 @@ record VariableBinder(Variables variables, BindContext context) {
         if (index == null) {
             return null;
         }
+        context.parameters().recordUse(index);
         // The versions of a user-defined type are equal, so the plan cache may have kept an old one.
         ColumnDef declared =
                 variables.declarations().get(index).refresh(context.names().catalog());

@@ -227,13 +227,11 @@ record FromAnalyzer(Environment environment, Environment lateral, Environment ou
         return withLocks(item, query, inner);
     }
 
-    /** Returns the catalog of an earlier version with the enum labels added since, so that its rows can meet new ones. */
+    /** Returns the catalog of an earlier version with the current enum labels, so that its rows can meet new ones. */
     private Catalog catalogOf(AsOfVersion version) {
         Catalog catalog = version.view().catalog();
         for (TypeDef type : environment.context().names().catalog().objects(TypeDef.class)) {
-            if (catalog.object(type.id()) instanceof TypeDef old
-                    && !old.equals(type)
-                    && type.definition().includes(old.definition())) {
+            if (catalog.object(type.id()) instanceof TypeDef old && !old.equals(type)) {
                 catalog = catalog.withObject(type.withName(old.name()));
             }
         }
