@@ -37,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.cli.support.Commands;
+import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.testkit.ChildJvm;
 import org.tarndb.storage.testkit.TypeSamples;
 
@@ -302,6 +303,76 @@ class DumpAndBackupTest {
     }
 
     @Test
+    void salvageReportsMissingDatabase() throws IOException {
+        Files.move(directory.resolve("a" + createDatabase("shop")), directory.resolve("elsewhere"));
+        assertTrue(output(1, "salvage", path("a"), path("b")).contains("LOST     database \"shop\""));
+    }
+
+    /** Lists the files of an open database, except the temporary ones, which a background thread may rename. */
+    private static List<Path> durableFiles(Path path) throws IOException {
+        List<Path> files = new ArrayList<>();
+        for (Path entry : FileSystem.local().list(path)) {
+            if (Files.isDirectory(entry)) {
+                files.addAll(durableFiles(entry));
+            } else if (!entry.toString().endsWith(".tmp")) {
+                files.add(entry);
+            }
+        }
+        return files;
+    }
+
+    /** Damages the newest run of a checkpoint, replays later statements from the journal, and returns the report. */
+    private String salvageAfter(String checkpointed, String journaled) throws IOException, SQLException {
+        try (Connection connection = DriverManager.getConnection("jdbc:tarn:" + path("a"));
+                Statement statement = connection.createStatement()) {
+            // The last commit waits for the journal's new segment.
+            for (String sql : (checkpointed + "; CHECKPOINT; CREATE TABLE later ()").split(";", -1)) {
+                statement.execute(sql);
+            }
+            // The links share the journal, but not the checkpoints that are written later.
+            for (Path file : durableFiles(directory.resolve("a"))) {
+                Path link =
+                        directory.resolve("b").resolve(directory.resolve("a").relativize(file));
+                Files.createDirectories(link.getParent());
+                Files.createLink(link, file);
+            }
+            statement.execute(journaled);
+        }
+        Path run = contentsOf("b").keySet().stream()
+                .filter(file -> file.toString().endsWith(".run"))
+                .max(Path::compareTo)
+                .orElseThrow();
+        byte[] bytes = Files.readAllBytes(run);
+        bytes[bytes.length / 3] ^= 1;
+        Files.write(run, bytes);
+        return output(1, "salvage", path("b"), path("c"));
+    }
+
+    @Test
+    void salvageSuspectsWholeTableWhoseKeysHaveChanged() throws IOException, SQLException {
+        String report = salvageAfter(
+                "CREATE TABLE t (id int PRIMARY KEY, v text);"
+                        + "INSERT INTO t SELECT g, md5(g::text) FROM generate_series(1, 20000) g",
+                "ALTER TABLE t ALTER id TYPE int USING id + 1000000 ONLINE");
+        assertTrue(report.contains("SUSPECT  all rows of table \"t\""), report);
+    }
+
+    @Test
+    void salvageRemovesViolatedKeyFromAllPartitions() throws IOException, SQLException {
+        String report = salvageAfter("""
+                CREATE TABLE t (k int, id int, n int, v text, PRIMARY KEY (k, id)) PARTITION BY LIST (k);
+                CREATE TABLE t1 PARTITION OF t FOR VALUES IN (1);
+                CREATE TABLE t2 PARTITION OF t FOR VALUES IN (2);
+                INSERT INTO t SELECT 1, g, g, md5(g::text) FROM generate_series(1, 60000) g;
+                CHECKPOINT;
+                UPDATE t SET n = n + 1, v = md5(v) WHERE id > 50000
+                """, "ALTER TABLE t ADD CONSTRAINT u UNIQUE (k, n)");
+        assertTrue(report.contains("LOST     index \"u\""), report);
+        assertEquals("conname\n", csv("SELECT conname FROM pg_constraint WHERE contype = 'u'", path("c")));
+        csv("DELETE FROM t WHERE id > 50000; ALTER TABLE t ADD CONSTRAINT u UNIQUE (k, n)", path("c"));
+    }
+
+    @Test
     void salvageContinuesAfterDamagedDatabase() throws IOException, SQLException {
         csv("CREATE TABLE t AS SELECT 7 AS n", path("a"));
         String lost = createDatabase("lost");
@@ -416,6 +487,38 @@ class DumpAndBackupTest {
                 csv(dump(new StringWriter(), path("a")) + """
                         INSERT INTO t (o, n) VALUES (1, ''), (-1, repeat('a', 70)) ON CONFLICT DO NOTHING
                         RETURNING o, length(n) n, at AT TIME ZONE 'UTC' AS at, since = (SELECT since FROM t) same""", path("b")));
+    }
+
+    @Test
+    void dumpKeepsIndexesThatSomePartitionsLack() {
+        String query = ";SELECT indexrelid::regclass::text AS name, indisvalid, relispartition"
+                + " FROM pg_index JOIN pg_class c ON c.oid = indexrelid WHERE relnamespace = 2200 ORDER BY 1";
+        String expected = "name,indisvalid,relispartition\ni,f,f\ni1,t,t\nu,f,f\n";
+        assertEquals(expected, csv("""
+                CREATE TABLE p (k int) PARTITION BY LIST (k);
+                CREATE TABLE p1 PARTITION OF p FOR VALUES IN (1);
+                CREATE TABLE p2 PARTITION OF p DEFAULT;
+                INSERT INTO p VALUES (2), (2);
+                ALTER TABLE ONLY p ADD CONSTRAINT u UNIQUE (k);
+                CREATE UNIQUE INDEX i ON ONLY p (k);
+                CREATE UNIQUE INDEX i1 ON p1 (k);
+                ALTER INDEX i ATTACH PARTITION i1""" + query, path("a")));
+        assertEquals(expected, csv(dump(new StringWriter(), path("a")) + query, path("b")));
+    }
+
+    @Test
+    void dumpLoadsWithSearchPathOfDatabase() {
+        csv("""
+                CREATE SCHEMA app;
+                DROP SCHEMA public;
+                ALTER DATABASE tarn SET search_path = app;
+                SET search_path = app;
+                CREATE FUNCTION one() RETURNS int LANGUAGE sql IMMUTABLE AS 'SELECT 1';
+                CREATE FUNCTION next(n int) RETURNS int LANGUAGE plpgsql IMMUTABLE AS 'BEGIN RETURN n + one(); END';
+                CREATE TABLE t (n int, m int GENERATED ALWAYS AS (next(n)) STORED);
+                INSERT INTO t VALUES (1)""", path("a"));
+        csv(dump(new StringWriter(), path("a")), path("b"));
+        assertEquals("m,gone\n2,t\n", csv("SELECT m, to_regnamespace('public') IS NULL AS gone FROM t", path("b")));
     }
 
     @Test

@@ -208,7 +208,9 @@ class EncryptionTest {
         try (Connection open = connect("db", KEY)) {
             assertOpens("db", CHANGE);
             assertRejected("28000", "wrong", () -> connect("db", KEY));
-            run(open, "CHECK BACKUPS FROM '@backups'");
+            assertTrue(Sql.column(open, "CHECK BACKUPS FROM '" + temporary.resolve("backups") + "'")
+                    .toString()
+                    .contains("key change"));
         }
         assertRejected("28000", "wrong", () -> connect("db", KEY));
         assertOpens("db", CHANGE);
@@ -285,6 +287,15 @@ class EncryptionTest {
     }
 
     @Test
+    void keyAfterWrongSeparatorIsRejected() {
+        for (String prefix : List.of(";schema=public&", ";sync=off,")) {
+            assertRejected("08001", "missing", () -> connect("db", prefix + KEY.substring(1)));
+        }
+        assertRejected("08001", "missing", () -> connect("db," + KEY.substring(1), ""));
+        assertEquals(List.of(), FileSystem.local().list(temporary));
+    }
+
+    @Test
     void keyThatIsNotStringIsRejected() {
         Properties properties = new Properties();
         properties.put("encryption_key", "a1a1a1".toCharArray());
@@ -305,7 +316,7 @@ class EncryptionTest {
 
     @Test
     @Tag("slow")
-    void checkReportsBackupWithoutKeyFile() throws SQLException, IOException {
+    void checkReportsMissingOrForeignKeyFile() throws SQLException, IOException {
         try (Connection connection = connect("db", KEY)) {
             run(connection, "BACKUP TO '@backups'");
             String check = "CHECK BACKUPS FROM '" + temporary.resolve("backups") + "'";
@@ -314,6 +325,12 @@ class EncryptionTest {
             assertTrue(Sql.column(connection, check).toString().contains("tarn.key"));
             run(connection, "BACKUP TO '@backups'");
             assertEquals(List.of("OK", "OK"), Sql.column(connection, check));
+
+            run("other", KEY, "BACKUP TO '@foreign'");
+            Files.write(
+                    temporary.resolve("backups/encryption/tarn.key"),
+                    Files.readAllBytes(temporary.resolve("foreign/encryption/tarn.key")));
+            assertTrue(Sql.column(connection, check).toString().contains("another database"));
         }
     }
 

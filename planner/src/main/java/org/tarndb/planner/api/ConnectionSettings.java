@@ -46,16 +46,25 @@ public final class ConnectionSettings {
         if (parts[0].contains("?")) {
             throw invalidUrl("URL must not contain a query string");
         }
+        requireSeparateKey(parts[0]);
         ConnectionSettings settings = of(parts[0]);
         for (int i = 1; i < parts.length; i++) {
             String[] pair = parts[i].split("=", 2);
             if (pair.length == 2) {
+                requireSeparateKey(pair[1]);
                 settings = settings.with(pair[0].strip(), pair[1].strip());
             } else if (!parts[i].isBlank()) {
                 throw invalidUrl("missing \"=\" in property " + i + " of the URL");
             }
         }
         return settings;
+    }
+
+    /** Rejects a key after the wrong separator, which would be ignored and then quoted as part of a path or value. */
+    private static void requireSeparateKey(String value) {
+        if (value.toLowerCase(Locale.ROOT).contains("encryption_key=")) {
+            throw invalidUrl("missing \";\" before the encryption key in the URL");
+        }
     }
 
     /** Returns the error for a malformed URL. */

@@ -372,6 +372,11 @@ public final class TableDef implements SchemaObject {
         return jobs;
     }
 
+    /** Returns whether the table has a job that continues after a restart. */
+    public boolean hasResumableJob() {
+        return statementJob() != null || !jobs.stream().allMatch(JobDef::isProvisional);
+    }
+
     public @Nullable JobDef job(long jobId) {
         return jobs.stream().filter(job -> job.id() == jobId).findFirst().orElse(null);
     }

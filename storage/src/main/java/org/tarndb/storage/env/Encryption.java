@@ -89,15 +89,19 @@ public final class Encryption {
      */
     public static Encryption unwrap(
             byte[] wrapped, @Nullable EncryptionKey key, String subject, Entropy entropy, Consumer<byte[]> store) {
-        byte[] parameters = Arrays.copyOf(wrapped, PARAMETER_BYTES);
         for (int i = 0; key != null && i < key.secrets.size(); i++) {
-            byte[] dataKeys = wrapper(key.secrets.get(i), parameters, entropy)
-                    .open(parameters, wrapped, PARAMETER_BYTES, wrapped.length - PARAMETER_BYTES);
+            byte[] dataKeys = unwrap(wrapped, key.secrets.get(i), entropy);
             if (dataKeys != null) {
                 return new Encryption(entropy, store, dataKeys, key, key.secrets.get(i), wrapped);
             }
         }
         throw invalidKey(subject, key);
+    }
+
+    private static byte @Nullable [] unwrap(byte[] wrapped, String secret, Entropy entropy) {
+        byte[] parameters = Arrays.copyOf(wrapped, PARAMETER_BYTES);
+        return wrapper(secret, parameters, entropy)
+                .open(parameters, wrapped, PARAMETER_BYTES, wrapped.length - PARAMETER_BYTES);
     }
 
     private static byte[] wrap(byte[] dataKeys, String secret, Entropy entropy) {
@@ -129,6 +133,19 @@ public final class Encryption {
     /** Returns the data keys in the form that may be stored. The array is replaced when they change. */
     public synchronized byte[] wrappedKeys() {
         return wrapped;
+    }
+
+    /** Returns whether a result of {@link #wrappedKeys} yields the key that seals when opened with this secret. */
+    public boolean isStoredIn(byte[] other) {
+        String own;
+        synchronized (this) {
+            if (Arrays.equals(other, wrapped)) {
+                return true;
+            }
+            own = secret;
+        }
+        byte[] keys = unwrap(other, own, entropy);
+        return keys != null && Arrays.equals(Arrays.copyOf(keys, KEY_BYTES), exportKey());
     }
 
     /** Returns the user's secrets. */

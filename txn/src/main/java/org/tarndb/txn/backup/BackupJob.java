@@ -254,8 +254,10 @@ final class BackupJob implements AutoCloseable {
                                 table.id(), job.withOptions(JobSettings.pause(job.options())))
                         .applyTo(catalog);
             }
-            warnings.accept(
-                    "the unfinished job on " + table.describe() + " is paused; resume or cancel it with ALTER JOB");
+            if (table.hasResumableJob()) {
+                warnings.accept(
+                        "the unfinished job on " + table.describe() + " is paused; resume or cancel it with ALTER JOB");
+            }
         }
         return version.withCatalog(catalog);
     }
@@ -357,8 +359,10 @@ final class BackupJob implements AutoCloseable {
         totalBytes.addAndGet(repository.archiveBytesAfter(backups.get(0).point()));
         List<CheckResult> results = new ArrayList<>();
         Set<String> intactRuns = new HashSet<>();
+        String keys = statusOf(repository::checkKeys); // The owner does not need the key file, but a restore does.
         for (BackupInfo backup : backups) {
-            String status = statusOf(() -> checkBackup(repository.read(backup), intactRuns));
+            String content = statusOf(() -> checkBackup(repository.read(backup), intactRuns));
+            String status = content.equals(CheckResult.OK) ? keys : content;
             results.add(new CheckResult(
                     status, "backup " + backup.id(), 0, backup.point().toString()));
         }
@@ -376,9 +380,6 @@ final class BackupJob implements AutoCloseable {
     }
 
     private void checkBackup(BackupRepository.Descriptor backup, Set<String> intactRuns) {
-        if (repository.isEncrypted()) {
-            repository.readKeys(); // The owner does not need the key file, but a restore elsewhere does.
-        }
         RunDirectory scratch = scratchStores(temporary).directory();
         for (Run run : Checkpoint.read(backup.manifest(), scratch).runs()) {
             String name = backup.runNames().get(run.number());

@@ -116,8 +116,17 @@ final class BackupRepository implements AutoCloseable {
         }
     }
 
+    /** Throws FILE_CORRUPTED unless another database with the current key could read the repository. */
+    void checkKeys() {
+        Encryption used = encryption;
+        if (used != null && !used.isStoredIn(readKeys())) {
+            throw FileErrors.corrupted("file \"" + KEY_FILE + "\" is from before a key change, or from another"
+                    + " database; the next backup replaces it");
+        }
+    }
+
     /** Returns the wrapped keys of an encrypted repository. Throws FILE_CORRUPTED. */
-    byte[] readKeys() {
+    private byte[] readKeys() {
         return KeyFile.decode(Path.of(KEY_FILE), readAll(KEY_FILE));
     }
 

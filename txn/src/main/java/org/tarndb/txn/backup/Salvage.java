@@ -12,9 +12,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
+import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.check.CheckResult;
@@ -138,6 +141,8 @@ public final class Salvage {
             } else if (!complete) {
                 losses.add("commits after " + CommitPoint.of(version) + ", if any: the journal is damaged");
             }
+            DatabaseFiles.missingDatabases(files, source.directory(), version.catalog())
+                    .forEach((name, path) -> losses.add("database \"" + name + "\": \"" + path + "\" is missing"));
             SortSpace space = new SortSpace(sorts, new MemoryAccount(Long.MAX_VALUE), stores);
             version.catalog().tablesWithJobs().forEach(this::removeJobs);
             version.catalog().storedTables().forEach(table -> matchLargeValues(table, space));
@@ -200,15 +205,29 @@ public final class Salvage {
                 + table.describeKey(Objects.requireNonNull(keys.to()));
     }
 
-    private static boolean replay(Recovery recovery, long csn, JournalRecord record) {
+    private boolean replay(Recovery recovery, long csn, JournalRecord record) {
         try {
-            recovery.apply(csn, record);
+            for (CatalogChange change : recovery.apply(csn, record).catalogChanges()) {
+                if (change instanceof CatalogChange.AdoptRows adopt) {
+                    widenRanges(recovery.version(), adopt.tableId(), adopt.shadowId());
+                } else if (change instanceof CatalogChange.AlterTable alter && alter.isRewrite()) {
+                    widenRanges(recovery.version(), alter.tableId(), alter.tableId());
+                }
+            }
             return true;
         } catch (TarnException e) {
             if (e.code() != ErrorCode.FILE_CORRUPTED) {
                 throw e;
             }
             return false;
+        }
+    }
+
+    /** Reports a whole table if its new rows come from damaged ones, because their keys may have changed. */
+    private void widenRanges(DatabaseVersion replayed, long tableId, long sourceId) {
+        TableDef table = replayed.catalog().table(tableId);
+        if (table != null && ranges.removeIf(range -> range.tableId() == tableId || range.tableId() == sourceId)) {
+            ranges.add(new LostRange(tableId, KeyRange.all(), "all rows of table \"" + table.name() + "\""));
         }
     }
 
@@ -259,7 +278,7 @@ public final class Salvage {
                             SortSpace.defaultBytes(),
                             () -> {});
                     if (index.unique() && IndexLoader.findDuplicate(codec, entries, () -> {}) != null) {
-                        removeIndex(table, index, "it has duplicate keys");
+                        removeIndex(index, "it has duplicate keys");
                         continue;
                     }
                     space.stores().space(codec).spill(entries, () -> {});
@@ -270,35 +289,42 @@ public final class Salvage {
                     if (!e.code().sqlState().startsWith("22")) {
                         throw e;
                     }
-                    removeIndex(table, index, e.primaryMessage());
+                    removeIndex(index, e.primaryMessage());
                 }
             }
         }
     }
 
     private void removeJobs(TableDef table) {
-        losses.add("the unfinished online change of " + table.describe());
+        if (table.hasResumableJob()) {
+            losses.add("the unfinished online change of " + table.describe());
+        }
         table.jobs().forEach(job -> drop(new CatalogChange.DropJob(table.id(), job.id())));
         if (table.statementJob() != null) {
             drop(new CatalogChange.SetStatementJob(table.id(), null));
         }
     }
 
-    private void removeIndex(TableDef table, IndexDef index, String reason) {
-        losses.add("index \"" + index.name() + "\" of table \"" + table.name() + "\": " + reason);
-        for (TableDef child : version.catalog().tables()) {
-            child.foreignKeys().stream()
-                    .filter(key -> key.referencedIndexId() == index.id() || key.supportingIndexId() == index.id())
-                    .forEach(key -> removeForeignKey(child, key, "its index was removed"));
-        }
-        if (current(table).index(index.id()) != null) {
-            drop(new CatalogChange.DropIndex(index));
+    /** Removes an index from the whole partition tree, in which it could no longer be enforced or searched. */
+    private void removeIndex(IndexDef failed, String reason) {
+        for (ObjectAddress copy : copiesOf(ObjectAddress.index(failed))) {
+            TableDef table = version.catalog().requireTable(copy.id());
+            IndexDef index = Objects.requireNonNull(table.index(copy.part()));
+            losses.add("index \"" + index.name() + "\" of table \"" + table.name() + "\": " + reason);
+            for (TableDef child : version.catalog().tables()) {
+                child.foreignKeys().stream()
+                        .filter(key -> key.referencedIndexId() == index.id() || key.supportingIndexId() == index.id())
+                        .forEach(key -> removeForeignKey(child, key, "its index was removed"));
+            }
+            if (current(table).index(index.id()) != null) {
+                drop(new CatalogChange.DropIndex(index));
+            }
         }
     }
 
     private void checkForeignKeys(TableDef table) {
         for (ForeignKeyDef key : table.foreignKeys()) {
-            if (key.isActive() && !ranges.isEmpty()) {
+            if (key.isActive() && !ranges.isEmpty() && current(table).foreignKey(key.id()) != null) {
                 CheckResult result = TableCheck.checkForeignKey(version, table, key);
                 if (!result.isOk()) {
                     removeForeignKey(table, key, result.status());
@@ -307,16 +333,31 @@ public final class Salvage {
         }
     }
 
-    private void removeForeignKey(TableDef table, ForeignKeyDef key, String reason) {
-        losses.add("foreign key \"" + key.name() + "\" of table \"" + table.name() + "\": " + reason);
-        drop(new CatalogChange.DropForeignKey(table.id(), key.id()));
-        TableDef changed = current(table);
-        IndexDef supporting = changed.index(key.supportingIndexId());
-        if (supporting != null
-                && supporting.isOwnedByForeignKey()
-                && changed.foreignKeys().stream().noneMatch(other -> other.supportingIndexId() == supporting.id())) {
-            drop(new CatalogChange.DropIndex(supporting));
+    private void removeForeignKey(TableDef owner, ForeignKeyDef failed, String reason) {
+        for (ObjectAddress copy : copiesOf(ObjectAddress.of(ObjectKind.CONSTRAINT, owner.id(), failed.id()))) {
+            TableDef table = version.catalog().requireTable(copy.id());
+            ForeignKeyDef key = Objects.requireNonNull(table.foreignKey(copy.part()));
+            losses.add("foreign key \"" + key.name() + "\" of table \"" + table.name() + "\": " + reason);
+            drop(new CatalogChange.DropForeignKey(table.id(), key.id()));
+            TableDef changed = current(table);
+            IndexDef supporting = changed.index(key.supportingIndexId());
+            if (supporting != null
+                    && supporting.isOwnedByForeignKey()
+                    && changed.foreignKeys().stream()
+                            .noneMatch(other -> other.supportingIndexId() == supporting.id())) {
+                drop(new CatalogChange.DropIndex(supporting));
+            }
         }
+    }
+
+    /** Returns all copies of an index or a foreign key in its partition tree, or none if it has been removed. */
+    private List<ObjectAddress> copiesOf(ObjectAddress part) {
+        Catalog catalog = version.catalog();
+        if (catalog.requireTable(part.id()).addressOfPart(part.part()) == null) {
+            return List.of();
+        }
+        ObjectAddress parent = catalog.inheritedFrom(part);
+        return parent == null ? catalog.withCopies(part) : copiesOf(parent);
     }
 
     private TableDef current(TableDef table) {

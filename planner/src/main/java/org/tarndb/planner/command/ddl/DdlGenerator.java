@@ -199,8 +199,10 @@ public final class DdlGenerator {
     String createIndex(TableDef table, IndexDef index) {
         IndexShape shape = index.shape();
         String build = index.isActive() ? "" : " ONLINE NOWAIT" + options(" WITH ", index.options());
+        String target = (catalog.isOnAllPartitions(table, index.id()) ? "" : "ONLY ") + name(table);
+        String add = "ALTER TABLE " + target + " ADD " + constraint(index.name());
         if (shape.isExclusion()) {
-            return addConstraint(table, index.name())
+            return add
                     + PgRelation.exclusion(
                             table,
                             shape,
@@ -211,14 +213,14 @@ public final class DdlGenerator {
                     + build;
         }
         if (index.isUniqueConstraint()) {
-            return addConstraint(table, index.name())
+            return add
                     + (shape.primary() ? "PRIMARY KEY" : "UNIQUE")
                     + (shape.nullsDistinct() ? " " : " NULLS NOT DISTINCT ")
                     + indexColumns(table, shape)
                     + index.deferral().sql()
                     + build;
         }
-        return "CREATE " + (index.unique() ? "UNIQUE " : "") + "INDEX " + quote(index.name()) + " ON " + name(table)
+        return "CREATE " + (index.unique() ? "UNIQUE " : "") + "INDEX " + quote(index.name()) + " ON " + target
                 + " "
                 + (shape.parameters().isEmpty() || index.isActive()
                         ? shape(table, shape) + build

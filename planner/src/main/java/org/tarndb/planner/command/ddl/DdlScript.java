@@ -11,12 +11,14 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.Identifiers;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.DatabaseProperty;
@@ -165,21 +167,25 @@ public final class DdlScript {
                 script.statements.add("CREATE SCHEMA " + quote(schema));
             }
         }
+        if (!catalog.hasSchema(Catalog.DEFAULT_SCHEMA)) {
+            script.statements.add("DROP SCHEMA IF EXISTS " + Catalog.DEFAULT_SCHEMA);
+        }
         // Checks and materialized views can depend on these defaults.
         Map<String, String> defaults = new TreeMap<>(catalog.access().database().settings());
         defaults.keySet().removeIf(name -> !name.matches("(?i)timezone|datestyle"));
         defaults.forEach((name, value) -> script.statements.add("SET " + name + " = " + quoteLiteral(value)));
-        // Stored SQL does not qualify the operators of extensions.
+        // Quoted bodies rely on the database's path, and stored SQL does not qualify the operators of extensions.
+        String setting = catalog.access().database().settings().getOrDefault("search_path", Catalog.DEFAULT_SCHEMA);
         List<String> path = Stream.concat(
-                        Stream.of(Catalog.DEFAULT_SCHEMA),
+                        Objects.requireNonNullElse(Identifiers.split(setting, ','), List.<String>of()).stream(),
                         catalog.extensions().stream()
                                 .map(extension -> extension.name().schema())
                                 .sorted())
                 .distinct()
-                .filter(schema -> !Catalog.isSystemSchema(schema))
+                .filter(schema -> catalog.hasSchema(schema) && !Catalog.isSystemSchema(schema))
                 .map(schema -> quote(schema))
                 .toList();
-        if (!catalog.extensions().isEmpty()) {
+        if (!path.isEmpty() && !path.equals(List.of(Catalog.DEFAULT_SCHEMA))) {
             script.statements.add("SET search_path = " + String.join(", ", path));
         }
         script.addContent(Section.values());

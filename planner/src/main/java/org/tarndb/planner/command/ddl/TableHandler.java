@@ -103,7 +103,7 @@ final class TableHandler extends ObjectHandler<TableDef> {
         }
         for (IndexDef index : table.indexes()) {
             if (!index.isReplacement() && !index.isOwnedByForeignKey() && !beforeKey.contains(index)) {
-                script.addKey(ObjectAddress.index(index), index.isActive(), script.ddl.createIndex(table, index));
+                dumpIndex(table, index, script);
                 for (int i = 0; i < index.columns().size(); i++) {
                     ColumnTunings.actions(
                                     Integer.toString(i + 1),
@@ -118,6 +118,19 @@ final class TableHandler extends ObjectHandler<TableDef> {
                     ObjectAddress.of(ObjectKind.CONSTRAINT, table.id(), key.id()),
                     key.isActive(),
                     script.ddl.addForeignKey(table, key));
+        }
+    }
+
+    /** Adds an index. One that some partitions lack follows their attachment, which would complete it. */
+    private static void dumpIndex(TableDef table, IndexDef index, DdlScript script) {
+        boolean isComplete = script.catalog.isOnAllPartitions(table, index.id());
+        script.addKey(ObjectAddress.index(index), index.isActive() && isComplete, script.ddl.createIndex(table, index));
+        for (TableDef partition : isComplete ? List.<TableDef>of() : script.catalog.partitionsOf(table)) {
+            IndexDef copy = partition.index(partition.inheritedPart(index.id()));
+            if (copy != null) {
+                script.addAlteration("ALTER INDEX " + DdlGenerator.sibling(table, index.name()) + " ATTACH PARTITION "
+                        + DdlGenerator.sibling(partition, copy.name()));
+            }
         }
     }
 }
