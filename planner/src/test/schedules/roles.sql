@@ -37,3 +37,19 @@ b: CREATE MATERIALIZED VIEW open.n AS TABLE closed.t
 b: CREATE MATERIALIZED VIEW open.n AS TABLE closed.t WITH NO DATA
 --> b: error 42501
 a: DROP SCHEMA open, closed CASCADE; DROP ROLE refresher
+
+-- A function cannot drop the table that is being indexed with it, which would leave the function without an owner.
+a: CREATE ROLE indexer; CREATE SCHEMA own AUTHORIZATION indexer
+b: SET SESSION AUTHORIZATION indexer; CREATE TABLE own.t AS SELECT generate_series(1, 2) AS a
+--> b: 2
+b: CREATE FUNCTION own.act() RETURNS int LANGUAGE sql AS 'DROP TABLE IF EXISTS own.t;SELECT 1'
+b: CREATE FUNCTION own.f(a int) RETURNS int IMMUTABLE LANGUAGE plpgsql AS 'BEGIN RETURN a + own.act();END'
+b: CREATE INDEX ON own.t (own.f(a))
+--> b: error 55006
+b: ALTER TABLE own.t ADD EXCLUDE (own.f(a) WITH =)
+--> b: error 55006
+b: ALTER TABLE own.t ADD CHECK (own.f(a) > 0)
+--> b: error 55006
+b: ALTER TABLE own.t ALTER a TYPE bigint USING own.f(a)
+--> b: error 55006
+b: RESET SESSION AUTHORIZATION; DROP SCHEMA own CASCADE; DROP ROLE indexer

@@ -41,3 +41,17 @@ c: TABLE w
 --> c: error 40001
 b: ROLLBACK
 c: ROLLBACK
+
+-- A view never reads with the privileges of an administrator because it has been dropped or has a newer owner.
+a: CREATE ROLE u; GRANT CREATE ON SCHEMA public TO u
+b: SET SESSION AUTHORIZATION u; CREATE VIEW v AS SELECT rolname FROM pg_authid
+b: BEGIN; DECLARE c CURSOR FOR TABLE v; DROP VIEW v; FETCH ALL c
+--> b: error 40001
+b: ROLLBACK
+a: CREATE TABLE t AS SELECT 'secret' AS s; ALTER TABLE t ENABLE ROW LEVEL SECURITY; GRANT SELECT ON t TO u
+b: CREATE OR REPLACE VIEW w AS TABLE t; GRANT SELECT ON w TO public
+b: BEGIN ISOLATION LEVEL REPEATABLE READ; TABLE w
+--> b: []
+a: CREATE OR REPLACE VIEW w AS SELECT s FROM t WHERE false; ALTER VIEW w OWNER TO tarn
+b: TABLE w
+--> b: error 40001

@@ -326,7 +326,9 @@ public final class RowWriter {
 
     /** Returns whether the statement writes to a table, or has foreign key work pending for it. */
     boolean uses(long tableId) {
-        return statement.writesTo(tableId) || (foreignKeys != null && foreignKeys.involves(tableId));
+        return statement.writesTo(tableId)
+                || statement.excludesWritersOf(tableId)
+                || (foreignKeys != null && foreignKeys.involves(tableId));
     }
 
     /** Locks a primary key for an insert, and checks that it is unused. */

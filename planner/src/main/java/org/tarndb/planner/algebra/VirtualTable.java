@@ -10,6 +10,8 @@ import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 
 /**
@@ -79,6 +81,10 @@ public final class VirtualTable implements ScanRel.Source {
         }
         VirtualScan.Source checked = (context, fields, keyField, keyValue) -> {
             Authorizer user = context.session().services().authorizer();
+            if (outer != null && !outer.equals(user.catalog().object(outer.id()))) {
+                // A later owner is responsible only for the later query.
+                throw new TarnException(ErrorCode.SCHEMA_CHANGED, outer.describe() + " was altered concurrently");
+            }
             (outer == null ? user : user.asOwnerOf(outer)).requireAdministrator("read view " + name);
             return source.rows(context, fields, keyField, keyValue);
         };

@@ -72,10 +72,7 @@ public final class CommandPlanner {
                     if (check.validated() && !check.notNull()) {
                         // The owner's functions must not run with the privileges of an administrator.
                         session.runAs(
-                                version.catalog()
-                                        .access()
-                                        .acl(ObjectAddress.of(table))
-                                        .owner(),
+                                version.catalog().ownerOf(table),
                                 Map.of(),
                                 session.cancellation(),
                                 context -> rows.add(verifyCheckConstraint(version, table, check, context)));

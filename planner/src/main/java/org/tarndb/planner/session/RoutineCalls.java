@@ -27,7 +27,6 @@ import org.tarndb.planner.function.RoutineLanguage.Invocation;
 import org.tarndb.planner.function.RoutineLanguage.PendingRows;
 import org.tarndb.planner.function.RoutineLanguage.TriggerData;
 import org.tarndb.planner.function.builtin.OidCasts;
-import org.tarndb.storage.catalog.AccessControl;
 import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
@@ -271,9 +270,8 @@ final class RoutineCalls {
     }
 
     private UserDef ownerOf(RoutineDef routine, StatementContext caller) {
-        AccessControl access = catalogOf(routine, caller).access();
-        return Objects.requireNonNull(
-                access.user(access.acl(ObjectAddress.of(routine)).owner()));
+        Catalog catalog = catalogOf(routine, caller);
+        return Objects.requireNonNull(catalog.access().user(catalog.ownerOf(routine)));
     }
 
     /** Returns a catalog with this version of a routine, so that an old body never runs as a newer owner. */

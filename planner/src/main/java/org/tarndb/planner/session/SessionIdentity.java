@@ -279,9 +279,10 @@ final class SessionIdentity {
                             && user.catalog().object(old.id()) instanceof ViewDef view
                             && !current().isBuiltIn()
                             && (view.isSecurityInvoker() != old.isSecurityInvoker()
-                                    || view.isSecurityBarrier() != old.isSecurityBarrier())) {
+                                    || view.isSecurityBarrier() != old.isSecurityBarrier()
+                                    || (!view.equals(old) && user.catalog().ownerOf(view) != bound.ownerOf(old)))) {
                         throw NewestDefinitions.conflict(
-                                "The security options of " + view.describe() + " have changed.");
+                                "The owner or the security options of " + view.describe() + " have changed.");
                     }
                 }
                 // A later grant or owner is meant for the new query, and the earlier one may show more.

@@ -17,7 +17,6 @@ import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.IndexEvaluator;
 import org.tarndb.storage.catalog.IndexFill;
-import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.TableDef;
@@ -73,7 +72,7 @@ final class SessionIndexes {
                 && !session.transaction().usesSnapshot()) {
             context.setView(session.transaction().view()); // The statement may have replaced one of the functions.
         }
-        long owner = catalog.access().acl(ObjectAddress.of(table)).owner();
+        long owner = catalog.ownerOf(table);
         List<@Nullable Object @Nullable []> result = new ArrayList<>(1);
         Runnable call = () -> session.triggers()
                 .runAsOwner(

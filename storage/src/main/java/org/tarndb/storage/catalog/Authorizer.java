@@ -131,10 +131,9 @@ public record Authorizer(Catalog catalog, long userId) {
         return Privilege.ON_COLUMNS.stream().anyMatch(privilege -> has(column, privilege));
     }
 
-    /** Returns the privileges of an object's owner. */
+    /** Returns the privileges of an object's owner. Throws SCHEMA_CHANGED if the object has been dropped. */
     public Authorizer asOwnerOf(SchemaObject object) {
-        return new Authorizer(
-                catalog, catalog.access().acl(ObjectAddress.of(object)).owner());
+        return new Authorizer(catalog, catalog.ownerOf(object));
     }
 
     /** Requires an administrator. {@code action} completes the message "permission denied to ...". */

@@ -737,6 +737,21 @@ public final class Catalog implements NameSource {
         return result;
     }
 
+    /**
+     * Returns the ID of the user whose privileges apply to the queries and expressions of an object.
+     *
+     * @throws TarnException SCHEMA_CHANGED if this catalog lacks the object, whose access control list would name the
+     *     built-in administrator
+     */
+    public long ownerOf(SchemaObject object) {
+        if (object(object.id()) == null) {
+            throw new TarnException(
+                            ErrorCode.SCHEMA_CHANGED, "could not serialize access due to a concurrent schema change")
+                    .withDetail("The statement uses the dropped " + object.describe() + ".");
+        }
+        return access.acl(ObjectAddress.of(object)).owner();
+    }
+
     private Catalog withOwner(ObjectAddress address, long owner) {
         return withAccess(access.withAcl(address, access.acl(address).withOwner(owner)));
     }

@@ -6,7 +6,6 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.CheckDef;
-import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.RowConversion;
 import org.tarndb.storage.catalog.RowConversion.Step;
@@ -228,9 +227,7 @@ final class SchemaStage extends Stage {
                 after.checkKeyLengths(row);
             }
             if (check != RowCheck.NONE) {
-                evaluator.runAsOwner(
-                        altered.catalog().access().acl(ObjectAddress.of(after)).owner(),
-                        () -> check.checkStored(after, key, row));
+                evaluator.runAsOwner(altered.catalog().ownerOf(after), () -> check.checkStored(after, key, row));
             }
             for (RowCheck condition : conditions) {
                 condition.check(key, row);

@@ -137,8 +137,7 @@ final class ReferentialActions {
             run(mapping, removal); // No expression is evaluated.
         } else {
             // The owner's functions must not get the privileges of the user who changes the referenced table.
-            long owner =
-                    statement.catalog().access().acl(ObjectAddress.of(table)).owner();
+            long owner = statement.catalog().ownerOf(table);
             statement.transaction().evaluator().runAs(owner, () -> run(mapping, removal));
         }
     }

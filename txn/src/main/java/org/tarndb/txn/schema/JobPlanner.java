@@ -192,8 +192,7 @@ final class JobPlanner {
                         : (object instanceof ExtensionDef || object.kind() == ObjectKind.TYPE)
                                 && shared.object(object.id()) == null)
                 .toList();
-        Catalog seen = shared.withJobObjects(
-                carried, own.access().acl(ObjectAddress.of(target)).owner());
+        Catalog seen = shared.withJobObjects(carried, own.ownerOf(target));
         List<ObjectAddress> uses = Stream.concat(
                         routines.stream().flatMap(routine -> routine.uses().stream()),
                         fills.stream()

@@ -547,7 +547,7 @@ public final class SchemaEditor {
 
     /** Evaluates expressions that an object's owner has written, without giving them the current user's privileges. */
     public void runAsOwner(SchemaObject object, Runnable action) {
-        long owner = statement.catalog().access().acl(ObjectAddress.of(object)).owner();
+        long owner = statement.catalog().ownerOf(object);
         transaction.evaluator().runAsOwner(owner, action);
     }
 

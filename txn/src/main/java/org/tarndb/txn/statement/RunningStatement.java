@@ -2,9 +2,11 @@ package org.tarndb.txn.statement;
 
 import java.lang.ref.SoftReference;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiPredicate;
@@ -68,6 +70,7 @@ public final class RunningStatement {
     private final StatementValues values = new StatementValues(this);
     private KeyMoves.@Nullable Reader keyMoves;
     private LongPredicate tablesInUse = id -> false;
+    private @Nullable Set<Long> excludedTables;
     private @Nullable DdlRecorder recorder;
     private long batchBytes;
 
@@ -572,6 +575,8 @@ public final class RunningStatement {
         if (mode == LockMode.ACCESS_EXCLUSIVE) {
             requireNotWrittenByOuter(key.objectId());
         }
+        excludedTables = excludedTables == null ? new HashSet<>() : excludedTables;
+        excludedTables.add(key.objectId());
         if (transaction.context().locks.holds(transaction.owner(), key, mode)) {
             return true;
         }
@@ -675,6 +680,11 @@ public final class RunningStatement {
         if (isInUse(tableId)) {
             throw tableInUse();
         }
+    }
+
+    /** Returns whether the statement has locked a table against writers, as it does to alter, index or check it. */
+    public boolean excludesWritersOf(long tableId) {
+        return excludedTables != null && excludedTables.contains(tableId);
     }
 
     public void setTablesInUse(LongPredicate tables) {

@@ -16,7 +16,6 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
-import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
@@ -190,13 +189,7 @@ public final class StatementTriggers {
             this.relation = relation;
             this.event = event;
             this.assigned = assigned;
-            this.userId = isAction
-                    ? statement
-                            .catalog()
-                            .access()
-                            .acl(ObjectAddress.of(relation))
-                            .owner()
-                    : null;
+            this.userId = isAction ? statement.catalog().ownerOf(relation) : null;
             boolean replica = statement.transaction().evaluator().isReplica();
             for (TriggerDef trigger : relation.triggers()) {
                 if ((root == null || trigger.forEachRow())

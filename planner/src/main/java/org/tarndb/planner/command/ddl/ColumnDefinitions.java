@@ -196,7 +196,7 @@ final class ColumnDefinitions {
         sequences.forEach((column, sequence) -> ddl.schema()
                 .replaceObject(sequence.withOwner(ObjectAddress.column(ddl.current(owner), column))
                         .withUnlogged(ownPersistence.contains(column) ? sequence.unlogged() : owner.isUnlogged())));
-        long user = ddl.catalog().access().acl(ObjectAddress.of(owner)).owner();
+        long user = ddl.catalog().ownerOf(owner);
         sequences
                 .values()
                 .forEach(sequence -> ddl.schema()

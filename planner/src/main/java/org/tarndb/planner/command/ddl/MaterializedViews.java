@@ -27,7 +27,6 @@ import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.exec.statement.StatementPlan;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.IndexDef;
-import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.SchemaObject;
@@ -117,7 +116,7 @@ public final class MaterializedViews {
     static long runRestricted(SessionControl session, TableDef view, LongSupplier action) {
         long[] result = {0};
         session.runAs(
-                ownerOf(view, session.view().catalog()),
+                session.view().catalog().ownerOf(view),
                 SETTINGS,
                 session.cancellation(),
                 context -> result[0] = action.getAsLong());
@@ -166,7 +165,7 @@ public final class MaterializedViews {
             NameResolver names = new NameResolver(current.catalog(), session.searchPath());
             if (names.find(node.name()) instanceof TableDef view && view.query() != null) {
                 StoredSql sql = requireNonNull(view.query());
-                session.runAs(ownerOf(view, current.catalog()), SETTINGS, session.cancellation(), context -> {
+                session.runAs(current.catalog().ownerOf(view), SETTINGS, session.cancellation(), context -> {
                     QueryPlanner planner = queries.apply(current, context);
                     planner.context().inStoredSql(sql, () -> planner.plan(parse(view, names.catalog())));
                     stateful.set(planner.context().isStateful()
@@ -179,10 +178,6 @@ public final class MaterializedViews {
 
     private static Query parse(TableDef view, Catalog catalog) {
         return SyntaxCache.query(catalog.queryOf(view));
-    }
-
-    private static long ownerOf(TableDef view, Catalog catalog) {
-        return catalog.access().acl(ObjectAddress.of(view)).owner();
     }
 
     private static TableDef resolve(NameResolver names, Refresh node) {
@@ -234,7 +229,7 @@ public final class MaterializedViews {
     private long fill(DdlContext ddl, TableDef view) {
         StoredSql sql = requireNonNull(view.query());
         Query query = parse(view, ddl.names().catalog());
-        long owner = ownerOf(view, ddl.catalog());
+        long owner = ddl.catalog().ownerOf(view);
         RowAssembler assembler = new RowAssembler(view, List.of());
         RowWriter writer = ddl.scope().rows();
         RefreshJob running = job;
