@@ -1,6 +1,7 @@
 package org.tarndb.server;
 
 import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
 import org.tarndb.planner.api.NamedStatement;
 import org.tarndb.planner.api.RemoteSession;
 
@@ -21,14 +22,24 @@ final class ParseQueue {
         if (sql.length() <= SHORT_CHARS) {
             return remote.parse(name, sql, parameterOids);
         }
-        int chars = Math.min(CAPACITY_CHARS, sql.length());
-        return remote.parse(name, sql, parameterOids, preparation -> {
-            AVAILABLE.acquireUninterruptibly(chars);
-            try {
-                return preparation.get();
-            } finally {
-                AVAILABLE.release(chars);
-            }
+        return remote.parse(name, sql, parameterOids, preparation -> admit(sql, preparation));
+    }
+
+    /** Calls {@link RemoteSession#checkSyntax} when there is room. */
+    static void checkSyntax(RemoteSession remote, String sql) {
+        admit(sql, () -> {
+            remote.checkSyntax(sql);
+            return true;
         });
+    }
+
+    private static <T> T admit(String sql, Supplier<T> work) {
+        int chars = Math.min(CAPACITY_CHARS, sql.length());
+        AVAILABLE.acquireUninterruptibly(chars);
+        try {
+            return work.get();
+        } finally {
+            AVAILABLE.release(chars);
+        }
     }
 }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.CopyFormat;
 import org.tarndb.planner.api.NamedStatement;
@@ -33,10 +34,10 @@ import org.tarndb.storage.type.TypeOids;
 
 /** The message loop of an authenticated connection, with the simple and the extended query protocol. */
 final class QueryProcessor {
-    /** The type {@code oid}, which Tarn treats as bigint although it has four bytes. */
     private static final String MESSAGE_TYPES = "BESDPQCHXFdcf";
 
     private static final int UNKNOWN_OID = TypeOids.of(SqlType.UNKNOWN);
+    private static final Pattern COMMIT = Pattern.compile("(?i)COMMIT|END");
     private static final IntPredicate ALL_TEXT = column -> false;
 
     private final RemoteSession remote;
@@ -46,6 +47,9 @@ final class QueryProcessor {
     private final Notices notices;
     private final NotificationSender notifications;
     private boolean skipUntilSync;
+
+    /** The name of the portal whose Describe message is answered during the next Execute, or null. */
+    private @Nullable String undescribed;
 
     /** The text that error positions refer to, and the start of the current statement in it. */
     private String query = "";
@@ -202,7 +206,17 @@ final class QueryProcessor {
         query = in.string();
         in.requireEnd();
         String tag = "";
-        for (Iterator<StatementText> statements = remote.split(query).iterator(); statements.hasNext(); ) {
+        List<StatementText> texts = remote.split(query);
+        // A late syntax error rolls back the earlier statements, unless they have been committed.
+        if (texts.size() > 1
+                && texts.subList(0, texts.size() - 1).stream()
+                        .anyMatch(text -> COMMIT.matcher(text.sql()).lookingAt())) {
+            for (StatementText text : texts) {
+                statementOffset = text.offset();
+                ParseQueue.checkSyntax(remote, text.sql());
+            }
+        }
+        for (Iterator<StatementText> statements = texts.iterator(); statements.hasNext(); ) {
             StatementText text = statements.next();
             statementOffset = text.offset();
             if (statements.hasNext()) {
@@ -262,6 +276,9 @@ final class QueryProcessor {
             ValueReader.readArgument(in, types.get(i), binary.test(i), session.zone(), session.style(), values, i);
         }
         IntPredicate binaryColumns = readFormats(statement.columns().size());
+        if (!binaryColumns.equals(ALL_TEXT)) {
+            statement.fixResultType();
+        }
         in.requireEnd();
         remote.bind(portalName, statement, values, binaryColumns);
         out.begin('2').end();
@@ -284,7 +301,7 @@ final class QueryProcessor {
             }
             binary[i] = code == 1;
         }
-        return index -> binary[count == 1 ? 0 : index];
+        return count == 1 && !binary[0] ? ALL_TEXT : index -> binary[count == 1 ? 0 : index];
     }
 
     /** Reads the subtype of Describe or Close, and returns whether it denotes a portal rather than a statement. */
@@ -302,7 +319,11 @@ final class QueryProcessor {
         in.requireEnd();
         if (isPortal) {
             Portal portal = remote.portal(name);
-            describeRows(portal.statement(), portal::isBinary);
+            if (in.isExecuteNext() && portal.statement().returnsRows()) {
+                undescribed = name; // DDL can change the columns until the execution has locked its tables.
+            } else {
+                describeRows(portal);
+            }
             return;
         }
         NamedStatement statement = remote.statement(name);
@@ -314,7 +335,12 @@ final class QueryProcessor {
         describeRows(statement, ALL_TEXT);
     }
 
+    private void describeRows(Portal portal) throws IOException {
+        describeRows(portal.statement(), portal::isBinary);
+    }
+
     private void describeRows(NamedStatement statement, IntPredicate binary) throws IOException {
+        statement.fixResultType();
         List<ResultColumn> columns = statement.columns();
         if (!statement.returnsRows()) {
             out.begin('n').end();
@@ -334,12 +360,20 @@ final class QueryProcessor {
     }
 
     private void execute() throws IOException {
+        String described = undescribed;
+        undescribed = null;
         String name = in.string();
         int maxRows = in.int32();
         in.requireEnd();
+        if (described != null && !described.equals(name)) {
+            describeRows(remote.portal(described));
+        }
         Portal portal = remote.portal(name);
         query = portal.statement().sql();
         start(portal, in.isSyncNext(), maxRows > 0);
+        if (name.equals(described)) {
+            describeRows(portal);
+        }
         long limit = maxRows > 0 ? maxRows : Long.MAX_VALUE;
         long count = sendRows(portal, limit);
         if (count == limit) {

@@ -523,6 +523,43 @@ class ProtocolTest {
         assertEquals("RevalidateCachedQuery", client.error.get('R'));
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void statementThatIsSentOnceReturnsColumnsAddedWhileItWaits(boolean simple) throws IOException {
+        String insert = "INSERT INTO t VALUES (1) RETURNING *";
+        other.query("BEGIN; ALTER TABLE t ADD w int");
+        (simple
+                        ? client.send('Q', insert)
+                        : client.parse("", insert)
+                                .bind("", "")
+                                .send('D', 'P', "")
+                                .execute("", 0)
+                                .send('S'))
+                .flush();
+        String waiting = "SELECT EXISTS (SELECT FROM pg_locks WHERE NOT granted)";
+        while (!other.query(waiting).contains("D(t)")) {
+            Thread.onSpinWait();
+        }
+        other.query("COMMIT");
+        assertEquals((simple ? "" : "1 2 ") + "T(23,25,23) D(1,NULL,NULL) C(INSERT 0 1) Z(I)", client.until('Z'));
+    }
+
+    @Test
+    void errorInResultUndoesWritesOfFunction() throws IOException {
+        client.query("CREATE OR REPLACE FUNCTION add_row() RETURNS int LANGUAGE sql"
+                + " AS 'INSERT INTO t VALUES (1) RETURNING id'");
+        client.parse("", "SELECT add_row(), acldefault('r', 10)").send('B', "", "", NONE, NONE, ONE, ONE);
+        assertEquals("1 2 E(42883) Z(I)", client.execute("", 0).sync());
+        assertCommittedRows(0);
+    }
+
+    @Test
+    void syntaxErrorPreventsEarlierCommit() throws IOException {
+        assertEquals("E(42601) Z(I)", client.query("BEGIN; INSERT INTO t VALUES (1); /* done */ commit; SELEC"));
+        assertEquals("53", client.error.get('P'));
+        assertCommittedRows(0);
+    }
+
     @Test
     void keepsParameterValuesPerPortal() throws IOException {
         client.parse("s", "SELECT n FROM generate_series(1, 9) n WHERE n > $1 LIMIT $2")

@@ -4,12 +4,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.type.SqlType;
 
-/** A statement that a session keeps under a name. Its parameter and result types never change. */
+/**
+ * A statement that a session keeps under a name. Its parameter and result types never change, except that the result of
+ * the unnamed statement follows DDL until {@link #fixResultType} is called.
+ */
 public interface NamedStatement {
     String sql();
 
     /** Returns the result columns, which are empty if the statement returns no rows. */
     List<ResultColumn> columns();
+
+    /** Records that the client relies on the result columns, so that DDL that changes them causes an error. */
+    void fixResultType();
 
     /** Returns whether the statement returns rows. Those of {@code SELECT FROM t} have no columns. */
     boolean returnsRows();

@@ -85,6 +85,9 @@ public interface RemoteSession extends AutoCloseable {
     /** Announces a query message with several statements. Until {@link #sync}, no procedure can end the transaction. */
     void beginStatementList();
 
+    /** Throws SYNTAX_ERROR if a statement cannot be parsed. Looks up no names. */
+    void checkSyntax(String sql);
+
     /**
      * Starts or resumes a portal, after which the caller reads its rows. Outside a transaction block, the statement
      * joins the implicit transaction that {@link #sync} commits.

@@ -71,15 +71,18 @@ final class DefaultNamedStatement implements NamedStatement {
         return prepared == null ? null : prepared.parsed().statement();
     }
 
-    /** Returns whether the statement is a query that uses a sequence or changes the session. */
-    boolean hasSideEffects() {
-        return prepared != null && prepared.planned().plan() instanceof EagerQueryPlan;
-    }
-
     boolean mayWriteAndReturnRows() {
         return prepared != null
-                && !(prepared.planned().plan() instanceof QueryPlan)
-                && !columns().isEmpty();
+                && (prepared.planned().plan() instanceof EagerQueryPlan
+                        || (!(prepared.planned().plan() instanceof QueryPlan)
+                                && !columns().isEmpty()));
+    }
+
+    @Override
+    public void fixResultType() {
+        if (prepared != null) {
+            prepared.resultTypeMayChange = false;
+        }
     }
 
     /** Returns the estimated size. Sessions share the syntax tree and plan of a cached statement. */

@@ -70,6 +70,9 @@ final class DefaultPreparedSql implements PreparedSql {
     private DefaultPreparedSql origin = this;
     /** The parameters if a client relies on the parameter and result types of the first plan, and otherwise null. */
     private @Nullable FixedParameters fixed;
+
+    /** Whether the result columns may change although the parameter types are fixed. */
+    boolean resultTypeMayChange;
     /** Whether the next execution must start from the SQL text, as after DISCARD PLANS. */
     private boolean needsReparse;
     /** The arguments of a generic plan, or null if the plan was created for this statement's own text. */
@@ -451,7 +454,7 @@ final class DefaultPreparedSql implements PreparedSql {
     }
 
     void setPlanned(ParsedStatement source, PlannedStatement newer) {
-        if (fixed != null && !resultType(newer).equals(resultType(planned))) {
+        if (fixed != null && !resultTypeMayChange && !resultType(newer).equals(resultType(planned))) {
             throw new TarnException(ErrorCode.RESULT_TYPE_CHANGED, "cached plan must not change result type");
         }
         parsed = source;

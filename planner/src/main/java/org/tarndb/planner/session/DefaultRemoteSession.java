@@ -193,6 +193,8 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
         // The unnamed statement normally runs at once, so it keeps the shared plan.
         if (prepared != null && !name.isEmpty()) {
             prepared.fixLiterals(Objects.requireNonNull(running));
+        } else if (prepared != null) {
+            prepared.resultTypeMayChange = statement.copyFormat() == null;
         }
         objects.add(name, statement, sql, false);
         return statement;
@@ -291,15 +293,18 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
     }
 
     @Override
+    public void checkSyntax(String sql) {
+        session.engine().parse(sql, session.searchPath(), start(sql, session.newCancellation()));
+    }
+
+    @Override
     public void execute(Portal target, boolean last, boolean partial) {
         DefaultPortal portal = (DefaultPortal) target;
         Statement statement = portal.statement().syntax();
         requireRunnable(statement);
         start(portal.statement().sql(), portal.cancellation());
-        // An error while the rows of RETURNING are sent must still be able to undo the changes.
-        if (!last
-                || portal.statement().mayWriteAndReturnRows()
-                || (partial && portal.statement().hasSideEffects())) {
+        // An error while the rows are sent must still be able to undo the changes.
+        if (!last || portal.statement().mayWriteAndReturnRows()) {
             transaction.beginUnit(CommitUnit.SCRIPT);
         }
         boolean endsBlock =

@@ -188,6 +188,11 @@ public final class MessageReader {
         return limit - end >= HEADER_BYTES && buffer.get(end) == 'S' && buffer.getInt(end + 1) == Integer.BYTES;
     }
 
+    /** Returns whether the start of an Execute message has been received after the current message. */
+    public boolean isExecuteNext() {
+        return limit > end && buffer.get(end) == 'E';
+    }
+
     /** Returns the number of unread bytes in the current message. */
     public int remaining() {
         return end - position;

@@ -191,7 +191,8 @@ final class CopyOptions {
 
     private static Charset encoding(String name) {
         try {
-            Charset charset = Charset.forName(name.replaceFirst("(?i)^WIN(?=\\d)", "cp"));
+            Charset charset = Charset.forName(
+                    name.replaceFirst("(?i)^WIN(?=\\d)", "cp").replaceFirst("(?i)^(SJIS|Shift_?JIS)$", "windows-31j"));
             require(charset.canEncode(), "encoding \"" + name + "\" not recognized");
             return charset;
         } catch (IllegalArgumentException e) {
