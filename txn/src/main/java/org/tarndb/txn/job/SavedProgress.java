@@ -14,6 +14,7 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableEngine;
 import org.tarndb.storage.catalog.TableOption;
 import org.tarndb.storage.codec.KeyCodec;
+import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.version.DatabaseVersion;
@@ -90,12 +91,16 @@ public record SavedProgress(TableDef input, TableDef result, TableDef positions)
                 .filter(shadow -> owner.equals(shadow.options().get(JOB)));
     }
 
-    /** Returns the number of rows that a job need not read again. */
+    /** Returns the number of rows that a job need not read again, or 0 if the disk fails. */
     static long rowsDone(DatabaseVersion version, long jobId) {
-        return of(version.catalog(), jobId).stream()
-                .flatMap(saved -> Stream.ofNullable(saved.positionIn(version)))
-                .mapToLong(Position::rows)
-                .sum();
+        try {
+            return of(version.catalog(), jobId).stream()
+                    .flatMap(saved -> Stream.ofNullable(saved.positionIn(version)))
+                    .mapToLong(Position::rows)
+                    .sum();
+        } catch (TarnException e) {
+            return 0; // A job reports its progress while it ends, which may be because of the same failure.
+        }
     }
 
     /** Returns the position, or null if the input is not complete yet. */
