@@ -53,3 +53,21 @@ b: ALTER TABLE own.t ADD CHECK (own.f(a) > 0)
 b: ALTER TABLE own.t ALTER a TYPE bigint USING own.f(a)
 --> b: error 55006
 b: RESET SESSION AUTHORIZATION; DROP SCHEMA own CASCADE; DROP ROLE indexer
+
+-- A function that changes the search path cannot make a foreign key refer to a table without REFERENCES.
+a: CREATE ROLE referrer; CREATE SCHEMA own AUTHORIZATION referrer; CREATE SCHEMA other; GRANT USAGE ON SCHEMA other TO referrer; CREATE TABLE other.secret (id int PRIMARY KEY)
+b: SET SESSION AUTHORIZATION referrer; CREATE TABLE own.t (id int); INSERT INTO own.t VALUES (NULL)
+--> b: 1
+b: CREATE FUNCTION own.flip() RETURNS int STABLE LANGUAGE plpgsql AS 'BEGIN RETURN length(set_config(''search_path'', ''other'', true));END'
+b: ALTER TABLE own.t ADD c int DEFAULT own.flip(), ADD FOREIGN KEY (id) REFERENCES secret
+--> b: error 42501
+b: RESET SESSION AUTHORIZATION; DROP SCHEMA own, other CASCADE; DROP ROLE referrer
+
+-- The query of a materialized view cannot create a temporary object in the refreshing session, under any name.
+a: CREATE ROLE planter; CREATE SCHEMA own AUTHORIZATION planter; CREATE TEMPORARY TABLE scratch ()
+b: SET SESSION AUTHORIZATION planter
+b: CREATE FUNCTION own.plant() RETURNS int LANGUAGE plpgsql AS 'BEGIN EXECUTE format(''CREATE VIEW %s.v AS SELECT 1'', pg_my_temp_schema()::regnamespace);RETURN 1;END'
+b: CREATE MATERIALIZED VIEW own.m AS SELECT own.plant() WITH NO DATA
+a: REFRESH MATERIALIZED VIEW own.m
+--> a: error 42501
+b: RESET SESSION AUTHORIZATION; DROP SCHEMA own CASCADE; DROP ROLE planter

@@ -247,3 +247,20 @@ b: REINDEX INDEX i ONLINE
 b: BEGIN ISOLATION LEVEL SERIALIZABLE; SELECT count(*) FROM k; DELETE FROM t WHERE v = 4; COMMIT
 a: COMMIT
 --> a: error 40001
+
+-- The code of another owner can neither replace a cursor of the session nor leave one behind.
+a: CREATE ROLE u; GRANT CREATE ON SCHEMA public TO u
+b: SET SESSION AUTHORIZATION u
+b: CREATE FUNCTION f(closes boolean, r refcursor) RETURNS int LANGUAGE plpgsql AS 'BEGIN IF closes THEN CLOSE r;END IF;OPEN r FOR SELECT 2;RETURN 1;END'
+b: CREATE MATERIALIZED VIEW replaces AS SELECT f(true, 'c') WITH NO DATA; CREATE MATERIALIZED VIEW leaves AS SELECT f(false, 'd') WITH NO DATA
+a: BEGIN; DECLARE c CURSOR FOR SELECT 1; REFRESH MATERIALIZED VIEW leaves; SELECT name FROM pg_cursors
+--> a: [[c]]
+a: REFRESH MATERIALIZED VIEW replaces
+--> a: error 42501
+
+-- An online build evaluates an index with the table's owner as the session user.
+a: CREATE ROLE u; GRANT CREATE ON SCHEMA public TO u
+b: SET SESSION AUTHORIZATION u; CREATE TABLE t AS SELECT 1 AS n
+--> b: 1
+b: CREATE FUNCTION f(n int) RETURNS int IMMUTABLE LANGUAGE plpgsql AS 'BEGIN RETURN n / (session_user = ''u'')::int;END'
+b: CREATE INDEX CONCURRENTLY ON t (f(n))

@@ -55,3 +55,11 @@ b: BEGIN ISOLATION LEVEL REPEATABLE READ; TABLE w
 a: CREATE OR REPLACE VIEW w AS SELECT s FROM t WHERE false; ALTER VIEW w OWNER TO tarn
 b: TABLE w
 --> b: error 40001
+
+-- An administrator's read snapshot keeps a view that has been created again.
+a: CREATE TABLE t AS SELECT 1 AS n; CREATE VIEW v AS TABLE t
+b: BEGIN ISOLATION LEVEL REPEATABLE READ; TABLE t
+--> b: [[1]]
+a: DROP VIEW v; CREATE VIEW v AS TABLE t
+b: TABLE v
+--> b: [[1]]

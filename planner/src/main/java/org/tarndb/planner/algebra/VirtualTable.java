@@ -81,7 +81,9 @@ public final class VirtualTable implements ScanRel.Source {
         }
         VirtualScan.Source checked = (context, fields, keyField, keyValue) -> {
             Authorizer user = context.session().services().authorizer();
-            if (outer != null && !outer.equals(user.catalog().object(outer.id()))) {
+            if (outer != null
+                    && !user.isAdministrator()
+                    && !outer.equals(user.catalog().object(outer.id()))) {
                 // A later owner is responsible only for the later query.
                 throw new TarnException(ErrorCode.SCHEMA_CHANGED, outer.describe() + " was altered concurrently");
             }

@@ -167,7 +167,7 @@ final class SessionIdentity {
         SessionSettings.Snapshot settings = session.settings().snapshot();
         restricted = true;
         try {
-            action.run();
+            session.objects().withOwnPortals(action);
         } finally {
             restricted = outer;
             session.settings().rollbackTo(settings);

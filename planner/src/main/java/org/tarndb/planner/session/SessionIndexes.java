@@ -155,6 +155,12 @@ final class SessionIndexes {
                 session.transaction().setModes(null, true); // This rejects only the writes of nested statements.
             }
             DefaultSession own = session;
+            // A policy or a function may trust session_user.
+            Catalog catalog = own.transaction().latestCatalog();
+            long owner = catalog.ownerOf(table);
+            if (own.identity().sessionUser().id() != owner) {
+                own.identity().setSessionUser(catalog.access().nameOf(owner));
+            }
             List<@Nullable Object @Nullable []> result = new ArrayList<>(1);
             session.executor().runInternal("evaluate index " + index.index().name(), cancellation, scope -> {
                 result.add(0, own.indexes().evaluateAsOwner(table, index, row));

@@ -49,6 +49,8 @@ final class SessionObjects {
     private long namedBytes;
     private long lastPortalNumber;
     private long lastGeneratedName;
+    /** The number of the newest portal that {@link #withOwnPortals} protects, or -1. */
+    private long lastProtectedNumber = -1;
 
     SessionObjects(RetainedMemory.Account retained, Clock clock) {
         this.clock = clock;
@@ -163,7 +165,31 @@ final class SessionObjects {
         if (portal == null) {
             throw new TarnException(ErrorCode.UNDEFINED_CURSOR, "cursor \"" + name + "\" does not exist");
         }
+        if (isProtected(portal)) {
+            throw new TarnException(
+                    ErrorCode.INSUFFICIENT_PRIVILEGE,
+                    "cannot use cursor \"" + name + "\" within security-restricted operation");
+        }
         return portal;
+    }
+
+    /** Runs another user's code, which can neither use the existing cursors nor leave one behind. */
+    void withOwnPortals(Runnable action) {
+        long outer = lastProtectedNumber;
+        long last = lastPortalNumber;
+        lastProtectedNumber = last;
+        try {
+            action.run();
+        } finally {
+            lastProtectedNumber = outer;
+            if (lastPortalNumber != last) {
+                closePortalsAfter(last);
+            }
+        }
+    }
+
+    private boolean isProtected(DefaultPortal portal) {
+        return lastProtectedNumber >= 0 && !isOpenedAfter(portal, lastProtectedNumber);
     }
 
     boolean isOpen(String name, DefaultPortal portal) {
@@ -224,11 +250,11 @@ final class SessionObjects {
 
     /** Closes the portals that are not computing rows. */
     void closePortals() {
-        if (unnamedPortal != null && !unnamedPortal.isActive()) {
+        if (unnamedPortal != null && !unnamedPortal.isActive() && !isProtected(unnamedPortal)) {
             closePortal("");
         }
         Map.copyOf(portals).forEach((name, portal) -> {
-            if (!portal.isActive()) {
+            if (!portal.isActive() && !isProtected(portal)) {
                 closePortal(name);
             }
         });

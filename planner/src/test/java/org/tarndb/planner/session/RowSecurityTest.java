@@ -209,15 +209,16 @@ class RowSecurityTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            SELECT 1 | GRANT SELECT ON v TO eve
-            ALTER VIEW v OWNER TO eve; REVOKE ALL ON t FROM public | ALTER VIEW v OWNER TO tarn; GRANT SELECT ON v TO eve
+            INSUFFICIENT_PRIVILEGE | SELECT 1 | GRANT SELECT ON v TO eve
+            SCHEMA_CHANGED | ALTER VIEW v OWNER TO eve; REVOKE ALL ON t FROM public \
+            | ALTER VIEW v OWNER TO tarn; GRANT SELECT ON v TO eve
             """)
-    void newPrivilegeDoesNotCoverEarlierQueryOfView(String before, String after) {
+    void newPrivilegeDoesNotCoverEarlierQueryOfView(ErrorCode error, String before, String after) {
         run(admin, "CREATE VIEW v AS SELECT secret FROM t; CREATE VIEW kept AS SELECT 1; " + before);
         run(eve, "BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT 1");
         run(admin, "CREATE OR REPLACE VIEW v AS SELECT secret FROM t WHERE id = 1; GRANT ALL ON kept TO eve; " + after);
         assertEquals(List.of("1"), run(eve, "TABLE kept"));
-        assertEquals(ErrorCode.INSUFFICIENT_PRIVILEGE, failure("TABLE v").code());
+        assertEquals(error, failure("TABLE v").code());
         run(eve, "ROLLBACK");
         assertEquals(List.of("own"), run(eve, "TABLE v"));
     }

@@ -131,8 +131,14 @@ public record Authorizer(Catalog catalog, long userId) {
         return Privilege.ON_COLUMNS.stream().anyMatch(privilege -> has(column, privilege));
     }
 
-    /** Returns the privileges of an object's owner. Throws SCHEMA_CHANGED if the object has been dropped. */
+    /**
+     * Returns the privileges of an object's owner. For a dropped object, an administrator keeps its own, and any other
+     * user gets SCHEMA_CHANGED.
+     */
     public Authorizer asOwnerOf(SchemaObject object) {
+        if (catalog.object(object.id()) == null && isAdministrator()) {
+            return this;
+        }
         return new Authorizer(catalog, catalog.ownerOf(object));
     }
 

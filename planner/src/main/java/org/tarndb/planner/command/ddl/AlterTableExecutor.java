@@ -909,12 +909,7 @@ final class AlterTableExecutor {
             } else if (constraint instanceof TableConstraint.NotNull notNull) {
                 addNotNull(ddl, current, notNull, notValid);
             } else if (constraint instanceof TableConstraint.ForeignKey key) {
-                ddl.schema()
-                        .constraints()
-                        .addForeignKey(
-                                current,
-                                specs.foreignKey(key, ddl.names()),
-                                notValid ? ForeignKeyState.NOT_VALID : ForeignKeyState.ACTIVE);
+                specs.addForeignKey(ddl, current, key, notValid ? ForeignKeyState.NOT_VALID : ForeignKeyState.ACTIVE);
             } else if (constraint instanceof TableConstraint.Unique unique) {
                 ddl.schema().constraints().addUnique(current, specs.unique(unique));
             } else if (constraint instanceof TableConstraint.Exclusion exclusion) {

@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -26,10 +27,12 @@ import org.tarndb.planner.constraint.RowExpressionBinder;
 import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Lists;
+import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.Deferral;
+import org.tarndb.storage.catalog.ForeignKeyState;
 import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexShape;
 import org.tarndb.storage.catalog.ReferentialAction;
@@ -156,6 +159,21 @@ final class ConstraintSpecs {
         }
         List<String> columns = sql.columns(table).map(ColumnDef::name).toList();
         return new CheckDef(name(node.name(), columns.size() == 1 ? columns : List.of(), "check"), sql);
+    }
+
+    /**
+     * Adds a foreign key, and requires REFERENCES on the table that it refers to. Since the statement was authorized,
+     * a function may have changed the search path.
+     */
+    void addForeignKey(DdlContext ddl, TableDef referencing, TableConstraint.ForeignKey node, ForeignKeyState state) {
+        NameResolver names = ddl.latestNames();
+        List<String> referenced = texts(node.referencedColumns());
+        ddl.session().authorizer().requireReferences(names.requireTable(node.table()), referenced);
+        ForeignKeySpec spec = foreignKey(node, names);
+        ddl.schema().constraints().addForeignKey(referencing, spec, state);
+        // The name may denote another table after a lock wait.
+        Authorizer user = ddl.latestAuthorizer();
+        user.requireReferences(Objects.requireNonNull(user.catalog().table(spec.referencedTable())), referenced);
     }
 
     ForeignKeySpec foreignKey(TableConstraint.ForeignKey node, NameResolver resolver) {

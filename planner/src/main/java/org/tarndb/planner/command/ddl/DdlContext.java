@@ -163,10 +163,11 @@ public record DdlContext(SessionControl session, StatementScope scope, boolean c
         boolean inTemporarySchema = schemas.indexOf(SearchPath.TEMPORARY_ALIAS) == 0;
         if (!temporary && !inTemporarySchema) {
             ObjectName resolved = names().nameForCreate(name);
-            session.authorizer().requireOnSchema(resolved.schema(), Privilege.CREATE);
-            return resolved;
-        }
-        if (!name.isSimple() && !inTemporarySchema) {
+            if (!resolved.isTemporary()) {
+                session.authorizer().requireOnSchema(resolved.schema(), Privilege.CREATE);
+                return resolved;
+            }
+        } else if (!name.isSimple() && !inTemporarySchema) {
             throw errorAt(
                     name,
                     ErrorCode.INVALID_TABLE_DEFINITION,

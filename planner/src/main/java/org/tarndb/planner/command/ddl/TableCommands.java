@@ -30,7 +30,6 @@ import org.tarndb.parser.ast.statement.Option;
 import org.tarndb.parser.ast.statement.TableConstraint;
 import org.tarndb.parser.ast.statement.TableElement;
 import org.tarndb.parser.ast.statement.Truncate;
-import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.SettingValues;
 import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.api.ResultColumn;
@@ -40,6 +39,7 @@ import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.DatabaseProperty;
 import org.tarndb.storage.catalog.ForeignKeyReference;
+import org.tarndb.storage.catalog.ForeignKeyState;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.SequenceDef;
@@ -162,12 +162,7 @@ public final class TableCommands {
             template.complete(table);
         }
         for (TableConstraint.ForeignKey foreignKey : ofType(TableConstraint.ForeignKey.class, constraints)) {
-            NameResolver names = ddl.latestNames();
-            List<String> referenced = ConstraintSpecs.texts(foreignKey.referencedColumns());
-            ddl.session().authorizer().requireReferences(names.requireTable(foreignKey.table()), referenced);
-            ddl.schema().constraints().addForeignKey(table, specs.foreignKey(foreignKey, names));
-            // The name may denote another table after a lock wait.
-            ddl.latestAuthorizer().requireReferences(ddl.latestNames().requireTable(foreignKey.table()), referenced);
+            specs.addForeignKey(ddl, table, foreignKey, ForeignKeyState.ACTIVE);
         }
         if (node.partitionBy() != null) {
             PartitionCommands.partitionBy(ddl, ddl.current(table), node.partitionBy());
