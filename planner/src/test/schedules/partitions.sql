@@ -134,3 +134,16 @@ a: COMMIT
 --> b: 1
 b: SELECT c.id, d.id, e.id FROM c, d, e
 --> b: [[2, 2, 2]]
+
+-- A cascade uses the columns that a table has after the wait, although an earlier action has already seen the table.
+a: CREATE TABLE org (id int PRIMARY KEY); CREATE TABLE usr (id int, org int REFERENCES org ON DELETE SET NULL, team int); CREATE TABLE dept (id int PRIMARY KEY, org int REFERENCES org ON DELETE CASCADE)
+a: CREATE TABLE team (id int PRIMARY KEY, ext int, dept int REFERENCES dept ON DELETE CASCADE) PARTITION BY RANGE (id); CREATE TABLE team1 PARTITION OF team DEFAULT; ALTER TABLE usr ADD FOREIGN KEY (team) REFERENCES team ON DELETE CASCADE
+a: INSERT INTO org VALUES (1), (2); INSERT INTO dept VALUES (1, 1), (2, 2); INSERT INTO team VALUES (10, 20, 1), (20, 30, 2); INSERT INTO usr VALUES (1, 1, 10), (2, 2, 20)
+--> a: 2
+a: BEGIN; ALTER TABLE team RENAME id TO old_id; ALTER TABLE team RENAME ext TO id
+b: DELETE FROM org WHERE id = 1
+--> b waits
+a: COMMIT
+--> b: 1
+b: TABLE usr
+--> b: [[2, 2, 20]]

@@ -810,7 +810,6 @@ public final class RowWriter {
         }
         TableDef current = statement.lockForWriting(table);
         statement.awaitUniqueIndexes(table.id());
-        transaction.beforeRowChange();
         readyTable = current;
         return current;
     }

@@ -306,9 +306,18 @@ public final class ForeignKeyEnforcer {
                 && first.onUpdate() == second.onUpdate();
     }
 
+    /** Returns the mapping for the newest definitions. Until both tables are locked, DDL can change them. */
+    @SuppressWarnings("ReferenceEquality") // A miss only repeats the work.
     private ForeignKeyMapping mapping(ForeignKeyReference reference) {
-        return mappings.computeIfAbsent(
-                reference.key().id(), id -> ForeignKeyMapping.of(statement.catalog(), reference));
+        Catalog catalog = statement.catalog();
+        ForeignKeyMapping mapping = mappings.get(reference.key().id());
+        if (mapping == null
+                || mapping.referencing() != reference.table()
+                || mapping.referenced() != catalog.table(reference.key().referencedTableId())) {
+            mapping = ForeignKeyMapping.of(catalog, reference);
+            mappings.put(reference.key().id(), mapping);
+        }
+        return mapping;
     }
 
     /** Excludes DDL on both tables, and returns the mapping for their newest definitions, or null if it was dropped. */
@@ -321,7 +330,6 @@ public final class ForeignKeyEnforcer {
                     && catalog.table(mapping.referenced().id()) == mapping.referenced()) {
                 return mapping;
             }
-            mappings.remove(id);
             return mappingIn(catalog, id, catalog.table(mapping.referenced().id()));
         });
     }

@@ -184,6 +184,7 @@ public final class RunningStatement {
         }
         transaction.checkSandbox(planned, true);
         boolean isCurrent = lockBeforeReading(planned.id(), LockMode.ROW_EXCLUSIVE);
+        transaction.beforeRowChange();
         Catalog catalog = catalog();
         TableDef current =
                 catalog.table(planned.id()) == planned ? planned : requireUnaltered(planned); // Invariant I10

@@ -778,7 +778,10 @@ public final class TransactionState extends ActiveTransaction {
         return bytes;
     }
 
-    /** Sets {@link #firstCatalog} if this is the first row change. */
+    /**
+     * Sets {@link #firstCatalog} if this is the first row change. Call this before reading the definition that the row
+     * is written for, because the commit checks only the constraints that are newer than that catalog.
+     */
     public void beforeRowChange() {
         if (firstCatalog == null) {
             firstCatalog = context.pipeline.tipFor(this).catalog();
