@@ -506,19 +506,17 @@ class DumpAndBackupTest {
         assertEquals(expected, csv(dump(new StringWriter(), path("a")) + query, path("b")));
     }
 
-    @Test
-    void dumpLoadsWithSearchPathOfDatabase() {
-        csv("""
-                CREATE SCHEMA app;
-                DROP SCHEMA public;
-                ALTER DATABASE tarn SET search_path = app;
-                SET search_path = app;
+    @ParameterizedTest
+    @ValueSource(strings = {"DROP SCHEMA public; SET search_path = app", "SET search_path = public"})
+    void dumpLoadsWithSearchPathOfDatabase(String setup) {
+        csv("CREATE SCHEMA app; ALTER DATABASE tarn SET search_path = app;" + setup + """
+                ;
                 CREATE FUNCTION one() RETURNS int LANGUAGE sql IMMUTABLE AS 'SELECT 1';
                 CREATE FUNCTION next(n int) RETURNS int LANGUAGE plpgsql IMMUTABLE AS 'BEGIN RETURN n + one(); END';
                 CREATE TABLE t (n int, m int GENERATED ALWAYS AS (next(n)) STORED);
                 INSERT INTO t VALUES (1)""", path("a"));
         csv(dump(new StringWriter(), path("a")), path("b"));
-        assertEquals("m,gone\n2,t\n", csv("SELECT m, to_regnamespace('public') IS NULL AS gone FROM t", path("b")));
+        assertEquals(dump(new StringWriter(), path("a")), dump(new StringWriter(), path("b")));
     }
 
     @Test

@@ -27,6 +27,10 @@ final class ParseQueue {
 
     /** Calls {@link RemoteSession#checkSyntax} when there is room. */
     static void checkSyntax(RemoteSession remote, String sql) {
+        if (sql.length() <= SHORT_CHARS) {
+            remote.checkSyntax(sql);
+            return;
+        }
         admit(sql, () -> {
             remote.checkSyntax(sql);
             return true;

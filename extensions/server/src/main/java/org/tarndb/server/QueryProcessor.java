@@ -207,7 +207,7 @@ final class QueryProcessor {
         in.requireEnd();
         String tag = "";
         List<StatementText> texts = remote.split(query);
-        // A late syntax error rolls back the earlier statements, unless they have been committed.
+        // Check the syntax first, because a later syntax error cannot undo a COMMIT.
         if (texts.size() > 1
                 && texts.subList(0, texts.size() - 1).stream()
                         .anyMatch(text -> COMMIT.matcher(text.sql()).lookingAt())) {
@@ -294,14 +294,16 @@ final class QueryProcessor {
             throw violation("bind message has " + count + " formats for " + valueCount + " values");
         }
         boolean[] binary = new boolean[count];
+        boolean hasBinary = false;
         for (int i = 0; i < count; i++) {
             int code = in.uint16();
             if (code > 1) {
                 throw new TarnException(ErrorCode.INVALID_PARAMETER_VALUE, "unsupported format code: " + code);
             }
             binary[i] = code == 1;
+            hasBinary |= binary[i];
         }
-        return count == 1 && !binary[0] ? ALL_TEXT : index -> binary[count == 1 ? 0 : index];
+        return hasBinary ? index -> binary[count == 1 ? 0 : index] : ALL_TEXT;
     }
 
     /** Reads the subtype of Describe or Close, and returns whether it denotes a portal rather than a statement. */

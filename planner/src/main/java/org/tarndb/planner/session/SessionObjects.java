@@ -173,7 +173,7 @@ final class SessionObjects {
         return portal;
     }
 
-    /** Runs another user's code, which can neither use the existing cursors nor leave one behind. */
+    /** Runs a security-restricted operation, which can neither use the existing cursors nor leave one open. */
     void withOwnPortals(Runnable action) {
         long outer = lastProtectedNumber;
         long last = lastPortalNumber;

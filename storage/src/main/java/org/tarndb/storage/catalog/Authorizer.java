@@ -132,8 +132,8 @@ public record Authorizer(Catalog catalog, long userId) {
     }
 
     /**
-     * Returns the privileges of an object's owner. For a dropped object, an administrator keeps its own, and any other
-     * user gets SCHEMA_CHANGED.
+     * Returns the privileges of an object's owner. If the object has been dropped, returns this authorizer for an
+     * administrator, and otherwise throws SCHEMA_CHANGED.
      */
     public Authorizer asOwnerOf(SchemaObject object) {
         if (catalog.object(object.id()) == null && isAdministrator()) {

@@ -160,7 +160,7 @@ public final class StoreMaintenance implements AutoCloseable {
 
     /**
      * Returns the version in a checkpoint, and reads the runs of its memory tables. A shadow table stays in its runs
-     * until it is adopted, because it would no longer share its heap with the table that it was derived from.
+     * until it is adopted, because loading it would duplicate the rows that it shared with its source table.
      */
     public DatabaseVersion load(Checkpoint checkpoint) {
         measureCheckpoint();

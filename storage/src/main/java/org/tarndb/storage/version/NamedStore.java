@@ -19,7 +19,7 @@ import org.tarndb.storage.store.SortedStore;
  * @param index the index, or null for the table's rows and large values
  * @param isWrittenKeys whether the store holds {@link IndexVersion#writtenKeys} instead of the index's entries
  * @param columnId the column whose {@link LargeValues} the store holds, or null
- * @param isShadow whether the table is a shadow table
+ * @param isShadow whether the table is a backfill's copy, which queries cannot see
  */
 public record NamedStore(
         TableDef table,

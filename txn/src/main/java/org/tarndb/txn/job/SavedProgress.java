@@ -91,7 +91,7 @@ public record SavedProgress(TableDef input, TableDef result, TableDef positions)
                 .filter(shadow -> owner.equals(shadow.options().get(JOB)));
     }
 
-    /** Returns the number of rows that a job need not read again, or 0 if the disk fails. */
+    /** Returns the number of rows that a job need not read again, or 0 if its progress cannot be read. */
     static long rowsDone(DatabaseVersion version, long jobId) {
         try {
             return of(version.catalog(), jobId).stream()

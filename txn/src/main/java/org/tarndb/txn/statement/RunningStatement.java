@@ -70,7 +70,7 @@ public final class RunningStatement {
     private final StatementValues values = new StatementValues(this);
     private KeyMoves.@Nullable Reader keyMoves;
     private LongPredicate tablesInUse = id -> false;
-    private @Nullable Set<Long> excludedTables;
+    private @Nullable Set<Long> tablesLockedAgainstWriters;
     private @Nullable DdlRecorder recorder;
     private long batchBytes;
 
@@ -576,8 +576,8 @@ public final class RunningStatement {
         if (mode == LockMode.ACCESS_EXCLUSIVE) {
             requireNotWrittenByOuter(key.objectId());
         }
-        excludedTables = excludedTables == null ? new HashSet<>() : excludedTables;
-        excludedTables.add(key.objectId());
+        tablesLockedAgainstWriters = tablesLockedAgainstWriters == null ? new HashSet<>() : tablesLockedAgainstWriters;
+        tablesLockedAgainstWriters.add(key.objectId());
         if (transaction.context().locks.holds(transaction.owner(), key, mode)) {
             return true;
         }
@@ -685,7 +685,7 @@ public final class RunningStatement {
 
     /** Returns whether the statement has locked a table against writers, as it does to alter, index or check it. */
     public boolean excludesWritersOf(long tableId) {
-        return excludedTables != null && excludedTables.contains(tableId);
+        return tablesLockedAgainstWriters != null && tablesLockedAgainstWriters.contains(tableId);
     }
 
     public void setTablesInUse(LongPredicate tables) {

@@ -97,7 +97,7 @@ public final class TransactionState extends ActiveTransaction {
      * is confirmed, because the write set over an older version would expose part of another transaction.
      */
     private @Nullable DatabaseVersion minimumVersion;
-    /** The tip's catalog at the first row change. Every statement has enforced the foreign keys in it. */
+    /** The tip's catalog before the first write. Every statement has enforced the foreign keys in it. */
     private @Nullable Catalog firstCatalog;
     /** The tables that this transaction has altered, and whose newest rows are missing from its read snapshot. */
     private Set<Long> staleTables = Set.of();
@@ -779,8 +779,8 @@ public final class TransactionState extends ActiveTransaction {
     }
 
     /**
-     * Sets {@link #firstCatalog} if this is the first row change. Call this before reading the definition that the row
-     * is written for, because the commit checks only the constraints that are newer than that catalog.
+     * Sets {@link #firstCatalog} unless it is set. Call this before reading the definition that a row is written
+     * for, because the commit checks only the constraints that are newer than that catalog.
      */
     public void beforeRowChange() {
         if (firstCatalog == null) {

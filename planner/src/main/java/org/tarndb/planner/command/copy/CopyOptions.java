@@ -191,8 +191,7 @@ final class CopyOptions {
 
     private static Charset encoding(String name) {
         try {
-            Charset charset = Charset.forName(
-                    name.replaceFirst("(?i)^WIN(?=\\d)", "cp").replaceFirst("(?i)^(SJIS|Shift_?JIS)$", "windows-31j"));
+            Charset charset = Charset.forName(name.replaceFirst("(?i)^WIN(?=\\d)", "cp"));
             require(charset.canEncode(), "encoding \"" + name + "\" not recognized");
             return charset;
         } catch (IllegalArgumentException e) {

@@ -80,6 +80,10 @@ public final class AlterTablePlan extends DdlCommand {
             return CreateIndexPlan.start(
                     session, table, specs.exclusion(exclusion, session).withOptions(settings.toOptions()));
         }
+        if (builtKey() instanceof TableConstraint.ForeignKey key) { // After a retry, the name may denote another table.
+            session.authorizer()
+                    .requireReferences(names.requireTable(key.table()), ConstraintSpecs.texts(key.referencedColumns()));
+        }
         Jobs jobs = session.database().jobs();
         return builtKey() instanceof TableConstraint.Unique unique
                 ? jobs.start(table, specs.unique(unique).withOptions(settings.toOptions()), session.cancellation())

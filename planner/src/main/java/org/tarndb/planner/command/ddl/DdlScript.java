@@ -175,7 +175,8 @@ public final class DdlScript {
         defaults.keySet().removeIf(name -> !name.matches("(?i)timezone|datestyle"));
         defaults.forEach((name, value) -> script.statements.add("SET " + name + " = " + quoteLiteral(value)));
         // Quoted bodies rely on the database's path, and stored SQL does not qualify the operators of extensions.
-        String setting = catalog.access().database().settings().getOrDefault("search_path", Catalog.DEFAULT_SCHEMA);
+        String setting = catalog.access().database().settings().getOrDefault("search_path", "\"$user\"") + ", "
+                + Catalog.DEFAULT_SCHEMA;
         List<String> path = Stream.concat(
                         Objects.requireNonNullElse(Identifiers.split(setting, ','), List.<String>of()).stream(),
                         catalog.extensions().stream()

@@ -121,7 +121,7 @@ final class TableHandler extends ObjectHandler<TableDef> {
         }
     }
 
-    /** Adds an index. One that some partitions lack follows their attachment, which would complete it. */
+    /** Adds an index. An incomplete one follows ATTACH PARTITION, which would otherwise build the missing copies. */
     private static void dumpIndex(TableDef table, IndexDef index, DdlScript script) {
         boolean isComplete = script.catalog.isOnAllPartitions(table, index.id());
         script.addKey(ObjectAddress.index(index), index.isActive() && isComplete, script.ddl.createIndex(table, index));
