@@ -778,7 +778,7 @@ public final class Transaction {
         }
         state.restore(frame);
         DatabaseVersion version = state.versionForAttempt(true);
-        if (version == scope.statement().readVersion() && cause != StatementRestart.AFTER_WAIT) {
+        if (version == scope.statement().readVersion() && cause != StatementRestart.ANY_VERSION) {
             state.abortSignal().throwIfCancelled();
             throw TarnException.internal("statement restarts without a concurrent change");
         }

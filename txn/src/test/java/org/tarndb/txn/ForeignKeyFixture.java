@@ -198,15 +198,25 @@ final class ForeignKeyFixture implements AutoCloseable {
     }
 
     private void changeParent(Transaction transaction, long from, long to, long x) {
-        TableDef table = table(PARENT);
-        byte[] rowKey = table.keyCodec().encode(from);
-        run(transaction, "UPDATE PARENT " + from, statement -> {
-            byte[] row = statement.view().table(table).get(rowKey);
-            if (row != null) {
-                TestRows.update(
-                        statement.rows(), table, rowKey, row, table.layout().encode(parentRow(to, x)));
+        run(transaction, "UPDATE PARENT " + from, statement -> changeParent(statement, from, to, x));
+    }
+
+    /** Changes several keys in one statement. Each element of {@code moves} has an old and a new key. */
+    void updateParentKeys(Transaction transaction, long[][] moves) {
+        run(transaction, "UPDATE PARENT", statement -> {
+            for (long[] move : moves) {
+                changeParent(statement, move[0], move[1], 0);
             }
         });
+    }
+
+    private void changeParent(StatementScope statement, long from, long to, long x) {
+        TableDef table = table(PARENT);
+        byte[] rowKey = table.keyCodec().encode(from);
+        byte[] row = statement.view().table(table).get(rowKey);
+        if (row != null) {
+            TestRows.update(statement.rows(), table, rowKey, row, table.layout().encode(parentRow(to, x)));
+        }
     }
 
     void insertChild(Transaction transaction, long id, @Nullable Long parent) {

@@ -306,6 +306,28 @@ class OnlineForeignKeyTest {
         }
     }
 
+    @ParameterizedTest
+    @EnumSource(IsolationLevel.class)
+    void referentialActionAppliesToAllRowsOfRunningStatement(IsolationLevel isolation) {
+        try (OnlineForeignKeyFixture fixture = new OnlineForeignKeyFixture(new ForeignKeyFixture.KeyOptions(
+                false, ReferentialAction.NO_ACTION, ReferentialAction.CASCADE, false))) {
+            fixture.tables.load(new long[] {1, 2}, new long[][] {{10, 1}, {11, 2}});
+            ForeignKeyFixture.Writer blocker = fixture.tables.writer(IsolationLevel.READ_COMMITTED);
+            blocker.execute(() -> fixture.tables.updateParentPayload(blocker.transaction, 2));
+            ForeignKeyFixture.Writer mover = fixture.tables.writer(isolation);
+            Call<?> update = mover.submit(() ->
+                    fixture.tables.updateParentKeys(mover.transaction, new long[][] {{1, 3}, {2, 1}}));
+            assertFalse(update.isDone());
+            fixture.register();
+            fixture.buildIndex();
+            blocker.rollback();
+            update.result();
+            mover.commitAndConfirm();
+            fixture.finish(JobPhase.DONE);
+            assertEquals(Map.of(10L, 3L, 11L, 1L), fixture.tables.children());
+        }
+    }
+
     /** The children lie on both sides of the build cursor, or all beyond it. */
     @ParameterizedTest
     @EnumSource(

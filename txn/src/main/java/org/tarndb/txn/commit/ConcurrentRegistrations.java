@@ -50,8 +50,7 @@ public final class ConcurrentRegistrations {
     }
 
     private static void addIfLate(ForeignKeyReference reference, Catalog before, Set<Long> late) {
-        TableDef table = before.table(reference.table().id());
-        if (table == null || table.foreignKey(reference.key().id()) == null) {
+        if (!reference.existsIn(before)) {
             late.add(reference.key().id());
         }
     }

@@ -255,6 +255,7 @@ public final class ForeignKeyEnforcer {
                 continue;
             }
             if (action != ReferentialAction.NO_ACTION) {
+                statement.requireKnownFromFirstWrite(reference);
                 scheduleAction(
                         table,
                         new KeyRemoval(

@@ -14,6 +14,7 @@ import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ForeignKeyReference;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
@@ -95,6 +96,9 @@ public final class RunningStatement {
     private @Nullable Catalog unchangedIn;
     /** The transaction's number of locks after the statement locked its tables, or -1 if it acquired none. */
     private int lockCountAfterTables = -1;
+
+    /** The tip's catalog when the statement first locked a table for writing. */
+    private @Nullable Catalog firstWriteCatalog;
 
     public RunningStatement(TransactionState transaction, DatabaseVersion readVersion, Cancellation cancellation) {
         this.transaction = transaction;
@@ -185,6 +189,9 @@ public final class RunningStatement {
         transaction.checkSandbox(planned, true);
         boolean isCurrent = lockBeforeReading(planned.id(), LockMode.ROW_EXCLUSIVE);
         transaction.beforeRowChange();
+        if (firstWriteCatalog == null) {
+            firstWriteCatalog = transaction.context().pipeline.tip().catalog();
+        }
         Catalog catalog = catalog();
         TableDef current =
                 catalog.table(planned.id()) == planned ? planned : requireUnaltered(planned); // Invariant I10
@@ -215,6 +222,27 @@ public final class RunningStatement {
         }
         return lockForWriting(
                 transaction.isolation() == IsolationLevel.READ_COMMITTED ? currentTable(planned) : planned);
+    }
+
+    /**
+     * Restarts the statement if another transaction has added a foreign key since the statement began to write. A
+     * referential action must apply to all rows of a statement or to none: if two rows exchange their keys, and the
+     * action applies to only one, its references join those of the other.
+     *
+     * @throws TarnException SERIALIZATION_FAILURE if the statement cannot restart
+     */
+    public void requireKnownFromFirstWrite(ForeignKeyReference reference) {
+        if (firstWriteCatalog != null
+                && !reference.existsIn(firstWriteCatalog)
+                && reference.existsIn(tip().catalog())) {
+            throw restartOr(
+                    StatementRestart.ANY_VERSION,
+                    new TarnException(
+                                    ErrorCode.SERIALIZATION_FAILURE,
+                                    "could not serialize access due to concurrent update")
+                            .withDetail(
+                                    "Foreign key \"" + reference.key().name() + "\" was added during the statement."));
+        }
     }
 
     /** Restarts the statement if {@link #lockToInsert} has found its read version too old for a partition. */
@@ -373,8 +401,12 @@ public final class RunningStatement {
 
     /** Returns a restart, or else the error if the statement is a cursor or a restart would repeat a side effect. */
     public RuntimeException restartOr(TarnException error) {
+        return restartOr(StatementRestart.INSTANCE, error);
+    }
+
+    private RuntimeException restartOr(StatementRestart restart, TarnException error) {
         return transaction.isInStatement() && !hadSideEffects()
-                ? StatementRestart.INSTANCE
+                ? restart
                 : error.withHint(
                         error.code().isTransactionRollback() ? "Retry the transaction." : "Retry the statement.");
     }
@@ -480,7 +512,7 @@ public final class RunningStatement {
         }
         lock(row, mode);
         transaction.releaseStatementLocks();
-        throw StatementRestart.AFTER_WAIT;
+        throw StatementRestart.ANY_VERSION;
     }
 
     /**
@@ -492,7 +524,7 @@ public final class RunningStatement {
         if (canRestartCheaply() && !lock(key, mode, LockWait.SKIP_LOCKED)) {
             transaction.releaseStatementLocks();
             lock(key, mode);
-            throw StatementRestart.AFTER_WAIT;
+            throw StatementRestart.ANY_VERSION;
         }
         lock(key, mode);
     }
@@ -594,7 +626,7 @@ public final class RunningStatement {
             }
         } else if (!awaitBriefly(key, mode, briefNanos)) {
             backOff(frame, key, mode);
-            throw StatementRestart.AFTER_WAIT;
+            throw StatementRestart.ANY_VERSION;
         }
         transaction.addExclusiveTable(key.objectId());
         return true;

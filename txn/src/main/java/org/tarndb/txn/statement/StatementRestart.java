@@ -5,8 +5,8 @@ public final class StatementRestart extends RuntimeException {
     private static final long serialVersionUID = 1L;
     public static final StatementRestart INSTANCE = new StatementRestart();
 
-    /** Signals a restart after the statement has released its locks for a wait. Nothing need have changed. */
-    public static final StatementRestart AFTER_WAIT = new StatementRestart();
+    /** Signals a restart that needs no newer read version, as after the statement has released its locks to wait. */
+    public static final StatementRestart ANY_VERSION = new StatementRestart();
 
     /** Signals a restart for a partition, which is locked only once its scan starts. It may leave gaps in sequences. */
     public static final StatementRestart FOR_PARTITION = new StatementRestart();
