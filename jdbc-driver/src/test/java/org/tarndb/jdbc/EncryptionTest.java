@@ -347,6 +347,24 @@ class EncryptionTest {
 
     @Test
     @Tag("slow")
+    void archiveOfRestoredDatabaseIsRejected() throws SQLException, IOException {
+        run("db", "", "SET DATABASE archive '@backups'; " + CREATE + "; BACKUP TO '@backups'");
+        run("mem:", "", "RESTORE FROM '@backups' TO '@copy'");
+        run("copy", "", "SET DATABASE archive '@other'; DELETE FROM t");
+        for (Path file : FileSystem.local().list(temporary.resolve("other/archive"))) {
+            Files.copy(file, temporary.resolve("backups/archive").resolve(file.getFileName()));
+        }
+        assertRejected("55000", "another database", () -> run("mem:", "", "RESTORE FROM '@backups' TO '@mixed'"));
+    }
+
+    @Test
+    void passphraseThatLostCharactersIsRejected() {
+        assertRejected("08001", "could not be decoded", () -> connect("db", ";encryption_key=caf\uFFFD\uFFFD"));
+        assertFalse(Files.exists(temporary.resolve("db")));
+    }
+
+    @Test
+    @Tag("slow")
     void passphraseIsCaseSensitiveAndNormalized() throws SQLException {
         run("db", ";encryption_key=caf\u00e9 au lait", CREATE);
         assertRejected("28000", "wrong", () -> connect("db", ";encryption_key=Caf\u00e9 au lait"));

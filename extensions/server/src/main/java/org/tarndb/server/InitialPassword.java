@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.ScramVerifier;
 import org.tarndb.planner.api.Session;
+import org.tarndb.storage.env.EncryptionKey;
 import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -37,11 +38,12 @@ final class InitialPassword implements AutoCloseable {
             deferred = false;
             return true;
         }
+        String password = System.getenv().getOrDefault("TARN_PASSWORD", "");
+        EncryptionKey.requireDecoded(password, "TARN_PASSWORD");
         if ("on".equals(session.setting("in_hot_standby"))) {
             deferred = true;
             return false;
         }
-        String password = System.getenv().getOrDefault("TARN_PASSWORD", "");
         ScramVerifier verifier =
                 ScramVerifier.of(password.isEmpty() ? readOrGenerate() : password, Scram.randomBytes(RANDOM_BYTES));
         session.execute(

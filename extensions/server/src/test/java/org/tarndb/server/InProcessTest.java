@@ -50,7 +50,10 @@ class InProcessTest {
     void passesEncryptionKeyToDatabase(@TempDir Path directory) throws Exception {
         String url = InProcessSocketFactory.url(directory.toString());
         Properties properties = new Properties();
-        properties.setProperty("encryption_key", "a1".repeat(32));
+        properties.setProperty("encryptionKey", "a1".repeat(32));
+        assertState("08001", () -> DriverManager.getConnection(url, properties).close());
+        properties.clear();
+        properties.setProperty("ENCRYPTION_KEY", "a1".repeat(32));
         try (Connection client = DriverManager.getConnection(url, properties)) {
             assertFalse(client.getMetaData().getURL().contains("a1a1a1a1"));
             assertState("28000", () -> DriverManager.getConnection(url).close());

@@ -1,10 +1,11 @@
 package org.tarndb.planner.api;
 
 import java.util.HashMap;
-import java.util.List;
+import java.util.HashSet;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
+import java.util.Set;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.access.ExternalAccess;
@@ -91,17 +92,24 @@ public final class ConnectionSettings {
                 : this;
     }
 
-    /** Returns a copy with the encryption keys among a driver's properties. Ignoring one would store plaintext. */
+    /**
+     * Returns a copy with the encryption keys among a driver's properties. Ignoring one would store plaintext, so a
+     * misspelled name is an error.
+     */
     public ConnectionSettings withKeysOf(Properties supplied) {
         ConnectionSettings settings = this;
-        for (String name :
-                List.of(ConnectionProperty.ENCRYPTION_KEY.key(), ConnectionProperty.PREVIOUS_ENCRYPTION_KEY.key())) {
-            String value = supplied.getProperty(name);
-            if (value != null) {
+        Set<Object> names = new HashSet<>(supplied.keySet());
+        names.addAll(supplied.stringPropertyNames()); // Includes the defaults.
+        for (Object key : names) {
+            String name = key.toString();
+            String similar = ConnectionProperty.similarKey(name);
+            if (similar != null && similar.endsWith(ConnectionProperty.ENCRYPTION_KEY.key())) {
+                String value = supplied.getProperty(name);
+                if (value == null) {
+                    throw new TarnException(
+                            ErrorCode.INVALID_PROPERTY, "connection property \"" + name + "\" must be a string");
+                }
                 settings = settings.with(name, value);
-            } else if (supplied.containsKey(name)) {
-                throw new TarnException(
-                        ErrorCode.INVALID_PROPERTY, "connection property \"" + name + "\" must be a string");
             }
         }
         return settings;

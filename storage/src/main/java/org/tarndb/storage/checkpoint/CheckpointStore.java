@@ -187,7 +187,9 @@ public final class CheckpointStore {
     }
 
     private Checkpoint.Base writeBase(DatabaseVersion version) {
-        Checkpoint.Base base = Checkpoint.Base.of(++lastBaseNumber, version);
+        // A manifest identifies its base by number, so a deleted base, or that of a copy, must not have the same one.
+        lastBaseNumber = Math.max(lastBaseNumber + 1, version.commitMicros());
+        Checkpoint.Base base = Checkpoint.Base.of(lastBaseNumber, version);
         Path path = Checkpoint.Base.path(directory, base.number());
         obsolete.add(path);
         writeForced(path, base.encode(databaseId));

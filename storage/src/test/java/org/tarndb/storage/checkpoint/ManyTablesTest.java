@@ -166,6 +166,22 @@ class ManyTablesTest {
     }
 
     @Test
+    void copiesOfDatabaseWriteBasesWithDifferentNames() {
+        SimulatedFileSystem first = newFiles();
+        SimulatedFileSystem second = newFiles();
+        long micros = 1_800_000_000_000_000L;
+        for (SimulatedFileSystem files : List.of(first, second)) {
+            try (Tables tables = Tables.create(files, TABLES)) {
+                tables.put(TABLES + 1, SMALL);
+                tables.version = tables.version.withCommit(tables.version.csn(), micros++);
+                tables.checkpoint();
+                tables.recover(files);
+            }
+        }
+        assertNotEquals(filesOf(first, ".base"), filesOf(second, ".base"));
+    }
+
+    @Test
     void replacesBaseOnceManyTablesHaveChanged() {
         SimulatedFileSystem files = newFiles();
         try (Tables tables = Tables.create(files, TABLES)) {

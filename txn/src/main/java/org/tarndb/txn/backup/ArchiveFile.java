@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.tarndb.storage.env.FileHandle;
@@ -56,11 +57,9 @@ record ArchiveFile(CommitPoint previous, CommitPoint last) {
         private CommitPoint last;
         private int checksum;
 
-        /** @param encrypted whether to record the previous commit, so that a renamed file is detected */
-        Writer(FileHandle file, CommitPoint previous, boolean encrypted) {
-            if (encrypted) {
-                buffer.putLong(previous.csn()).putLong(previous.micros());
-            }
+        Writer(FileHandle file, UUID ownerId, CommitPoint previous) {
+            buffer.putLong(ownerId.getMostSignificantBits()).putLong(ownerId.getLeastSignificantBits());
+            buffer.putLong(previous.csn()).putLong(previous.micros());
             this.file = file;
             this.previous = previous;
             this.last = previous;
@@ -121,9 +120,10 @@ record ArchiveFile(CommitPoint previous, CommitPoint last) {
             this.point = name.previous;
         }
 
-        /** Reads the previous commit at the start of an encrypted file. Throws FILE_CORRUPTED. */
-        void verifyStart() {
-            fill(2 * Long.BYTES);
+        /** Reads the file's header. A copy of a database shares commits with it, so the name alone proves nothing. */
+        void verifyStart(UUID ownerId) {
+            fill(4 * Long.BYTES);
+            require(new UUID(buffer.getLong(), buffer.getLong()).equals(ownerId), "file belongs to another database");
             require(new CommitPoint(buffer.getLong(), buffer.getLong()).equals(point), "file has another name");
         }
 

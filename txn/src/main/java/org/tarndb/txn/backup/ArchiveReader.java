@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.env.FileSystem;
@@ -29,6 +30,7 @@ final class ArchiveReader implements AutoCloseable {
 
     private final BackupRepository repository;
     private final SortFiles temporary;
+    private final UUID ownerId;
 
     /** The files that may still be opened. */
     private final Set<ArchiveFile> unread = new HashSet<>();
@@ -44,9 +46,10 @@ final class ArchiveReader implements AutoCloseable {
     private @Nullable Path copy;
     private ArchiveFile.@Nullable Reader reader;
 
-    ArchiveReader(BackupRepository repository, SortFiles temporary, CommitPoint start) {
+    ArchiveReader(BackupRepository repository, SortFiles temporary, UUID ownerId, CommitPoint start) {
         this.repository = repository;
         this.temporary = temporary;
+        this.ownerId = ownerId;
         this.point = start;
         // In this order, a concurrent upload does not look like a lost file.
         Optional<CommitPoint> archived = repository.lastArchived();
@@ -129,9 +132,7 @@ final class ArchiveReader implements AutoCloseable {
             FileSystem files = repository.download(file.key(), temporary.fileSystem(), path, false);
             ArchiveFile.Reader opened = new ArchiveFile.Reader(file, files.open(path, OpenMode.READ), temporary);
             reader = opened;
-            if (repository.isEncrypted()) {
-                opened.verifyStart();
-            }
+            opened.verifyStart(ownerId);
             while (opened.point().csn() < point.csn()) {
                 opened.next();
             }

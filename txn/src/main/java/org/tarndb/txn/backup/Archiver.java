@@ -228,7 +228,8 @@ public final class Archiver implements AutoCloseable {
             if (files.exists(unsealed)) {
                 files.delete(unsealed);
             }
-            writer = new ArchiveFile.Writer(files.open(unsealed, OpenMode.CREATE), sealed, files.encryption() != null);
+            writer = new ArchiveFile.Writer(
+                    files.open(unsealed, OpenMode.CREATE), backups.get().ownerId(), sealed);
         }
         return writer;
     }

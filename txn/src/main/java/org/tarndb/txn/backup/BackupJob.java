@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.tarndb.storage.catalog.Catalog;
@@ -32,6 +33,7 @@ import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.format.ByteWriter;
+import org.tarndb.storage.format.FileErrors;
 import org.tarndb.storage.journal.JournalRecord;
 import org.tarndb.storage.lsm.StorageOptions;
 import org.tarndb.storage.lsm.StoreMaintenance;
@@ -102,7 +104,7 @@ final class BackupJob implements AutoCloseable {
     }
 
     /** Adds a backup of a pinned state. Requires the repository's lock. */
-    BackupInfo backUp(ConfirmedState state, long createdMicros) {
+    BackupInfo backUp(ConfirmedState state, UUID ownerId, long createdMicros) {
         DatabaseVersion version = withFixedLayers(state.version());
         List<NamedStore> stores = NamedStore.allOf(version);
         long lastNumber = stores.stream()
@@ -137,7 +139,7 @@ final class BackupJob implements AutoCloseable {
                     CommitPoint.of(version),
                     checkpoint.sizeBytes() + manifest.length,
                     doneBytes.get() + manifest.length);
-            repository.putDescriptor(backup, names, manifest);
+            repository.putDescriptor(backup, ownerId, names, manifest);
             return backup;
         } finally {
             scratch.directory().close(List.of());
@@ -227,7 +229,7 @@ final class BackupJob implements AutoCloseable {
                 }
                 checkpoints.write(checkpoint.version(), checkpoint.properties());
                 Recovery recovery = new Recovery(maintenance, sorts, false);
-                replay(backup.info(), target, recovery, maintenance, sorts);
+                replay(backup, target, recovery, maintenance, sorts);
                 recovery.checkpointCopy(withPausedJobs(recovery.version(), warnings));
                 DatabaseFiles.missingDatabases(
                                 env.files(), directory, recovery.version().catalog())
@@ -308,19 +310,20 @@ final class BackupJob implements AutoCloseable {
     }
 
     private void replay(
-            BackupInfo backup,
+            BackupRepository.Descriptor backup,
             RecoveryTarget target,
             Recovery recovery,
             StoreMaintenance maintenance,
             SortFiles sorts) {
         Long micros = target.micros();
         // Such a backup needs no archive. It is still read if present, because the backup's node may have lagged.
-        boolean createdAfterTarget = micros != null && micros <= backup.createdMicros();
+        boolean createdAfterTarget = micros != null && micros <= backup.info().createdMicros();
         RunDirectory runs = maintenance.stores().directory();
         long writtenBytes = runs.writtenBytes();
-        try (ArchiveReader archive = new ArchiveReader(repository, sorts, backup.point())) {
+        try (ArchiveReader archive = new ArchiveReader(
+                repository, sorts, backup.ownerId(), backup.info().point())) {
             // Retention deletes a descriptor first, so the reader has listed all files if the descriptor remains.
-            requireRetained(backup, "restore");
+            requireRetained(backup.info(), "restore");
             if (createdAfterTarget && archive.candidates().isEmpty()) {
                 return;
             }
@@ -360,8 +363,16 @@ final class BackupJob implements AutoCloseable {
         List<CheckResult> results = new ArrayList<>();
         Set<String> intactRuns = new HashSet<>();
         String keys = statusOf(repository::checkKeys); // The owner does not need the key file, but a restore does.
+        List<UUID> owners = new ArrayList<>();
         for (BackupInfo backup : backups) {
-            String content = statusOf(() -> checkBackup(repository.read(backup), intactRuns));
+            String content = statusOf(() -> {
+                BackupRepository.Descriptor descriptor = repository.read(backup);
+                owners.add(descriptor.ownerId());
+                if (!descriptor.ownerId().equals(owners.get(0))) {
+                    throw FileErrors.corrupted("backup belongs to another database than the earlier backups");
+                }
+                checkBackup(descriptor, intactRuns);
+            });
             String status = content.equals(CheckResult.OK) ? keys : content;
             results.add(new CheckResult(
                     status, "backup " + backup.id(), 0, backup.point().toString()));
@@ -370,8 +381,8 @@ final class BackupJob implements AutoCloseable {
                 .mapToLong(file -> file.previous().csn())
                 .min()
                 .orElseGet(() -> repository.lastArchived().map(CommitPoint::csn).orElse(-1L));
-        if (firstCsn >= 0) {
-            checkArchive(backups, firstCsn, results);
+        if (firstCsn >= 0 && !owners.isEmpty()) {
+            checkArchive(backups, owners.get(0), firstCsn, results);
         }
         if (results.stream().anyMatch(result -> !result.status().equals(CheckResult.OK))) {
             requireRetained(backups.get(0), "check"); // Retention deletes the oldest descriptor first.
@@ -399,7 +410,7 @@ final class BackupJob implements AutoCloseable {
      * Follows the archive from the first backup that it covers. After a problem, resumes at the next backup. Also
      * follows it from the newest backup, where a restore starts, if that belongs to another history.
      */
-    private void checkArchive(List<BackupInfo> backups, long firstCsn, List<CheckResult> results) {
+    private void checkArchive(List<BackupInfo> backups, UUID ownerId, long firstCsn, List<CheckResult> results) {
         CommitPoint newest = backups.get(backups.size() - 1).point();
         Set<CommitPoint> unvisited = new HashSet<>(Set.of(newest));
         long uncheckedCsn = Math.min(firstCsn, newest.csn());
@@ -407,7 +418,7 @@ final class BackupJob implements AutoCloseable {
             if (start.point().csn() < uncheckedCsn && !unvisited.contains(start.point())) {
                 continue;
             }
-            try (ArchiveReader archive = new ArchiveReader(repository, temporary, start.point())) {
+            try (ArchiveReader archive = new ArchiveReader(repository, temporary, ownerId, start.point())) {
                 unvisited.remove(start.point());
                 String status = statusOf(() -> {
                     for (JournalRecord record; (record = archive.next(Long.MAX_VALUE)) != null; ) {

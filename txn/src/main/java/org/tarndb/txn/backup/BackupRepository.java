@@ -65,10 +65,11 @@ final class BackupRepository implements AutoCloseable {
     /**
      * The content of a backup.
      *
+     * @param ownerId the ID of the database, which its archive files also have
      * @param runNames the name of each run's copy, by run number
      * @param manifest a reader that is positioned at the checkpoint
      */
-    record Descriptor(BackupInfo info, Map<Long, String> runNames, ByteReader manifest) {}
+    record Descriptor(BackupInfo info, UUID ownerId, Map<Long, String> runNames, ByteReader manifest) {}
 
     final Env env;
     final String address;
@@ -355,8 +356,9 @@ final class BackupRepository implements AutoCloseable {
     }
 
     /** Commits a backup whose runs have been stored. */
-    void putDescriptor(BackupInfo backup, Map<Long, String> runNames, byte[] manifest) {
+    void putDescriptor(BackupInfo backup, UUID ownerId, Map<Long, String> runNames, byte[] manifest) {
         ByteWriter out = new ByteWriter().putVarint(backup.sizeBytes()).putVarint(backup.copiedBytes());
+        out.putLong(ownerId.getMostSignificantBits()).putLong(ownerId.getLeastSignificantBits());
         out.putVarint(runNames.size());
         runNames.forEach((number, name) -> out.putVarint(number).putString(name));
         out.putRaw(manifest);
@@ -373,6 +375,7 @@ final class BackupRepository implements AutoCloseable {
         ByteReader in = new ByteReader(encryption == null ? body : encryption.open(key, body), key);
         BackupInfo info =
                 new BackupInfo(backup.id(), backup.createdMicros(), backup.point(), in.getVarint(), in.getVarint());
+        UUID ownerId = new UUID(in.getLong(), in.getLong());
         Map<Long, String> runNames = new HashMap<>();
         for (int i = in.getCount(); i > 0; i--) {
             runNames.put(in.getVarint(), in.getString());
@@ -380,7 +383,7 @@ final class BackupRepository implements AutoCloseable {
         if (!runNames.values().stream().allMatch(RUN_NAME.asMatchPredicate())) {
             throw in.corruptionError("invalid run name");
         }
-        return new Descriptor(info, runNames, in);
+        return new Descriptor(info, ownerId, runNames, in);
     }
 
     private byte[] readAll(String key) {

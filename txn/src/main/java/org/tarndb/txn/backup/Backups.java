@@ -138,7 +138,7 @@ public final class Backups {
             BackupInfo backup;
             try (Pin pin = sorts.stores().pin()) {
                 long nowMicros = DateTimes.toMicros(env.clock().now());
-                backup = job.backUp(pipeline.confirmedState(), nowMicros);
+                backup = job.backUp(pipeline.confirmedState(), ownerId(), nowMicros);
             }
             if (retention != null) {
                 try {

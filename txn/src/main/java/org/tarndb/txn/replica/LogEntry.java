@@ -2,6 +2,7 @@ package org.tarndb.txn.replica;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.env.Encryption;
 import org.tarndb.storage.format.ByteReader;
@@ -33,7 +34,7 @@ record LogEntry(long term, long previousCsn, long previousEpoch, long offsetByte
     }
 
     /** Returns the entry as every node stores it. Ratis writes its files itself, so encryption happens here. */
-    byte[] encode(@Nullable Encryption encryption) {
+    byte[] encode(@Nullable Encryption encryption, UUID clusterId) {
         ByteWriter writer = new ByteWriter().putByte(VERSION).putVarint(term).putVarint(previousCsn);
         writer.putVarint(previousEpoch)
                 .putVarint(offsetBytes)
@@ -43,11 +44,12 @@ record LogEntry(long term, long previousCsn, long previousEpoch, long offsetByte
             writer.putVarint(item.csn).putVarint(item.record.parts().size());
             item.record.parts().forEach(writer::putBytes);
         }
-        return encryption == null ? writer.toBytes() : encryption.seal(SOURCE, writer.toBytes());
+        return encryption == null ? writer.toBytes() : encryption.seal(context(clusterId), writer.toBytes());
     }
 
-    static LogEntry decode(byte[] bytes, @Nullable Encryption encryption) {
-        ByteReader reader = new ByteReader(encryption == null ? bytes : encryption.open(SOURCE, bytes), SOURCE);
+    static LogEntry decode(byte[] bytes, @Nullable Encryption encryption, UUID clusterId) {
+        ByteReader reader =
+                new ByteReader(encryption == null ? bytes : encryption.open(context(clusterId), bytes), SOURCE);
         reader.requireVersion(VERSION);
         LogEntry entry = new LogEntry(
                 reader.getVarint(),
@@ -58,6 +60,11 @@ record LogEntry(long term, long previousCsn, long previousEpoch, long offsetByte
                 readItems(reader));
         reader.requireEnd();
         return entry;
+    }
+
+    /** Clusters that were founded from copies of one directory have the same keys and epochs. */
+    private static String context(UUID clusterId) {
+        return SOURCE + " of cluster " + clusterId;
     }
 
     private static List<Item> readItems(ByteReader reader) {

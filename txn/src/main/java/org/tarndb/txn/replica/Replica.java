@@ -202,7 +202,7 @@ public final class Replica {
             }
             DatabaseVersion before = pipeline.confirmed();
             LogPosition position = previous.at(term, index);
-            LogEntry entry = content == null ? null : LogEntry.decode(content, encryption);
+            LogEntry entry = content == null ? null : LogEntry.decode(content, encryption, position.clusterId());
             if (entry != null && content != null && followsOn(entry, position)) {
                 position = entry.complete() ? position.withCommit() : position;
                 apply(entry, position);

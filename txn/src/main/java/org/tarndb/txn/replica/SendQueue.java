@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Queue;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +19,7 @@ final class SendQueue {
     private final long term;
     private final long epoch;
     private final @Nullable Encryption encryption;
+    private final UUID clusterId;
     private final Queue<LogEntry.Item> records = new ConcurrentLinkedQueue<>();
     private final AtomicLong sizeBytes = new AtomicLong();
 
@@ -41,6 +43,7 @@ final class SendQueue {
 
     SendQueue(LogPosition start, long confirmedCsn, @Nullable Encryption encryption) {
         this.encryption = encryption;
+        this.clusterId = start.clusterId();
         this.term = start.term();
         this.epoch = start.epoch();
         this.packedEpoch = start.commitEpoch();
@@ -73,7 +76,7 @@ final class SendQueue {
             packedCsn = entry.lastCsn();
             packedEpoch = epoch;
         }
-        return new Proposal(this, packedCsn, entry.encode(encryption));
+        return new Proposal(this, packedCsn, entry.encode(encryption, clusterId));
     }
 
     private LogEntry batch() {
