@@ -6,10 +6,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.apache.iceberg.TableMetadata.MetadataLogEntry;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.snapshots.iceberg.PublishedTableOperations.MetadataJson;
 import org.tarndb.snapshots.manifest.ExternalManifestLog;
 import org.tarndb.snapshots.manifest.ExternalManifestStore;
 import org.tarndb.snapshots.manifest.ManifestDraft;
+import org.tarndb.snapshots.manifest.ManifestLocation;
 import org.tarndb.snapshots.manifest.ManifestLog;
 import org.tarndb.snapshots.manifest.ManifestNaming;
 import org.tarndb.snapshots.manifest.ManifestTable;
@@ -26,6 +29,9 @@ import org.tarndb.storage.error.TarnException;
 
 /** A {@link MetadataLog} that stores each Iceberg metadata file as a manifest in a {@link ManifestLog}. Thread-safe. */
 public final class ProtocolMetadataLog implements MetadataLog {
+    /** The latest version can expire while it is being read. */
+    private static final int MAX_LINEAGE_READS = 3;
+
     private final ObjectStore objects;
     private final ObjectStore commitStore;
     private final ManifestLog log;
@@ -135,6 +141,9 @@ public final class ProtocolMetadataLog implements MetadataLog {
     private Outcome put(List<Claim> claims) {
         List<ManifestDraft> drafts = claims.stream().map(this::draft).toList();
         Outcome outcome = putDrafts(drafts);
+        if (authority == CommitAuthority.OBJECT_STORE && outcome instanceof Outcome.Committed) {
+            outcome = checkLineage(drafts.get(0));
+        }
         if (hint != null && outcome instanceof Outcome.Committed) {
             for (ManifestDraft draft : drafts) {
                 hint.repairAfterCommit(log, draft.table(), draft.version());
@@ -162,6 +171,42 @@ public final class ProtocolMetadataLog implements MetadataLog {
             return verify(drafts, undecided);
         }
         return result instanceof PutResult.Committed ? new Outcome.Committed() : new Outcome.Conflict();
+    }
+
+    /**
+     * Determines whether a version that a put-if-absent has created is part of the table's history. The put also
+     * succeeds if other writers have created, replaced and expired that version since the predecessor check. The
+     * metadata log of the latest version then has another time for it.
+     */
+    private Outcome checkLineage(ManifestDraft draft) {
+        String path = ManifestNaming.ICEBERG_PATHS.finalPath(draft.version());
+        TarnException failure = null;
+        for (int attempt = 0; attempt < MAX_LINEAGE_READS; attempt++) {
+            try {
+                ManifestLocation latest =
+                        log.getLatestManifestLocation(draft.table()).orElse(null);
+                if (latest == null || latest.version() <= draft.version()) {
+                    return new Outcome.Committed(); // Expiry never deletes the latest version.
+                }
+                long millis = MetadataJson.read(path, draft.content()).lastUpdatedMillis();
+                byte[] json = log.read(draft.table(), latest).content();
+                for (MetadataLogEntry entry :
+                        MetadataJson.read(latest.path(), json).previousFiles()) {
+                    if (entry.file().endsWith("/" + path)) {
+                        return entry.timestampMillis() == millis ? new Outcome.Committed() : new Outcome.Conflict();
+                    }
+                }
+                break;
+            } catch (TarnException e) {
+                failure = e;
+            }
+        }
+        return new Outcome.Unknown(new TarnException(
+                        ErrorCode.PUBLICATION_OUTCOME_UNKNOWN,
+                        "could not determine whether version " + draft.version() + " was published",
+                        failure)
+                .withDetail("No files were deleted.")
+                .withHint("Check the table again when its store is available."));
     }
 
     /** Returns whether the error proves that nothing was claimed. Only corruption can be reported after the claim. */

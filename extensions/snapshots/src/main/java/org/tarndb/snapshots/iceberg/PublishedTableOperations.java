@@ -204,7 +204,7 @@ public final class PublishedTableOperations implements TableOperations {
      * The JSON codec for table metadata. It adds a checksum field, which other Iceberg writers drop when they write the
      * next version.
      */
-    private static final class MetadataJson {
+    static final class MetadataJson {
         private static final EmbeddedChecksum CHECKSUM = new EmbeddedChecksum(1, "\"tarn-crc32c\":\"", "\",");
 
         private MetadataJson() {}

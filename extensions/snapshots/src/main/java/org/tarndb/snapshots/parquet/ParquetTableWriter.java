@@ -38,7 +38,9 @@ public final class ParquetTableWriter implements AutoCloseable {
 
     private static final double MAX_DISTINCT_RATIO = 0.95;
 
-    private static final int MAX_ROWS_BETWEEN_SIZE_CHECKS = 1000;
+    /** Parquet predicts sizes from the earlier rows, so large rows after small ones are buffered up to this number. */
+    private static final int MAX_ROWS_BETWEEN_SIZE_CHECKS = 16;
+
     /** Computing the size is expensive, so it is refreshed only when the row count has grown by 1%. */
     private static final int SIZE_REFRESH_DIVISOR = 100;
 

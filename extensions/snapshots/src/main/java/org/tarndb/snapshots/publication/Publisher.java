@@ -3,8 +3,10 @@ package org.tarndb.snapshots.publication;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +32,7 @@ final class Publisher {
     private final PublicationBackend backend;
     private final PublishedVersionCache cache;
     private final RunHistory runs;
+    private final RunOrder order = new RunOrder();
 
     Publisher(Source source, PublicationBackend backend) {
         this.source = source;
@@ -62,9 +65,11 @@ final class Publisher {
             @Nullable String takeoverId,
             SnapshotCall call) {
 
+        order.begin();
         try (Pin pin = source.stores().pin()) {
             return publishPinned(publication, tables, location, takeoverId, call);
         } finally {
+            order.end();
             if (source.stores().hasDirectory()) {
                 source.stores().directory().requestSweep(); // The cache has released the previous versions.
             }
@@ -95,7 +100,11 @@ final class Publisher {
                             run,
                             source.tipCsn(),
                             cache);
-                    return new Published(version, backend.publish(request));
+                    Published published = new Published(version, backend.publish(request));
+                    if (order.add(published) || attempt == MAX_ATTEMPTS) {
+                        return published;
+                    }
+                    version = source.confirmed().get();
                 } catch (TarnException e) {
                     DatabaseVersion newer = source.confirmed().get();
                     boolean hasNewer = newer.csn() > version.csn();
@@ -127,6 +136,48 @@ final class Publisher {
     /** Returns one status per table for the active and recently finished runs, ordered by start time. */
     List<RunStatus> runs() {
         return runs.statuses();
+    }
+
+    /**
+     * The results of overlapping runs. A run that finds no changes commits nothing, so it does not keep a slower run
+     * from publishing older rows afterward. Whichever of the two finishes last must publish again. Thread-safe.
+     */
+    private static final class RunOrder {
+        /** The newest CSN of a location, the version that has its rows, and the newest version. */
+        private record Newest(long csn, long versionOfCsn, long version) {
+            Newest merge(Newest other) {
+                boolean isNewer = csn == other.csn ? versionOfCsn > other.versionOfCsn : csn > other.csn;
+                Newest newer = isNewer ? this : other;
+                return new Newest(newer.csn, newer.versionOfCsn, Math.max(version, other.version));
+            }
+        }
+
+        @GuardedBy("this")
+        private final Map<String, Newest> locations = new HashMap<>();
+
+        @GuardedBy("this")
+        private int activeRuns;
+
+        synchronized void begin() {
+            activeRuns++;
+        }
+
+        /** Records a result, and returns whether the newest version of each of its tables has the newest rows. */
+        synchronized boolean add(Published published) {
+            boolean isOrdered = true;
+            for (PublishedTable table : published.tables()) {
+                Newest result = new Newest(published.version().csn(), table.version(), table.version());
+                Newest newest = locations.merge(table.uri(), result, Newest::merge);
+                isOrdered &= newest.versionOfCsn == newest.version;
+            }
+            return isOrdered;
+        }
+
+        synchronized void end() {
+            if (--activeRuns == 0) {
+                locations.clear();
+            }
+        }
     }
 
     /** The active and recently finished publication runs. Thread-safe. */

@@ -14,6 +14,8 @@ import org.apache.iceberg.SortOrder;
 import org.apache.iceberg.TableMetadata;
 import org.apache.iceberg.TableMetadataParser;
 import org.apache.iceberg.TableProperties;
+import org.apache.iceberg.types.Type;
+import org.apache.iceberg.types.TypeUtil;
 import org.apache.iceberg.types.Types.NestedField;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.snapshots.iceberg.IcebergSchemas;
@@ -111,11 +113,25 @@ final class TableIdentity {
     /** Returns metadata with the current schema and properties, or {@code base} itself if they are unchanged. */
     TableMetadata adapt(TableMetadata base) {
         Schema iceberg = IcebergSchemas.of(schema);
+        iceberg.columns().forEach(field -> requireSameField(base, field));
         TableMetadata changed = base.schema().sameSchema(iceberg) ? base : withSchema(base, iceberg);
         Map<String, String> properties = properties(base.properties());
         return changed.properties().entrySet().containsAll(properties.entrySet())
                 ? changed
                 : TableMetadata.buildFrom(changed).setProperties(properties).build();
+    }
+
+    /** Rejects a field ID that a copy of this database has given to another column. */
+    private static void requireSameField(TableMetadata base, NestedField field) {
+        Type published = base.schema().findType(field.fieldId());
+        if (published != null
+                && !published.equals(field.type())
+                && !TypeUtil.isPromotionAllowed(published, field.type().asPrimitiveType())) {
+            throw new TarnException(
+                            ErrorCode.OBJECT_NOT_IN_STATE,
+                            "column \"" + field.name() + "\" does not match the table at \"" + base.location() + "\"")
+                    .withHint("If this database is an outdated copy, run PUBLISH TABLE once with takeover = true.");
+        }
     }
 
     /**

@@ -111,9 +111,44 @@ class ConcurrentPublishSqlTest {
         }
     }
 
+    @Test
+    void olderRunDoesNotUndoRunThatFoundNoChanges() throws SQLException {
+        assertPublishedAfterStall("1", "DELETE FROM t WHERE id = 3", "DELETE FROM t WHERE id = 2", publishSql());
+    }
+
+    @Test
+    void commitOfVersionThatHasExpiredMeanwhileIsRepeated() throws SQLException {
+        String location = "'" + directory.resolve("published") + "'";
+        assertPublishedAfterStall(
+                "3",
+                "CREATE TAG a ON " + location,
+                "CREATE TAG b ON " + location,
+                "EXPIRE SNAPSHOTS FROM " + location + " RETAIN 1 VERSIONS");
+    }
+
+    /** Publishes one row, and then three while another session runs just before the commit's put. */
+    private void assertPublishedAfterStall(String rows, String... concurrent) throws SQLException {
+        String url = "jdbc:tarn:mem:stalled_publish;keep_open=false";
+        try (SqlClient sql = new SqlClient(url);
+                SqlClient other = new SqlClient(url)) {
+            sql.run("CREATE TABLE t (id INT PRIMARY KEY)", "INSERT INTO t VALUES (1)", publishSql());
+            sql.run("INSERT INTO t VALUES (2), (3)");
+            FaultyStores.use(new ScriptedFaults()
+                    .before(Operation.PUT_IF_ABSENT, "v2.metadata.json", 1, () -> run(other, concurrent)));
+            sql.run("PUBLISH TABLE t TO 'faulty-file://" + directory.resolve("published") + "'");
+            assertEquals(List.of(rows), sql.query(countSql("")));
+        } finally {
+            FaultyStores.use(new ScriptedFaults());
+        }
+    }
+
     private void publishNewer(SqlClient other) {
+        run(other, "INSERT INTO t VALUES (3)", publishSql());
+    }
+
+    private static void run(SqlClient client, String... statements) {
         try {
-            other.run("INSERT INTO t VALUES (3)", publishSql());
+            client.run(statements);
         } catch (SQLException e) {
             throw new IllegalStateException(e);
         }

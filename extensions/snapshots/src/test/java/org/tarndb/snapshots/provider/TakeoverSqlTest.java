@@ -98,6 +98,22 @@ class TakeoverSqlTest {
     }
 
     @Test
+    void outdatedCopyCannotReuseFieldForAnotherType() throws Exception {
+        try (SqlClient sql = new SqlClient("jdbc:tarn:" + directory.resolve("backup"))) {
+            sql.run("CREATE TABLE t (id int PRIMARY KEY)", "INSERT INTO t VALUES (1)", publish);
+        }
+        try (SqlClient first = new SqlClient(restore("first"));
+                SqlClient second = new SqlClient(restore("second"))) {
+            first.run("ALTER TABLE t ADD a int DEFAULT 5", publish);
+            second.run("ALTER TABLE t ADD b text DEFAULT 'x'", "UPDATE t SET b = 'y'");
+            SQLException error = assertThrows(SQLException.class, () -> second.run(publish));
+            assertEquals("55000", error.getSQLState(), error.getMessage());
+            second.run(publish + TAKEOVER);
+            assertEquals(rows(second), published(""));
+        }
+    }
+
+    @Test
     void takesOverWithRestoredManifestStore() throws Exception {
         use("t", "faulty");
         old.publish(location);

@@ -253,6 +253,18 @@ class PublicationSchedulerTest {
     }
 
     @Test
+    void retriesAfterHeapWasExhausted() {
+        backend.onPublish = () -> {
+            throw new OutOfMemoryError("injected");
+        };
+        define(everyMinute(false));
+        assertEquals(1, status().failures());
+        backend.onPublish = () -> {};
+        advance(Backoff.MAX_NANOS);
+        assertEquals(1, backend.published.size());
+    }
+
+    @Test
     void changingOptionsResetsBackoff() {
         failRepeatedly();
         backend.failure = null;
