@@ -10,6 +10,8 @@ import java.util.Optional;
 import java.util.UUID;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.format.ByteReader;
+import org.tarndb.storage.format.ByteWriter;
 import org.tarndb.txn.commit.LogPosition;
 import org.tarndb.txn.replica.Replica;
 
@@ -228,11 +230,15 @@ final class Bootstrap {
     }
 
     private byte[] nextChunk(Member source, UUID cluster) {
-        context.closing().throwIfCancelled();
         try {
-            return context.client()
-                    .call(source, cluster, PeerService.Request.NEXT_CHUNK)
-                    .getBytes();
+            ByteWriter chunk = new ByteWriter();
+            ByteReader reply;
+            do {
+                context.closing().throwIfCancelled();
+                reply = context.client().call(source, cluster, PeerService.Request.NEXT_CHUNK);
+                chunk.putRaw(reply.getBytes());
+            } while (reply.getBoolean());
+            return chunk.toBytes();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

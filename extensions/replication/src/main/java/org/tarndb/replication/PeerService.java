@@ -1,8 +1,11 @@
 package org.tarndb.replication;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
@@ -15,7 +18,10 @@ import org.tarndb.txn.replica.Replica;
 
 /** The requests that nodes exchange outside the log. They travel as Ratis queries, and so share its TLS. Thread-safe. */
 final class PeerService implements AutoCloseable {
-    static final int VERSION = 2;
+    static final int VERSION = 3;
+
+    /** A chunk ends with a whole value, however large, but each reply must arrive within the request timeout. */
+    static final int PIECE_BYTES = 2 << 20;
 
     private static final long WAIT_NANOS = TimeUnit.SECONDS.toNanos(2);
     private static final long TRANSFER_IDLE_NANOS = TimeUnit.SECONDS.toNanos(30);
@@ -27,7 +33,7 @@ final class PeerService implements AutoCloseable {
         NEXT_CHUNK
     }
 
-    private record Transfer(StateTransfer chunks, Lock lock, long usedNanos) {}
+    private record Transfer(StateTransfer chunks, Queue<ByteBuffer> unsent, Lock lock, long usedNanos) {}
 
     private final RaftNode node;
     private final Replica replica;
@@ -51,7 +57,7 @@ final class PeerService implements AutoCloseable {
                     reply.putLong(Calls.await(node.followerReadIndex(), WAIT_NANOS, Cancellation.never()));
                 case BEGIN_TRANSFER ->
                     reply.putString(Member.format(beginTransfer(reader.getString(), reader.getLong())));
-                case NEXT_CHUNK -> reply.putBytes(nextChunk(reader.getString()));
+                case NEXT_CHUNK -> writeNextPiece(reader.getString(), reply);
             }
             return reply.toBytes();
         } catch (IOException | RuntimeException e) {
@@ -65,23 +71,31 @@ final class PeerService implements AutoCloseable {
 
     private List<Member> beginTransfer(String receiver, long requiredIndex) throws IOException {
         node.awaitCopyable(requiredIndex, WAIT_NANOS);
-        Transfer previous =
-                transfers.put(receiver, new Transfer(replica.export(), new ReentrantLock(), System.nanoTime()));
+        Transfer previous = transfers.put(
+                receiver, new Transfer(replica.export(), new ArrayDeque<>(), new ReentrantLock(), System.nanoTime()));
         if (previous != null) {
             previous.chunks.close();
         }
         return node.appliedMembers();
     }
 
-    private byte[] nextChunk(String receiver) throws IOException {
+    /** Writes a piece of the current chunk, and whether more pieces of it follow. */
+    private void writeNextPiece(String receiver, ByteWriter reply) throws IOException {
         Transfer transfer = transfers.computeIfPresent(
-                receiver, (name, old) -> new Transfer(old.chunks, old.lock, System.nanoTime()));
+                receiver, (name, old) -> new Transfer(old.chunks, old.unsent, old.lock, System.nanoTime()));
         if (transfer == null) {
             throw new IOException("transfer has expired");
         }
         transfer.lock.lock();
         try {
-            return transfer.chunks.next();
+            ByteBuffer chunk =
+                    transfer.unsent.isEmpty() ? ByteBuffer.wrap(transfer.chunks.next()) : transfer.unsent.remove();
+            byte[] piece = new byte[Math.min(chunk.remaining(), PIECE_BYTES)];
+            chunk.get(piece);
+            reply.putBytes(piece).putBoolean(chunk.hasRemaining());
+            if (chunk.hasRemaining()) {
+                transfer.unsent.add(chunk);
+            }
         } finally {
             transfer.lock.unlock();
         }

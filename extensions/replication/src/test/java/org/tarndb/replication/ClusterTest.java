@@ -127,7 +127,9 @@ class ClusterTest {
             cluster.assertReads("top secret", node, "SELECT v FROM t");
             cluster.run(node, "BACKUP TO '" + backups + "'");
         }
-        assertEquals("OK,OK,OK", cluster.run("b", "CHECK BACKUPS FROM '" + backups + "'"));
+        String check = "CHECK BACKUPS FROM '" + backups + "'";
+        assertEquals("OK,OK,OK", cluster.run("c", check));
+        assertTrue(cluster.run("b", check).contains("a node with another key"), "a restore needs the key of c");
 
         String follower = cluster.followers().get(0);
         cluster.stop(follower);
@@ -692,6 +694,10 @@ class ClusterTest {
         String leader = cluster.startAll("abc", options);
         String follower = cluster.followers().get(0);
         cluster.run(leader, "CREATE TABLE t (id serial PRIMARY KEY, u serial UNIQUE, v text) WITH (engine = lsm)");
+        cluster.run(
+                leader,
+                "CREATE TABLE large AS SELECT string_agg(md5(n::text), '') v FROM generate_series(1, "
+                        + PeerService.PIECE_BYTES / 12 + ") n"); // The value is sent in three pieces.
         cluster.stop(follower);
         for (int i = 0; i < 2; i++) {
             cluster.run(leader, "INSERT INTO t (v) SELECT repeat('x', 10000) FROM generate_series(1, 300)");
@@ -706,6 +712,8 @@ class ClusterTest {
         Files.move(directory.resolve(follower), directory.resolve("wiped"));
         cluster.start(follower, "abc", options);
         assertEquals("600", cluster.run(follower, "SELECT count(v) FROM t"));
+        String digest = "SELECT md5(v) FROM large";
+        assertEquals(cluster.run(leader, digest), cluster.run(follower, digest));
 
         assertRejected(
                 "twin",
@@ -1037,6 +1045,7 @@ class ClusterTest {
             cluster.awaitLocal(node, "role = 'JOINING' AND error LIKE 'could not reach%'");
             assertFails("57P03", "quorum", () -> cluster.run(node, "TABLE t"));
             assertFails("57P03", "quorum", () -> cluster.run(node, "SELECT to_regclass('t')"));
+            assertFails("57P03", "quorum", () -> cluster.run(node, "DO 'DECLARE r t; BEGIN END'"));
         }
     }
 

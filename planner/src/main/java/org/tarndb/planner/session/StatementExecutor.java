@@ -470,7 +470,7 @@ final class StatementExecutor {
         if (!database.isReplicated()) {
             return false;
         }
-        if (plan instanceof CallPlan) {
+        if (plan instanceof CallPlan || prepared.parsed().statement() instanceof DoBlock) {
             return true;
         }
         if (plan instanceof CommandPlan) {

@@ -121,7 +121,8 @@ final class BackupRepository implements AutoCloseable {
     void checkKeys() {
         Encryption used = encryption;
         if (used != null && !used.isStoredIn(readKeys())) {
-            throw FileErrors.corrupted("file \"" + KEY_FILE + "\" is from before a key change, or from another"
+            throw FileErrors.corrupted("file \"" + KEY_FILE
+                    + "\" is from before a key change, from a node with another key, or from another"
                     + " database; the next backup replaces it");
         }
     }
