@@ -258,7 +258,7 @@ public final class Databases implements AutoCloseable {
         try {
             markerUsers.computeIfPresent(oid, (key, users) -> users == 1 ? null : users - 1);
             // After a journal failure, only recovery can determine the outcome.
-            if (closed || main.writeError() != null) {
+            if (closed || main.runtime.context.group.writeError() != null) {
                 return;
             }
             main.runtime.context.group.refresh(main.runtime.context);

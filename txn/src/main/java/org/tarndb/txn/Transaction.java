@@ -909,6 +909,9 @@ public final class Transaction {
             boolean timed = !migration().isActive() && changes.catalogChanges().isEmpty();
             PendingCommit commit;
             try {
+                if (groupLock != null) {
+                    context.group.requireWritable(context);
+                }
                 commit = prepare(cancellation);
             } catch (TarnException e) {
                 throw rootCause(e);
@@ -931,6 +934,11 @@ public final class Transaction {
             if (writing && timed) {
                 context.recordWriter(state.startNanos());
             }
+        } catch (TarnException e) {
+            if (groupLock != null) {
+                context.group.onFailure(groupLock, e);
+            }
+            throw e;
         } finally {
             try {
                 afterCommit(own, outcome);

@@ -327,7 +327,16 @@ final class DatabaseCommands {
         try {
             control.writeAlone(statement, scope -> body.accept(scope, pending::add));
         } finally {
-            pending.forEach(server::settle);
+            pending.forEach(this::settle);
+        }
+    }
+
+    /** The statement's outcome stands even if this fails, and the next startup completes the work. */
+    private void settle(long oid) {
+        try {
+            server.settle(oid);
+        } catch (TarnException e) {
+            session.warn(e.code(), "could not update the files of the database: " + e.primaryMessage());
         }
     }
 

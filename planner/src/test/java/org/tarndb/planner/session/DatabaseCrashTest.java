@@ -2,6 +2,7 @@ package org.tarndb.planner.session;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.tarndb.planner.session.SequenceCrashTest.withDatabase;
 
@@ -18,8 +19,12 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.SimulatedFileSystem;
+import org.tarndb.storage.env.SimulatedFileSystem.Fault;
+import org.tarndb.storage.env.SimulatedFileSystem.Operation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.testkit.Sweep;
@@ -122,6 +127,51 @@ class DatabaseCrashTest {
                         name);
             });
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"postgres, tarn, CREATE USER u, a u", "tarn, postgres, CREATE TABLE t (n int), a"})
+    void rejectsSharedChangesAfterJournalFailure(String failing, String other, String sql, String state) {
+        SimulatedFileSystem files = new SimulatedFileSystem();
+        withDatabase(files, main -> {
+            DatabaseServer server = recover(main);
+            main.run("CREATE DATABASE a");
+            Client first = server.logIn(failing, Client::new);
+            Client second = server.logIn(other, Client::new);
+            first.run("CREATE TABLE opens_journal (n int)");
+            files.fail(Operation.FORCE, "**", 0, Integer.MAX_VALUE, Fault.IO_ERROR);
+            files.fail(Operation.TRUNCATE, "**", 0, Integer.MAX_VALUE, Fault.IO_ERROR);
+            assertEquals(
+                    ErrorCode.OUTCOME_UNKNOWN,
+                    assertThrows(TarnException.class, () -> first.run(sql)).code());
+            files.clearFaults();
+            assertEquals(
+                    ErrorCode.OBJECT_NOT_IN_STATE,
+                    assertThrows(TarnException.class, () -> second.run("CREATE DATABASE b"))
+                            .code());
+            withDatabase(files.kill(), restarted -> {
+                assertEquals(
+                        state, recover(restarted).logIn("postgres", Client::new).value(STATE));
+                assertEquals(state, restarted.value(STATE));
+            });
+        });
+    }
+
+    @Test
+    void copyOfTemplateOpensAfterRoleWasRenamed() {
+        SimulatedFileSystem files = new SimulatedFileSystem();
+        withDatabase(files, main -> {
+            main.run("CREATE USER u");
+            main.run("CREATE DATABASE a");
+            try (Client a = recover(main).logIn("a", Client::new)) {
+                a.run("CREATE TABLE t (n int); GRANT SELECT ON t TO u");
+            }
+            main.run("CREATE DATABASE b TEMPLATE a");
+            main.run("ALTER USER u RENAME TO v");
+            for (long seed = 0; seed < 6; seed++) {
+                withDatabase(files.crash(seed), DatabaseCrashTest::recover);
+            }
+        });
     }
 
     @Test

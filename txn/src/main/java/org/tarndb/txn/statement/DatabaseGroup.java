@@ -44,6 +44,9 @@ public final class DatabaseGroup {
 
     private final AtomicLong lastId = new AtomicLong();
 
+    /** The error of a shared commit that only recovery can decide. Its version number must not be used again. */
+    private volatile @Nullable TarnException undecided;
+
     DatabaseGroup(TransactionContext main) {
         this.main = main;
     }
@@ -93,7 +96,8 @@ public final class DatabaseGroup {
                 }
                 List<CatalogChange> changes = new ArrayList<>(List.of(new CatalogChange.BecomeDatabase(definition)));
                 changes.addAll(difference(access.asDatabase(definition).shared(), newest));
-                apply(database, changes, Durability.OFF);
+                // After a crash, a copy that has lost this commit would be taken for a restored backup.
+                apply(database, changes, Durability.SYNC);
             }
             if (definition.isCreatedOnDemand()
                     && !main.pipeline.confirmed().catalog().properties().containsKey(definition.creationKey())) {
@@ -126,6 +130,30 @@ public final class DatabaseGroup {
         lock.readLock().unlock();
         lock.writeLock().lock();
         return lock.writeLock();
+    }
+
+    /** Returns why the shared catalog cannot change until the server restarts, or null. */
+    public @Nullable TarnException writeError() {
+        TarnException error = undecided;
+        return error != null ? error : main.pipeline.writeError();
+    }
+
+    /** Throws the {@link #writeError}, unless the database is the main one and will report its own. */
+    public void requireWritable(TransactionContext database) {
+        TarnException error = database == main ? undecided : writeError();
+        if (error != null) {
+            throw new TarnException(
+                            ErrorCode.OBJECT_NOT_IN_STATE, "cannot change roles or databases after a disk error", error)
+                    .withDetail(error.primaryMessage())
+                    .withHint("Fix the disk problem, and reopen the main database.");
+        }
+    }
+
+    /** Records the failure of a commit between {@link #beginCommit} and {@link #endCommit}. */
+    public void onFailure(Lock held, TarnException error) {
+        if (held == lock.writeLock() && error.code() == ErrorCode.OUTCOME_UNKNOWN) {
+            undecided = error;
+        }
     }
 
     /** Updates the other copies after a successful commit, and releases the result of {@link #beginCommit}. */
@@ -211,6 +239,7 @@ public final class DatabaseGroup {
             main.locks.acquire(
                     transaction.serverLocks, key, mode, transaction.lockTimeoutNanos(), statement.cancellation());
         }
+        requireWritable(main); // An undecided commit may have dropped the object.
         refresh(transaction.context());
     }
 
