@@ -139,6 +139,16 @@ final class DatabaseRuntime {
         this.activity =
                 new DatabaseActivity(env.clock(), metrics, () -> pipeline.tip().catalog(), this::ddlAgeNanos);
 
+        // A session that outlives this database must not delete the files of the next one in the directory.
+        String sortPrefix = Long.toHexString(env.clock().nanoTime()) + "-";
+        SortSpace sorts = new SortSpace(
+                files == null
+                        ? SortFiles.inSystemDirectory(env.files(), env.entropy()::nextUuid)
+                        : SortFiles.in(env.files(), files.temporaryDirectory(), sortPrefix),
+                memory,
+                stores);
+        this.backups = new Backups(env, pipeline, sorts, nodeId, archiver); // The first checkpoint may need it.
+
         if (journal != null) {
             journal.start(pipeline);
         }
@@ -159,15 +169,6 @@ final class DatabaseRuntime {
                 env.clock(),
                 env.waits(),
                 key -> CatalogLocks.describe(pipeline.tip().catalog(), key));
-        // A session that outlives this database must not delete the files of the next one in the directory.
-        String sortPrefix = Long.toHexString(env.clock().nanoTime()) + "-";
-        SortSpace sorts = new SortSpace(
-                files == null
-                        ? SortFiles.inSystemDirectory(env.files(), env.entropy()::nextUuid)
-                        : SortFiles.in(env.files(), files.temporaryDirectory(), sortPrefix),
-                memory,
-                stores);
-        this.backups = new Backups(env, pipeline, sorts, nodeId, archiver);
         this.context = new TransactionContext(
                 env,
                 pipeline,

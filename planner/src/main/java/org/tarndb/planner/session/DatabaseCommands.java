@@ -331,7 +331,7 @@ final class DatabaseCommands {
         }
     }
 
-    /** The statement's outcome stands even if this fails, and the next startup completes the work. */
+    /** Updates a database's files. A failure is only a warning, because the next startup repeats the update. */
     private void settle(long oid) {
         try {
             server.settle(oid);

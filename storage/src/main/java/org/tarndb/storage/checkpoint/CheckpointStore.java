@@ -187,7 +187,7 @@ public final class CheckpointStore {
     }
 
     private Checkpoint.Base writeBase(DatabaseVersion version) {
-        // A manifest identifies its base by number, so a deleted base, or that of a copy, must not have the same one.
+        // A manifest identifies its base by number, which must not repeat that of a deleted or a copied base.
         lastBaseNumber = Math.max(lastBaseNumber + 1, version.commitMicros());
         Checkpoint.Base base = Checkpoint.Base.of(lastBaseNumber, version);
         Path path = Checkpoint.Base.path(directory, base.number());

@@ -26,7 +26,7 @@ public final class EncryptionKey {
 
     /**
      * Rejects a secret that has lost characters. The JVM decodes variables and arguments in the locale's encoding, and
-     * replaces each other byte with U+FFFD, so that different secrets of the same length would be equal.
+     * replaces each invalid byte with U+FFFD, so that different secrets of the same length would be equal.
      *
      * @throws TarnException INVALID_PROPERTY
      */

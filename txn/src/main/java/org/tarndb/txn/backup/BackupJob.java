@@ -369,7 +369,7 @@ final class BackupJob implements AutoCloseable {
                 BackupRepository.Descriptor descriptor = repository.read(backup);
                 owners.add(descriptor.ownerId());
                 if (!descriptor.ownerId().equals(owners.get(0))) {
-                    throw FileErrors.corrupted("backup belongs to another database than the earlier backups");
+                    throw FileErrors.corrupted("backup belongs to a different database than the earlier backups");
                 }
                 checkBackup(descriptor, intactRuns);
             });

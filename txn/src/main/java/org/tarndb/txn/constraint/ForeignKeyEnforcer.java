@@ -255,7 +255,9 @@ public final class ForeignKeyEnforcer {
                 continue;
             }
             if (action != ReferentialAction.NO_ACTION) {
-                statement.requireKnownFromFirstWrite(reference);
+                if (action != ReferentialAction.RESTRICT) {
+                    statement.requireKnownFromFirstWrite(reference);
+                }
                 scheduleAction(
                         table,
                         new KeyRemoval(

@@ -143,7 +143,9 @@ public final class DatabaseGroup {
         TarnException error = database == main ? undecided : writeError();
         if (error != null) {
             throw new TarnException(
-                            ErrorCode.OBJECT_NOT_IN_STATE, "cannot change roles or databases after a disk error", error)
+                            ErrorCode.OBJECT_NOT_IN_STATE,
+                            "cannot change or refer to roles and databases after a disk error",
+                            error)
                     .withDetail(error.primaryMessage())
                     .withHint("Fix the disk problem, and reopen the main database.");
         }

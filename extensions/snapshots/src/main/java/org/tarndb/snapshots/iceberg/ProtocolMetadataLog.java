@@ -29,7 +29,7 @@ import org.tarndb.storage.error.TarnException;
 
 /** A {@link MetadataLog} that stores each Iceberg metadata file as a manifest in a {@link ManifestLog}. Thread-safe. */
 public final class ProtocolMetadataLog implements MetadataLog {
-    /** The latest version can expire while it is being read. */
+    /** Limits the retries when the latest version expires during the read. */
     private static final int MAX_LINEAGE_READS = 3;
 
     private final ObjectStore objects;
@@ -141,10 +141,13 @@ public final class ProtocolMetadataLog implements MetadataLog {
     private Outcome put(List<Claim> claims) {
         List<ManifestDraft> drafts = claims.stream().map(this::draft).toList();
         Outcome outcome = putDrafts(drafts);
-        if (authority == CommitAuthority.OBJECT_STORE && outcome instanceof Outcome.Committed) {
+        if (!(outcome instanceof Outcome.Committed)) {
+            return outcome;
+        }
+        if (authority == CommitAuthority.OBJECT_STORE) {
             outcome = checkLineage(drafts.get(0));
         }
-        if (hint != null && outcome instanceof Outcome.Committed) {
+        if (hint != null) {
             for (ManifestDraft draft : drafts) {
                 hint.repairAfterCommit(log, draft.table(), draft.version());
                 checkedHints.add(draft.table().prefix() + ManifestNaming.ICEBERG_PATHS.finalPath(draft.version()));
@@ -176,7 +179,8 @@ public final class ProtocolMetadataLog implements MetadataLog {
     /**
      * Determines whether a version that a put-if-absent has created is part of the table's history. The put also
      * succeeds if other writers have created, replaced and expired that version since the predecessor check. The
-     * metadata log of the latest version then has another time for it.
+     * metadata log of the latest version then has a different timestamp for it. That does not prove a conflict, because
+     * other programs may log any timestamp, so the version's files must be kept.
      */
     private Outcome checkLineage(ManifestDraft draft) {
         String path = ManifestNaming.ICEBERG_PATHS.finalPath(draft.version());
@@ -192,8 +196,8 @@ public final class ProtocolMetadataLog implements MetadataLog {
                 byte[] json = log.read(draft.table(), latest).content();
                 for (MetadataLogEntry entry :
                         MetadataJson.read(latest.path(), json).previousFiles()) {
-                    if (entry.file().endsWith("/" + path)) {
-                        return entry.timestampMillis() == millis ? new Outcome.Committed() : new Outcome.Conflict();
+                    if (entry.file().endsWith("/" + path) && entry.timestampMillis() == millis) {
+                        return new Outcome.Committed();
                     }
                 }
                 break;
@@ -206,7 +210,7 @@ public final class ProtocolMetadataLog implements MetadataLog {
                         "could not determine whether version " + draft.version() + " was published",
                         failure)
                 .withDetail("No files were deleted.")
-                .withHint("Check the table again when its store is available."));
+                .withHint("Check the table, or repeat the statement."));
     }
 
     /** Returns whether the error proves that nothing was claimed. Only corruption can be reported after the claim. */

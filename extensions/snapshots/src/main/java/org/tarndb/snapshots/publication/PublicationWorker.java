@@ -202,7 +202,7 @@ final class PublicationWorker {
                 return true; // a retry cannot succeed until the database is reopened with the module or the permission
             }
             tracker.recordFailure(e);
-        } catch (RuntimeException | Error e) { // The publication must outlast a shortage of memory.
+        } catch (RuntimeException | Error e) { // The worker must survive an OutOfMemoryError.
             tracker.recordFailure(
                     new TarnException(ErrorCode.INTERNAL_ERROR, "could not delete manifest store rows: " + e, e));
         }
@@ -287,7 +287,7 @@ final class PublicationWorker {
             if (!task.cancellation().isCancelled()) {
                 tracker.recordFailure(e);
             }
-        } catch (RuntimeException | Error e) { // The publication must outlast a shortage of memory.
+        } catch (RuntimeException | Error e) { // The worker must survive an OutOfMemoryError.
             tracker.recordFailure(new TarnException(ErrorCode.INTERNAL_ERROR, "publishing failed: " + e, e));
         }
         return false;

@@ -139,7 +139,7 @@ final class Publisher {
     }
 
     /**
-     * The results of overlapping runs. A run that finds no changes commits nothing, so it does not keep a slower run
+     * The results of overlapping runs. A run that finds no changes commits nothing, so it does not prevent a slower run
      * from publishing older rows afterward. Whichever of the two finishes last must publish again. Thread-safe.
      */
     private static final class RunOrder {
@@ -168,7 +168,10 @@ final class Publisher {
             for (PublishedTable table : published.tables()) {
                 Newest result = new Newest(published.version().csn(), table.version(), table.version());
                 Newest newest = locations.merge(table.uri(), result, Newest::merge);
-                isOrdered &= newest.versionOfCsn == newest.version;
+                if (newest.versionOfCsn != newest.version) {
+                    locations.remove(table.uri()); // The location may also have been deleted and numbered anew.
+                    isOrdered = false;
+                }
             }
             return isOrdered;
         }

@@ -117,13 +117,16 @@ class ConcurrentPublishSqlTest {
     }
 
     @Test
-    void commitOfVersionThatHasExpiredMeanwhileIsRepeated() throws SQLException {
+    void commitOfVersionThatHasExpiredMeanwhileIsNotAcknowledged() throws SQLException {
         String location = "'" + directory.resolve("published") + "'";
-        assertPublishedAfterStall(
-                "3",
-                "CREATE TAG a ON " + location,
-                "CREATE TAG b ON " + location,
-                "EXPIRE SNAPSHOTS FROM " + location + " RETAIN 1 VERSIONS");
+        SQLException error = assertThrows(
+                SQLException.class,
+                () -> assertPublishedAfterStall(
+                        "3",
+                        "CREATE TAG a ON " + location,
+                        "CREATE TAG b ON " + location,
+                        "EXPIRE SNAPSHOTS FROM " + location + " RETAIN 1 VERSIONS"));
+        assertEquals("08007", error.getSQLState());
     }
 
     /** Publishes one row, and then three while another session runs just before the commit's put. */
