@@ -158,6 +158,42 @@ class DatabaseCrashTest {
     }
 
     @Test
+    void reportsChangeThatDoesNotReachMainDatabase() {
+        SimulatedFileSystem files = new SimulatedFileSystem();
+        withDatabase(files, main -> {
+            main.run("CREATE DATABASE a");
+            Client a = recover(main).logIn("a", Client::new);
+            String journal = Path.of("/db/journal").toAbsolutePath() + "/*";
+            files.fail(Operation.FORCE, journal, 0, Integer.MAX_VALUE, Fault.IO_ERROR);
+            assertEquals(
+                    ErrorCode.OUTCOME_UNKNOWN,
+                    assertThrows(TarnException.class, () -> a.run("CREATE USER u"))
+                            .code());
+            files.clearFaults();
+            withDatabase(files.kill(), restarted -> {
+                recover(restarted);
+                assertEquals("a u", restarted.value(STATE));
+            });
+        });
+    }
+
+    @Test
+    void dropSucceedsIfFilesCannotBeDeleted() {
+        SimulatedFileSystem files = new SimulatedFileSystem();
+        Path directories = Path.of("/db/databases").toAbsolutePath();
+        withDatabase(files, main -> {
+            main.run("CREATE DATABASE a");
+            files.fail(Operation.DELETE, "**", 0, Integer.MAX_VALUE, Fault.IO_ERROR);
+            main.run("DROP DATABASE a");
+            files.clearFaults();
+            assertNotEquals(List.of(), files.list(directories));
+            SimulatedFileSystem after = files.kill();
+            withDatabase(after, DatabaseCrashTest::recover);
+            assertEquals(List.of(), after.list(directories));
+        });
+    }
+
+    @Test
     void copyOfTemplateOpensAfterRoleWasRenamed() {
         SimulatedFileSystem files = new SimulatedFileSystem();
         withDatabase(files, main -> {

@@ -158,11 +158,22 @@ public final class DatabaseGroup {
         }
     }
 
-    /** Updates the other copies after a successful commit, and releases the result of {@link #beginCommit}. */
+    /**
+     * Updates the other copies after a successful commit, and releases the result of {@link #beginCommit}.
+     *
+     * @throws TarnException OUTCOME_UNKNOWN if the main copy, which decides logins, could not be updated
+     */
     public void endCommit(Lock held, boolean committed) {
         try {
             if (committed && held == lock.writeLock()) {
                 synchronize();
+                if (accessOf(main).shared().version() < newest().version()) {
+                    throw new TarnException(
+                                    ErrorCode.OUTCOME_UNKNOWN, "could not write the change to the main database")
+                            .withDetail(
+                                    "The transaction has committed, but logins may still use the old roles and databases.")
+                            .withHint("Fix the disk problem, reopen the main database and check the change.");
+                }
             }
         } finally {
             held.unlock();

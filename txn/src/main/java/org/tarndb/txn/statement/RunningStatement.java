@@ -226,8 +226,8 @@ public final class RunningStatement {
 
     /**
      * Restarts the statement if another transaction has added a foreign key since the statement began to write. A
-     * referential action must apply to all rows of a statement or to none: if two rows exchange their keys, and the
-     * action applies to only one, its references join those of the other.
+     * referential action must apply to all rows of a statement or to none: if two rows exchanged their keys and the
+     * action applied to only one, all their referencing rows would point to that row.
      *
      * @throws TarnException SERIALIZATION_FAILURE if the statement cannot restart
      */

@@ -34,9 +34,8 @@ class RemoteShellTest {
     private static Process server;
     private static String address;
 
-    @BeforeAll
-    static void startServer() throws IOException {
-        ProcessBuilder builder = new ProcessBuilder(
+    private static List<String> serverCommand(String database) {
+        return List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UnlockDiagnosticVMOptions",
@@ -47,8 +46,13 @@ class RemoteShellTest {
                 System.getProperty("java.class.path"),
                 TarnCommand.class.getName(),
                 "server",
-                directory.resolve("db").toString(),
+                directory.resolve(database).toString(),
                 "--port=0");
+    }
+
+    @BeforeAll
+    static void startServer() throws IOException {
+        ProcessBuilder builder = new ProcessBuilder(serverCommand("db"));
         builder.environment().put("TARN_PASSWORD", "p@ss+");
         server = builder.redirectErrorStream(true).start();
         String line = server.inputReader().readLine();
@@ -59,6 +63,21 @@ class RemoteShellTest {
     @AfterAll
     static void stopServer() throws InterruptedException {
         server.destroyForcibly().waitFor();
+    }
+
+    @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "requires a POSIX shell")
+    void serverRejectsPasswordThatLocaleCannotDecode() throws Exception {
+        List<String> command =
+                new ArrayList<>(List.of("sh", "-c", "LC_ALL=C TARN_PASSWORD=$(printf '\\377') exec \"$@\"", "sh"));
+        command.addAll(serverCommand("rejected"));
+        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+        try {
+            String line = process.inputReader().readLine();
+            assertTrue(line.contains("TARN_PASSWORD has characters that could not be decoded"), line);
+        } finally {
+            process.destroyForcibly().waitFor();
+        }
     }
 
     @Test

@@ -30,7 +30,7 @@ import org.tarndb.storage.error.TarnException;
 /** A {@link MetadataLog} that stores each Iceberg metadata file as a manifest in a {@link ManifestLog}. Thread-safe. */
 public final class ProtocolMetadataLog implements MetadataLog {
     /** Limits the retries when the latest version expires during the read. */
-    private static final int MAX_LINEAGE_READS = 3;
+    private static final int MAX_HISTORY_READS = 3;
 
     private final ObjectStore objects;
     private final ObjectStore commitStore;
@@ -145,7 +145,7 @@ public final class ProtocolMetadataLog implements MetadataLog {
             return outcome;
         }
         if (authority == CommitAuthority.OBJECT_STORE) {
-            outcome = checkLineage(drafts.get(0));
+            outcome = checkInHistory(drafts.get(0));
         }
         if (hint != null) {
             for (ManifestDraft draft : drafts) {
@@ -182,10 +182,10 @@ public final class ProtocolMetadataLog implements MetadataLog {
      * metadata log of the latest version then has a different timestamp for it. That does not prove a conflict, because
      * other programs may log any timestamp, so the version's files must be kept.
      */
-    private Outcome checkLineage(ManifestDraft draft) {
+    private Outcome checkInHistory(ManifestDraft draft) {
         String path = ManifestNaming.ICEBERG_PATHS.finalPath(draft.version());
         TarnException failure = null;
-        for (int attempt = 0; attempt < MAX_LINEAGE_READS; attempt++) {
+        for (int attempt = 0; attempt < MAX_HISTORY_READS; attempt++) {
             try {
                 ManifestLocation latest =
                         log.getLatestManifestLocation(draft.table()).orElse(null);

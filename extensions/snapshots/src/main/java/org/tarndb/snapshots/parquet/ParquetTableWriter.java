@@ -38,7 +38,7 @@ public final class ParquetTableWriter implements AutoCloseable {
 
     private static final double MAX_DISTINCT_RATIO = 0.95;
 
-    /** Parquet predicts sizes from the earlier rows, so large rows after small ones are buffered up to this number. */
+    /** Limits the number of large rows that Parquet buffers after it has predicted a size from small rows. */
     private static final int MAX_ROWS_BETWEEN_SIZE_CHECKS = 16;
 
     /** Computing the size is expensive, so it is refreshed only when the row count has grown by 1%. */
