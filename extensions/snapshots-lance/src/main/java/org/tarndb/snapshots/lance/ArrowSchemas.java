@@ -11,6 +11,8 @@ import org.apache.arrow.vector.types.pojo.Field;
 import org.apache.arrow.vector.types.pojo.FieldType;
 import org.apache.arrow.vector.types.pojo.Schema;
 import org.tarndb.snapshots.schema.FileColumn;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 
 /** Maps table columns to an Arrow schema. The metadata of each field records its SQL type. */
@@ -19,6 +21,9 @@ final class ArrowSchemas {
     private static final String SQL_TYPE = "tarn.sql-type";
     private static final int DECIMAL_BITS = 128;
 
+    /** Lance's system columns, and names with its quote character. It writes such columns but cannot read them. */
+    private static final String UNREADABLE_NAME = "(?s)_row(id|addr|offset|_(created|last_updated)_at_version)|.*`.*";
+
     private ArrowSchemas() {}
 
     static Schema of(List<FileColumn> columns, Map<String, String> metadata) {
@@ -26,6 +31,12 @@ final class ArrowSchemas {
     }
 
     private static Field field(FileColumn column) {
+        if (column.name().matches(UNREADABLE_NAME)) {
+            throw new TarnException(
+                            ErrorCode.FEATURE_NOT_SUPPORTED,
+                            "Lance does not support column name \"" + column.name() + "\"")
+                    .withHint("Rename the column.");
+        }
         Map<String, String> metadata = new HashMap<>();
         if (column.role() == FileColumn.Role.VALUE) {
             metadata.put(SQL_TYPE, column.sqlType().toString());

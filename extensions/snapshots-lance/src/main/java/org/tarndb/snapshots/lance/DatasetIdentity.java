@@ -27,6 +27,7 @@ final class DatasetIdentity {
     Map<String, String> metadata(Map<String, String> published) {
         Map<String, String> metadata =
                 new HashMap<>(owner.properties(export.takeoverId() == null ? published : Map.of()));
+        metadata.putAll(export.authority().properties());
         metadata.put(SnapshotProperties.ROW_KEY, rowKey());
         metadata.put(SnapshotProperties.CSN, String.valueOf(export.version().csn()));
         metadata.put(SnapshotProperties.PUBLICATION, export.publicationId().toString());
@@ -47,9 +48,11 @@ final class DatasetIdentity {
      * Checks that the dataset holds the same table, at the same or an earlier CSN, unless it is being taken over.
      *
      * @param published the metadata of the dataset's latest version
-     * @throws TarnException OBJECT_NOT_IN_STATE for a different table, or PUBLICATION_OUTDATED for a later CSN
+     * @throws TarnException OBJECT_NOT_IN_STATE for a different table or a missing manifest store, or
+     *     PUBLICATION_OUTDATED for a later CSN
      */
     void checkCanReplace(Map<String, String> published) {
+        export.authority().checkCanCommit(export.target().base(), published);
         if (export.takeoverId() != null) {
             owner.requireTarnTable(export.target().base(), published);
             return;
@@ -64,12 +67,6 @@ final class DatasetIdentity {
                             + export.version().csn() + ".")
                     .withHint("If this database is an older copy, run PUBLISH TABLE once with takeover = true.");
         }
-    }
-
-    /** Returns whether the version being exported is already published. */
-    boolean isPublished(Map<String, String> published) {
-        return export.takeoverId() == null
-                && csnOf(published) == export.version().csn();
     }
 
     private static long csnOf(Map<String, String> published) {

@@ -108,9 +108,7 @@ final class LanceExport {
                 .build()) {
             Map<String, String> published = base.getSchema().getCustomMetadata();
             identity.checkCanReplace(published);
-            return identity.isPublished(published)
-                    ? result(base.version(), 0, 0)
-                    : commit(new CommitBuilder(base), base.version(), published);
+            return commit(new CommitBuilder(base), base.version(), published);
         }
     }
 
@@ -118,6 +116,8 @@ final class LanceExport {
         Schema next = ArrowSchemas.of(fileRows.schema().columns(), identity.metadata(published));
         Overwrite operation =
                 Overwrite.builder().fragments(write()).schema(next).build();
+        // Lance would otherwise overwrite a concurrently created dataset, whose identity has not been checked.
+        namespace.acceptOnly(baseVersion + 1);
         export.call().cancellation().throwIfCancelled();
         reportProgress(PublishPhase.COMMITTING, rows.size());
         try (Transaction transaction = new Transaction.Builder()

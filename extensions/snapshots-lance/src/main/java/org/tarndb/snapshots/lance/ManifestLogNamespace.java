@@ -42,6 +42,7 @@ public final class ManifestLogNamespace implements LanceNamespace {
     private final StagedManifests staged;
     private volatile @Nullable ManifestLocation published;
     private volatile @Nullable TarnException failure;
+    private volatile long acceptedVersion;
 
     /**
      * Creates a namespace.
@@ -54,6 +55,11 @@ public final class ManifestLogNamespace implements LanceNamespace {
         this.log = log;
         this.dataset = DatasetLocation.of(table);
         this.staged = new StagedManifests(table, log, env);
+    }
+
+    /** Makes the commit of any other version fail as a conflict. */
+    void acceptOnly(long version) {
+        acceptedVersion = version;
     }
 
     /** Returns the last version committed through this namespace, or null. */
@@ -147,7 +153,9 @@ public final class ManifestLogNamespace implements LanceNamespace {
         long version = request.getVersion();
         try {
             String path = dataset.fromLance(request.getManifestPath());
-            Optional<ManifestLocation> location = staged.publish(version, path, request.getManifestSize());
+            Optional<ManifestLocation> location = acceptedVersion == 0 || version == acceptedVersion
+                    ? staged.publish(version, path, request.getManifestSize())
+                    : Optional.empty();
             failure = null;
             published = location.orElse(published);
             return new CreateTableVersionResponse()

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.apache.arrow.memory.BufferAllocator;
 import org.apache.arrow.memory.RootAllocator;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.lance.Dataset;
 import org.tarndb.snapshots.format.TableExport;
+import org.tarndb.snapshots.manifest.CommitAuthority;
 import org.tarndb.snapshots.manifest.ExternalManifestLog;
 import org.tarndb.snapshots.manifest.ExternalManifestStore;
 import org.tarndb.snapshots.manifest.ManifestLog;
@@ -101,6 +103,7 @@ class LanceFormatTest {
                     table,
                     location,
                     log,
+                    CommitAuthority.MANIFEST_STORE,
                     listener));
         }
     }
@@ -264,14 +267,18 @@ class LanceFormatTest {
     }
 
     @Test
-    void doesNotRepublishSameVersion() throws IOException {
+    void doesNotOverwriteConcurrentlyCreatedDataset() throws IOException {
         define(5);
-        publish(1);
-        List<String> before = files("data");
-        PublishedTable again = publish(1);
-        assertEquals(1, again.version());
-        assertEquals(0, again.files());
-        assertEquals(before, files("data"));
+        DatabaseVersion older = database.version();
+        database.put(1, 6L, "six");
+        AtomicBoolean created = new AtomicBoolean();
+        listener = progress -> {
+            if (!created.getAndSet(true)) {
+                publish(1);
+            }
+        };
+        assertEquals(ErrorCode.PUBLICATION_OUTDATED, code(() -> publish(older, database.table(1))));
+        assertRows(1);
     }
 
     @Test

@@ -108,6 +108,25 @@ class LancePublishSqlTest {
     }
 
     @Test
+    void manifestStoreIsRequiredAndCatchesUpOnTakeover() throws Exception {
+        String publish = "PUBLISH TABLE t" + to("t");
+        String withStore = publish + ", manifest_store = 'directory'";
+        sql.run(withStore + ")");
+        sql.fails("55000", publish + ")");
+        sql.run(publish + ", manifest_store = 'object_store')", "DELETE FROM t WHERE id > 1");
+        sql.fails("55000", withStore + ")");
+        assertEquals(List.of("3"), sql.column("version", withStore + ", takeover = true)"));
+        assertEquals(sql.query("TABLE t"), rows("t"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"_rowid", "_row_created_at_version", "a`b"})
+    void rejectsUnreadableColumnName(String name) throws SQLException {
+        sql.run("ALTER TABLE t RENAME name TO \"" + name + "\"");
+        sql.fails("0A000", "PUBLISH TABLE t" + to("t") + ")");
+    }
+
+    @Test
     void rejectsSecondFormatInLocation() throws SQLException {
         String iceberg = "PUBLISH TABLE t TO '" + directory;
         sql.run("PUBLISH TABLE t" + to("a") + ")", iceberg + "/b'");

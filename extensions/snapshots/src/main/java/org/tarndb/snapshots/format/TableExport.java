@@ -2,6 +2,7 @@ package org.tarndb.snapshots.format;
 
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.snapshots.manifest.CommitAuthority;
 import org.tarndb.snapshots.manifest.ManifestLog;
 import org.tarndb.snapshots.manifest.ManifestTable;
 import org.tarndb.snapshots.publication.PublishListener;
@@ -20,6 +21,7 @@ import org.tarndb.txn.snapshot.SnapshotCall;
  * @param version the confirmed version to publish
  * @param target the destination
  * @param manifests the log that commits versions at the destination
+ * @param authority the kind of store behind that log, which the format must check and record
  */
 public record TableExport(
         SnapshotCall call,
@@ -31,4 +33,5 @@ public record TableExport(
         TableDef table,
         ManifestTable target,
         ManifestLog manifests,
+        CommitAuthority authority,
         PublishListener listener) {}

@@ -22,7 +22,6 @@ public interface TableFormat {
     /**
      * Publishes all rows of a table as a new version, which is durable on return.
      *
-     * @return the new version, or the latest version if it is already up to date
      * @throws org.tarndb.storage.error.TarnException OBJECT_NOT_IN_STATE if the location belongs to another table;
      *     PUBLICATION_OUTDATED; PUBLICATION_CONFLICT; PUBLICATION_OUTCOME_UNKNOWN; a store error; or the cancellation
      *     reason, in which case nothing was published

@@ -3,6 +3,7 @@ package org.tarndb.snapshots.iceberg;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.snapshots.manifest.CommitAuthority;
 import org.tarndb.snapshots.manifest.ManifestLocation;
 import org.tarndb.storage.error.TarnException;
 

@@ -9,6 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.apache.iceberg.TableMetadata.MetadataLogEntry;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.snapshots.iceberg.PublishedTableOperations.MetadataJson;
+import org.tarndb.snapshots.manifest.CommitAuthority;
 import org.tarndb.snapshots.manifest.ExternalManifestLog;
 import org.tarndb.snapshots.manifest.ExternalManifestStore;
 import org.tarndb.snapshots.manifest.ManifestDraft;

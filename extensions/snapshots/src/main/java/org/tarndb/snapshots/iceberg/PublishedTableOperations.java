@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.snapshots.iceberg.MetadataLog.Claim;
 import org.tarndb.snapshots.iceberg.MetadataLog.Outcome;
 import org.tarndb.snapshots.iceberg.MetadataLog.Version;
+import org.tarndb.snapshots.manifest.CommitAuthority;
 import org.tarndb.snapshots.objectstore.ObjectStore;
 import org.tarndb.snapshots.objectstore.StoreErrors;
 import org.tarndb.storage.error.ErrorCode;
@@ -156,7 +157,10 @@ public final class PublishedTableOperations implements TableOperations {
 
     Claim claim(@Nullable Version base, TableMetadata changed) {
         requireWritable();
-        TableMetadata next = log.authority().recordIn(changed);
+        Map<String, String> authority = log.authority().properties();
+        TableMetadata next = changed.properties().entrySet().containsAll(authority.entrySet())
+                ? changed
+                : TableMetadata.buildFrom(changed).setProperties(authority).build();
         io.sync();
         return new Claim(table, base, MetadataJson.write(next));
     }
@@ -169,14 +173,14 @@ public final class PublishedTableOperations implements TableOperations {
     public void requireWritable() {
         TableMetadata current = current();
         if (current != null) {
-            log.authority().checkCanCommit(current);
+            log.authority().checkCanCommit(current.location(), current.properties());
         }
     }
 
     /** Returns whether the current version was committed through the same kind of store that this log uses. */
     public boolean hasSameAuthority() {
         TableMetadata current = current();
-        return current != null && log.authority().matches(current);
+        return current != null && log.authority().matches(current.properties());
     }
 
     @Override

@@ -6,6 +6,8 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.tarndb.storage.env.Entropy;
 import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
 
 /**
  * A manifest log in which an {@link ExternalManifestStore} arbitrates between writers and the object store holds the
@@ -80,10 +82,14 @@ public final class ExternalManifestLog implements ManifestLog {
 
     @Override
     public void unregister(ManifestTable table) {
-        // Resolving a version finalizes it, so that it stays readable without its row.
-        resolver.latest(table);
         for (ManifestRow row : rows.list(table)) { // ascending, so the latest row is deleted last
-            resolver.version(table, row.version());
+            try {
+                resolver.version(table, row.version()); // finalizes it, so that it stays readable without its row
+            } catch (TarnException e) {
+                if (e.code() != ErrorCode.SNAPSHOT_NOT_FOUND) {
+                    throw e;
+                }
+            }
             rows.get(table, row.version()).ifPresent(current -> rows.delete(table, current));
         }
     }

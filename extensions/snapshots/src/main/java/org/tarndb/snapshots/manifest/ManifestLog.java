@@ -13,7 +13,12 @@ import org.tarndb.storage.error.Cancellation;
  * size or hash; and SNAPSHOT_NOT_FOUND if a recorded manifest is missing.
  */
 public interface ManifestLog {
-    /** Locates the latest manifest, finalizing it if it is pending. Returns empty if the table has no versions. */
+    /**
+     * Locates the latest manifest, finalizing it if it is pending. Returns empty if the table has no versions.
+     *
+     * @throws org.tarndb.storage.error.TarnException MANIFEST_STORE_BYPASSED if the log has no record of that manifest.
+     *     {@link #getManifestLocation} adopts it.
+     */
     Optional<ManifestLocation> getLatestManifestLocation(ManifestTable table);
 
     /** Locates a regular or detached version, finalizing it if it is pending. Returns empty if it does not exist. */
@@ -56,7 +61,7 @@ public interface ManifestLog {
     /**
      * Finalizes pending versions and deletes the table's rows, leaving the manifests as the only record. Later writers
      * continue from those manifests. Rows added concurrently may remain. Idempotent, and never exposes an older version
-     * as the latest.
+     * as the latest. A row whose manifest no longer exists is deleted too.
      */
     void unregister(ManifestTable table);
 

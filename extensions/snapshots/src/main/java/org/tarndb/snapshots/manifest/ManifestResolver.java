@@ -26,9 +26,14 @@ final class ManifestResolver {
 
     Optional<ManifestLocation> latest(ManifestTable table) {
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+            // A row precedes its final manifest, so an earlier listing is ahead only if the store has missed a commit.
+            Optional<ManifestLocation> listed = ManifestObjects.latest(table);
             Optional<ManifestRow> row = rows.latest(table);
             if (row.isEmpty()) {
                 return ManifestObjects.latest(table); // the table is not registered in the manifest store
+            }
+            if (listed.isPresent() && listed.get().version() > row.get().version()) {
+                throw ProtocolErrors.bypassed(table, listed.get());
             }
             Optional<ManifestLocation> location = resolve(table, row.get());
             if (location.isPresent()) {

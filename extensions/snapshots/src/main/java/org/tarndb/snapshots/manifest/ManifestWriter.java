@@ -66,7 +66,7 @@ final class ManifestWriter {
         Optional<ManifestLocation> existing = ManifestObjects.findFinal(draft.table(), draft.version(), null);
         long latest = rows.latestVersion(draft.table());
         if (existing.isPresent() && latest > 0 && latest < draft.version()) {
-            throw ProtocolErrors.bypassed(draft, existing.get().path());
+            throw ProtocolErrors.bypassed(draft.table(), existing.get());
         }
         ManifestLocation predecessor = draft.predecessor();
         if (existing.isEmpty() && latest == 0 && predecessor != null) {

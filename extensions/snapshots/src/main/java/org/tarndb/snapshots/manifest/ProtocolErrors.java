@@ -29,12 +29,12 @@ final class ProtocolErrors {
                 .withHint("Reload the table and retry.");
     }
 
-    static TarnException bypassed(ManifestDraft draft, String path) {
+    static TarnException bypassed(ManifestTable table, ManifestLocation manifest) {
         return new TarnException(
                         ErrorCode.MANIFEST_STORE_BYPASSED,
-                        "could not publish " + draft + ": manifest store was bypassed")
-                .withDetail("Manifest \"" + path + "\" exists but has no row in the manifest store.")
-                .withHint("Stop the writer that bypasses the store. Then delete that version, or read it to adopt it.");
+                        "manifest store has no row for " + name(table, manifest.version()))
+                .withDetail("The store was restored to an earlier state, or a writer has bypassed it.")
+                .withHint("Stop any such writer. Then run PUBLISH TABLE once with takeover = true.");
     }
 
     static TarnException unstableRow(ManifestTable table, long version) {

@@ -81,6 +81,10 @@ public final class DefaultSnapshotProvider implements SnapshotProvider, Publicat
                 request.tables().stream().map(DefaultSnapshotProvider::nameOf).toList());
         List<TableLocation> tableLocations =
                 tableLocations(request.call().access(), request.location(), request.tables());
+        if (request.takeoverId() != null) {
+            forEachRegistered(
+                    request.call(), request.location(), request.tables(), DefaultSnapshotProvider::adoptLatest);
+        }
         if (!tableLocations.get(0).isIceberg()) {
             return new FormatPublisher(format(tableLocations.get(0), options), stores(request.call()), request)
                     .publish(tableLocations);
@@ -109,6 +113,14 @@ public final class DefaultSnapshotProvider implements SnapshotProvider, Publicat
                 results.add(result(request.tables().get(i), published.get(i), target, tableLocations.get(i)));
             }
             return results;
+        }
+    }
+
+    /** Registers the highest version, which a manifest store lacks if it was restored from a backup or bypassed. */
+    private static void adoptLatest(ManifestLog log, ManifestTable table) {
+        List<Long> versions = log.versions(table);
+        if (!versions.isEmpty()) {
+            log.getManifestLocation(table, versions.get(versions.size() - 1));
         }
     }
 
@@ -330,6 +342,11 @@ public final class DefaultSnapshotProvider implements SnapshotProvider, Publicat
                 if (tableLocation.isIceberg()) {
                     target.log().latest(tableLocation.prefix()).ifPresent(target.log()::repairHint);
                 }
+            } catch (TarnException e) {
+                // If the latest row has lost its manifest or has been overtaken, nothing is left to finalize.
+                if (e.code() != ErrorCode.SNAPSHOT_NOT_FOUND && e.code() != ErrorCode.MANIFEST_STORE_BYPASSED) {
+                    throw e;
+                }
             }
             call.cancellation().throwIfCancelled();
         }
@@ -385,6 +402,7 @@ public final class DefaultSnapshotProvider implements SnapshotProvider, Publicat
                         request.tables().get(i),
                         handle.table(locations.get(i).prefix(), format.naming()),
                         handle.manifests(),
+                        locations.get(i).authority(),
                         request.listener())));
             }
         }

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.snapshots.format.TableFormat;
-import org.tarndb.snapshots.iceberg.CommitAuthority;
+import org.tarndb.snapshots.manifest.CommitAuthority;
 import org.tarndb.snapshots.manifeststore.ManifestStores;
 import org.tarndb.snapshots.objectstore.ObjectKeys;
 import org.tarndb.storage.env.UserPath;

@@ -101,8 +101,14 @@ final class Publisher {
                             source.tipCsn(),
                             cache);
                     Published published = new Published(version, backend.publish(request));
-                    if (order.add(published) || attempt == MAX_ATTEMPTS) {
+                    if (order.add(published)) {
                         return published;
+                    }
+                    if (attempt == MAX_ATTEMPTS) {
+                        throw new TarnException(
+                                        ErrorCode.PUBLICATION_OUTDATED,
+                                        "could not publish the latest rows because of concurrent publishing")
+                                .withHint("Retry.");
                     }
                     version = source.confirmed().get();
                 } catch (TarnException e) {

@@ -105,7 +105,6 @@ public final class TableSnapshotWriter {
      */
     private void takeOver(PublishContext context, String takeoverId) {
         List<Target> remaining = context.job().targets();
-        remaining.forEach(this::adoptLatest);
         for (int attempt = 0; !remaining.isEmpty(); attempt++) {
             if (attempt == options.maxAttempts()) {
                 throw tooManyConflicts();
@@ -126,14 +125,6 @@ public final class TableSnapshotWriter {
                 }
             }
             remaining = conflicts;
-        }
-    }
-
-    /** Registers the highest version, which a manifest store lacks if it was restored from a backup too. */
-    private void adoptLatest(Target target) {
-        List<Long> versions = log.versions(target.prefix());
-        if (!versions.isEmpty()) {
-            log.version(target.prefix(), versions.get(versions.size() - 1));
         }
     }
 

@@ -20,6 +20,7 @@ import org.apache.iceberg.exceptions.CommitStateUnknownException;
 import org.apache.iceberg.types.Types;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.tarndb.snapshots.manifest.CommitAuthority;
 import org.tarndb.snapshots.schema.FileColumn;
 import org.tarndb.snapshots.schema.FileSchema;
 import org.tarndb.snapshots.testkit.CountingObjectStore;

@@ -123,6 +123,14 @@ class TakeoverSqlTest {
         old.run("EXPIRE SNAPSHOTS FROM " + location + " RETAIN 1 VERSIONS");
         try (PublishingClient restored =
                 new PublishingClient(SqlClient.directoryStore(directory.resolve("restored-rows")))) {
+            for (String stale : List.of(
+                    "EXPIRE SNAPSHOTS FROM " + location + " RETAIN 9 VERSIONS",
+                    "CREATE TAG x ON " + location,
+                    "SELECT * FROM snapshot(" + location + ")",
+                    publish)) {
+                String message = restored.fails("55000", stale);
+                assertTrue(message.contains("manifest store has no row for version 4"), message);
+            }
             restored.run(publish + TAKEOVER);
             assertEquals(rows(restored), restored.query("SELECT * FROM snapshot(" + location + ") ORDER BY id"));
             assertEquals(List.of("3", "6"), restored.column("version", "SHOW SNAPSHOTS FROM " + location));

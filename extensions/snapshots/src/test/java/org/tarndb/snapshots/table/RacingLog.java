@@ -2,8 +2,8 @@ package org.tarndb.snapshots.table;
 
 import java.util.List;
 import java.util.Optional;
-import org.tarndb.snapshots.iceberg.CommitAuthority;
 import org.tarndb.snapshots.iceberg.MetadataLog;
+import org.tarndb.snapshots.manifest.CommitAuthority;
 
 /** A log that runs a competing writer just before the first commit. */
 class RacingLog implements MetadataLog {

@@ -66,10 +66,25 @@ public abstract class AdoptionSuite extends ProtocolSuite {
             assertEquals(List.of("one", "bypassed"), fixture.finalIds(2));
             assertEquals(List.of(), fixture.staging());
             assertTrue(fixture.row(2).isEmpty());
-            assertEquals(1, fixture.process("reader").latest());
+            assertError(ErrorCode.MANIFEST_STORE_BYPASSED, fixture.process("reader")::latest);
             assertTrue(writer.log().getManifestLocation(writer.table(), 2).isPresent(), "reading adopts the version");
             assertEquals(3, writer.append("three").version());
             assertEquals(List.of("one", "bypassed", "three"), writer.ids());
+        });
+    }
+
+    @ParameterizedTest
+    @MethodSource("configurations")
+    void unregistersRowsWhoseManifestsWereDeleted(StorePair stores, ManifestNaming naming) throws Exception {
+        withFixture(stores, naming, fixture -> {
+            TestProcess writer = fixture.process("writer");
+            for (int version = 1; version <= 2; version++) {
+                writer.append("commit " + version);
+            }
+            fixture.objects().delete(fixture.finalKey(1));
+            fixture.objects().delete(fixture.finalKey(2));
+            writer.log().unregister(writer.table());
+            assertEquals(List.of(), writer.log().recordedPaths(writer.table()));
         });
     }
 

@@ -105,13 +105,13 @@ public abstract class ProtocolScenarioSuite extends ProtocolSuite {
             assertEquals(1, writer.faults().count(Operation.DELETE));
             assertEquals(1, writer.faults().count(Operation.GET));
             assertEquals(3 + schemes, writer.faults().count(Operation.HEAD));
-            assertEquals(0, writer.faults().count(Operation.LIST));
+            assertEquals(1, writer.faults().count(Operation.LIST));
             assertEquals(1, writer.faults().count(Operation.ROW_ADD));
             assertEquals(1, writer.faults().count(Operation.ROW_REPLACE));
             TestProcess reader = fixture.process("reader");
             reader.ids();
             assertEquals(
-                    List.of(Operation.ROW_LATEST, Operation.HEAD, Operation.GET),
+                    List.of(Operation.LIST, Operation.ROW_LATEST, Operation.HEAD, Operation.GET),
                     reader.faults().calls().stream().map(StoreCall::operation).toList());
         });
     }
@@ -185,7 +185,7 @@ public abstract class ProtocolScenarioSuite extends ProtocolSuite {
 
     @ParameterizedTest
     @MethodSource("configurations")
-    void invisibleConflictReportsInconsistentStore(StorePair stores, ManifestNaming naming) throws Exception {
+    void staleLatestRowEndsRetries(StorePair stores, ManifestNaming naming) throws Exception {
         withFixture(stores, naming, fixture -> {
             fixture.process("creator").append("one");
             TestProcess writer = fixture.process("writer");
@@ -199,7 +199,7 @@ public abstract class ProtocolScenarioSuite extends ProtocolSuite {
                             "",
                             1,
                             () -> fixture.process("other").append("two"));
-            assertError(ErrorCode.MANIFEST_STORE_INCONSISTENT, () -> stuck.append("three"));
+            assertError(ErrorCode.MANIFEST_STORE_BYPASSED, () -> stuck.append("three"));
             assertEquals(1, attempts.size());
         });
     }

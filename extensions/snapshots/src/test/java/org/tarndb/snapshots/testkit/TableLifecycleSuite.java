@@ -172,7 +172,7 @@ public abstract class TableLifecycleSuite extends ProtocolSuite {
     @ParameterizedTest
     @MethodSource("configurations")
     void unregisterPreservesHistoryAcrossStoreFailures(StorePair stores, ManifestNaming naming) throws Exception {
-        for (Operation operation : List.of(Operation.ROW_DELETE, Operation.ROW_LIST, Operation.ROW_LATEST)) {
+        for (Operation operation : List.of(Operation.ROW_DELETE, Operation.ROW_LIST, Operation.ROW_GET)) {
             withFixture(stores, naming, fixture -> {
                 List<String> expected = new ArrayList<>();
                 publish(fixture, expected, false);

@@ -1,7 +1,6 @@
-package org.tarndb.snapshots.iceberg;
+package org.tarndb.snapshots.manifest;
 
 import java.util.Map;
-import org.apache.iceberg.TableMetadata;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
@@ -18,7 +17,7 @@ public enum CommitAuthority {
     MANIFEST_STORE("external");
 
     /** The table property. It omits the store's URL, which may contain secrets. */
-    static final String PROPERTY = "tarn.manifest-store";
+    public static final String PROPERTY = "tarn.manifest-store";
 
     private final String propertyValue;
 
@@ -27,27 +26,22 @@ public enum CommitAuthority {
     }
 
     /** Throws OBJECT_NOT_IN_STATE if committing would bypass the table's manifest store. */
-    void checkCanCommit(TableMetadata base) {
-        if (this == OBJECT_STORE && base.property(PROPERTY, propertyValue).equals(MANIFEST_STORE.propertyValue)) {
+    public void checkCanCommit(String location, Map<String, String> properties) {
+        if (this == OBJECT_STORE && MANIFEST_STORE.propertyValue.equals(properties.get(PROPERTY))) {
             throw new TarnException(
-                            ErrorCode.OBJECT_NOT_IN_STATE,
-                            "table at \"" + base.location() + "\" requires a manifest store")
+                            ErrorCode.OBJECT_NOT_IN_STATE, "table at \"" + location + "\" requires a manifest store")
                     .withHint(
                             "Specify the manifest_store that the table was published with. If its rows were deleted, specify manifest_store = 'object_store'.");
         }
     }
 
-    /** Returns whether this kind of store committed the metadata. */
-    public boolean matches(TableMetadata newest) {
-        return newest.property(PROPERTY, OBJECT_STORE.propertyValue).equals(propertyValue);
+    /** Returns whether this kind of store committed the version with these table properties. */
+    public boolean matches(Map<String, String> properties) {
+        return properties.getOrDefault(PROPERTY, OBJECT_STORE.propertyValue).equals(propertyValue);
     }
 
-    /** Returns the metadata with the table property set to this authority. */
-    TableMetadata recordIn(TableMetadata next) {
-        return next.property(PROPERTY, "").equals(propertyValue)
-                ? next
-                : TableMetadata.buildFrom(next)
-                        .setProperties(Map.of(PROPERTY, propertyValue))
-                        .build();
+    /** Returns the table properties that record this authority. */
+    public Map<String, String> properties() {
+        return Map.of(PROPERTY, propertyValue);
     }
 }
