@@ -2,6 +2,7 @@ package org.tarndb.cli.remote;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.common.base.Splitter;
 import com.google.common.io.CharSource;
 import java.io.Console;
 import java.io.IOException;
@@ -14,6 +15,7 @@ import java.sql.SQLWarning;
 import java.sql.Statement;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Properties;
 import java.util.regex.Matcher;
@@ -22,6 +24,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.postgresql.Driver;
 import org.postgresql.PGConnection;
+import org.postgresql.PGProperty;
 import org.postgresql.copy.CopyManager;
 import org.postgresql.copy.CopyOut;
 import org.postgresql.core.BaseConnection;
@@ -37,7 +40,7 @@ import org.tarndb.storage.error.TarnException;
 /** The shell's access to a server. */
 public final class RemoteDriver implements ShellDriver {
     private static final Pattern ADDRESS = Pattern.compile(
-            "(?:jdbc:)?postgres(?:ql)?://(?:(?<user>[^:@/]*)(?::(?<password>[^@/]*))?@)?(?<hosts>[^@/?]*)(?:/(?<database>[^?@]*))?(?<query>\\?.*)?");
+            "(?:jdbc:)?postgres(?:ql)?://(?:(?<user>[^:@/]*)(?::(?<password>[^@/]*))?@)?(?<hosts>[^@/?]*)(?:/(?<database>[^?@]*))?(?:\\?(?<query>.*))?");
     private static final Pattern PROGRESS = Pattern.compile("(?s)(.*): (\\d+) of (\\d+) rows, (\\d+) rows/s");
     /** The SQLSTATE with which pgjdbc reports that it has no password. */
     private static final String CONNECTION_REJECTED = "08004";
@@ -64,7 +67,7 @@ public final class RemoteDriver implements ShellDriver {
         hosts = Arrays.stream(part(parts, "hosts", "127.0.0.1").split(",", -1))
                 .map(host -> host.matches(".*:[^\\]]*") ? host : host + ":5433")
                 .collect(Collectors.joining(","));
-        url = "jdbc:postgresql://" + hosts + "/" + part(parts, "database", "tarn") + part(parts, "query", "");
+        url = "jdbc:postgresql://" + hosts + "/" + part(parts, "database", "tarn");
         properties.setProperty("user", decode(part(parts, "user", "tarn")));
         properties.setProperty("ApplicationName", "tarn shell");
         properties.setProperty("targetServerType", hosts.contains(",") ? "preferPrimary" : "any");
@@ -74,9 +77,29 @@ public final class RemoteDriver implements ShellDriver {
                 .filter(password -> password != null && !password.isEmpty())
                 .findFirst()
                 .ifPresent(password -> properties.setProperty("password", password));
+        properties.setProperty("requireAuth", "scram-sha-256"); // An impostor could ask for the password itself.
+        for (String name : List.of("sslmode", "sslrootcert", "channel_binding", "require_auth")) {
+            String value = System.getenv("PG" + name.replace("_", "").toUpperCase(Locale.ROOT));
+            if (value != null && !value.isEmpty()) {
+                setParameter(name, value);
+            }
+        }
+        for (String parameter : Splitter.on('&').omitEmptyStrings().split(part(parts, "query", ""))) {
+            String[] pair = parameter.split("=", 2);
+            setParameter(pair[0], pair.length == 2 ? URLDecoder.decode(pair[1], UTF_8) : "");
+        }
         if (Driver.parseURL(url, properties) == null) {
             throw invalidAddress();
         }
+    }
+
+    /** Accepts the name in pgjdbc or libpq. pgjdbc would ignore an unknown name, even one that asks for protection. */
+    private void setParameter(String name, String value) {
+        PGProperty property = Stream.of(PGProperty.values())
+                .filter(known -> known.getName().equalsIgnoreCase(name.replace("_", "")))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("unknown connection parameter \"" + name + "\""));
+        property.set(properties, value);
     }
 
     /** Does not quote the address, which may contain a password. */

@@ -1,11 +1,17 @@
 package org.tarndb.cli.remote;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertLinesMatch;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -13,6 +19,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -116,6 +123,32 @@ class RemoteShellTest {
         ShellRun run = ShellRun.of("", address.replace("ss+", ""));
         assertEquals(1, run.exitCode());
         assertTrue(run.err().contains("28P01"), run.err());
+    }
+
+    @Test
+    void appliesOrRejectsEachParameter() {
+        assertEquals(
+                0,
+                ShellRun.of("", address + "?application_name=a&connectTimeout=9")
+                        .exitCode());
+        for (String parameter : List.of("channel_binding=require", "sslMode=require", "ssl_mod=require")) {
+            assertNotEquals(0, ShellRun.of("", address + "?" + parameter).exitCode(), parameter);
+        }
+    }
+
+    @Test
+    void doesNotSendPasswordToImpostor() throws Exception {
+        try (ServerSocket impostor = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            String url = "postgresql://tarn:secret@127.0.0.1:" + impostor.getLocalPort() + "?sslmode=disable";
+            CompletableFuture<ShellRun> run = CompletableFuture.supplyAsync(() -> ShellRun.of("", url));
+            try (Socket client = impostor.accept()) {
+                client.getOutputStream().write(new byte[] {'R', 0, 0, 0, 8, 0, 0, 0, 3}); // Asks for cleartext.
+                client.shutdownOutput();
+                assertFalse(new String(client.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1)
+                        .contains("secret"));
+            }
+            assertEquals(1, run.get().exitCode());
+        }
     }
 
     @Test
