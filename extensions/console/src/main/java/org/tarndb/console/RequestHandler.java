@@ -7,6 +7,8 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.io.OutputStream;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.sql.SQLException;
@@ -117,6 +119,8 @@ final class RequestHandler implements HttpHandler {
                         "The token is missing or out of date. Open the address that the console printed.");
             } else if (preventInterrupt()) {
                 respond(exchange, path.substring("/api/".length()));
+            } else {
+                throw new InterruptedIOException("too many requests are waiting");
             }
         }
     }
@@ -125,13 +129,17 @@ final class RequestHandler implements HttpHandler {
         send(exchange, status, new Asset("text/plain", message.getBytes(UTF_8)));
     }
 
+    /** Closes both streams, because {@link HttpExchange#close} hides their errors and then leaks the connection. */
     private static void send(HttpExchange exchange, int status, Asset asset) throws IOException {
+        exchange.getRequestBody().close();
         // The JDK logs a warning for the length of a response to HEAD.
         boolean head = exchange.getRequestMethod().equalsIgnoreCase("HEAD");
         exchange.getResponseHeaders().set("Content-Type", asset.type());
         exchange.sendResponseHeaders(status, head ? -1 : asset.content().length);
         if (!head) {
-            exchange.getResponseBody().write(asset.content());
+            try (OutputStream body = exchange.getResponseBody()) {
+                body.write(asset.content());
+            }
         }
     }
 

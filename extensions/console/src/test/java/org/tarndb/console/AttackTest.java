@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.lang.reflect.Proxy;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -19,6 +20,10 @@ import java.sql.SQLFeatureNotSupportedException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import javax.management.JMException;
+import javax.management.ObjectName;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -257,6 +262,33 @@ class AttackTest extends ConsoleFixture {
                 socket.close();
             }
         }
+    }
+
+    @Test
+    void truncatedRequestsDoNotLeakConnections() throws Exception {
+        long before = countConnections();
+        for (int i = 0; i < 100; i++) {
+            try (Socket socket = new Socket("127.0.0.1", console.address().getPort())) {
+                String request = (i % 2 == 0 ? "POST" : "HEAD") + " /api/run HTTP/1.1\r\nContent-Length: 9\r\n\r\n";
+                socket.getOutputStream().write(request.getBytes(UTF_8));
+                socket.shutdownOutput();
+                socket.getInputStream().readAllBytes();
+            }
+        }
+        assertTrue(countConnections() < before + 20);
+    }
+
+    /** Counts the reachable connection objects of the JDK's HTTP server. */
+    private static long countConnections() throws JMException {
+        Object histogram = ManagementFactory.getPlatformMBeanServer()
+                .invoke(
+                        new ObjectName("com.sun.management:type=DiagnosticCommand"),
+                        "gcClassHistogram",
+                        new Object[] {null},
+                        new String[] {String[].class.getName()});
+        Matcher line = Pattern.compile("(\\d+) +\\d+ +sun.net.httpserver.HttpConnection ")
+                .matcher(histogram.toString());
+        return line.find() ? Long.parseLong(line.group(1)) : 0;
     }
 
     @Test

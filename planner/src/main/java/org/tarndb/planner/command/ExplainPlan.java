@@ -10,6 +10,7 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.statement.Explain;
+import org.tarndb.parser.ast.statement.Refresh;
 import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.api.ListRows;
 import org.tarndb.planner.api.ResultColumn;
@@ -133,6 +134,12 @@ public record ExplainPlan(Explain options, StatementPlan explained, String name,
         if (explained instanceof ExportPlan) {
             throw StatementErrors.unsupported("EXPLAIN ANALYZE of COPY TO", options);
         } else if (explained instanceof CommandPlan command) {
+            // Clients roll back to undo EXPLAIN ANALYZE, which has no effect on most utility statements.
+            if (!(command instanceof DdlCommand
+                    || command instanceof CreateTableAsPlan
+                    || options.statement() instanceof Refresh)) {
+                throw StatementErrors.unsupported("EXPLAIN ANALYZE of " + name, options);
+            }
             discard(command.run(session));
         } else if (explained instanceof QueryPlan query) {
             discard(query.open(session.view(), context));
