@@ -777,6 +777,26 @@ class ClusterTest {
         }
     }
 
+    @Test
+    @Tag("slow")
+    void restartedNodeRejectsRevokedPassword() throws Exception {
+        Path password = Files.writeString(directory.resolve("password"), "old");
+        String leader = cluster.startAll("abc", PATIENT);
+        String follower = cluster.followers().get(0);
+        cluster.run(leader, "ALTER USER tarn PASSWORD 'old'");
+        cluster.run(follower, "TABLE pg_roles");
+        cluster.stop(follower);
+        for (int i = 0; i < 20; i++) {
+            cluster.write("CREATE TABLE IF NOT EXISTS t" + i + " AS SELECT generate_series(1, 10000)");
+        }
+        cluster.write("ALTER USER tarn PASSWORD 'new'");
+        String address = cluster.address("sql");
+        cluster.start(follower, "abc", PATIENT + ";password_file=" + password + ";listen=" + address);
+        String url = "jdbc:postgresql://" + address + "/tarn?user=tarn&password=";
+        assertFails("28P01", "password", () -> once(url + "old", "SELECT 1"));
+        assertEquals("1", once(url + "new", "SELECT 1"));
+    }
+
     private void awaitPublished() throws Exception {
         cluster.await(
                 () -> cluster.run(cluster.leader(), "SELECT count(last_csn) FROM information_schema.tarn_publications")
@@ -1044,7 +1064,10 @@ class ClusterTest {
         for (String node : List.of("x", "y")) {
             cluster.awaitLocal(node, "role = 'JOINING' AND error LIKE 'could not reach%'");
             assertFails("57P03", "quorum", () -> cluster.run(node, "TABLE t"));
-            assertFails("57P03", "quorum", () -> cluster.run(node, "SELECT to_regclass('t')"));
+            for (String call : List.of("to_regclass('t')", "pg_has_role('tarn', 'usage')", "pg_get_viewdef(1)")) {
+                assertFails("57P03", "quorum", () -> cluster.run(node, "SELECT " + call));
+            }
+            assertEquals("1", cluster.run(node, "SELECT count(concat(now(), pg_is_in_recovery(), current_schema()))"));
             assertFails("57P03", "quorum", () -> cluster.run(node, "DO 'DECLARE r t; BEGIN END'"));
         }
     }

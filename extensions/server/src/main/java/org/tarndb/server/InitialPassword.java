@@ -34,13 +34,15 @@ final class InitialPassword implements AutoCloseable {
 
     /** Sets the password unless there is one. Returns false if it is still missing, because this node is not the leader. */
     boolean ensure() {
+        // A node leads only after it has replayed its log, so the role must be read before the password.
+        boolean isFollower = "on".equals(session.setting("in_hot_standby"));
         if (session.passwordVerifier(ADMINISTRATOR) != null) {
             deferred = false;
             return true;
         }
         String password = System.getenv().getOrDefault("TARN_PASSWORD", "");
         EncryptionKey.requireDecoded(password, "TARN_PASSWORD");
-        if ("on".equals(session.setting("in_hot_standby"))) {
+        if (isFollower) {
             deferred = true;
             return false;
         }

@@ -39,6 +39,7 @@ final class Listener implements Server, Gateway {
     private final InitialPassword password;
     private final BackendGroup backends;
     private final Signal closing = new Signal();
+    private volatile boolean hasCaughtUp;
 
     private Listener(ServerSettings options, Server.Host host) {
         Path certificate = options.certificate();
@@ -143,6 +144,10 @@ final class Listener implements Server, Gateway {
         if (password.isPending()) {
             throw new TarnException(ErrorCode.NO_QUORUM, "this node has not joined its cluster yet")
                     .withHint("A new cluster forms when all of its nodes are running.");
+        }
+        if (!hasCaughtUp) {
+            trusted.catchUp(); // A restarted node begins with the users and passwords of its last checkpoint.
+            hasCaughtUp = true;
         }
         return trusted.passwordVerifier(user);
     }

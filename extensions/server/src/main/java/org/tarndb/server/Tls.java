@@ -18,6 +18,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
@@ -29,6 +30,9 @@ import org.tarndb.storage.error.TarnException;
 final class Tls {
     private static final Pattern PEM = Pattern.compile("-----BEGIN ([A-Z ]+)-----([^-]+)-----END");
     private static final Pattern DIGEST = Pattern.compile("SHA(\\d+)with.*");
+
+    /** The suites of TLS 1.3, and those of TLS 1.2 with forward secrecy and authenticated encryption. */
+    private static final Pattern STRONG_CIPHER = Pattern.compile("TLS_(ECDHE_\\w+_WITH_)?(AES_\\d+_GCM|CHACHA20)_\\w+");
 
     private final SSLContext context;
     private final byte @Nullable [] certificateHash;
@@ -101,7 +105,13 @@ final class Tls {
     Socket accept(Socket plain) throws IOException {
         SSLSocket socket = (SSLSocket) context.getSocketFactory().createSocket(plain, null, false);
         socket.setEnabledProtocols(new String[] {"TLSv1.3", "TLSv1.2"});
+        socket.setEnabledCipherSuites(Stream.of(socket.getEnabledCipherSuites())
+                .filter(STRONG_CIPHER.asMatchPredicate())
+                .toArray(String[]::new));
         socket.startHandshake();
+        if (socket.getSession().getProtocol().equals("TLSv1.2")) {
+            socket.setEnabledCipherSuites(new String[0]); // Makes a renegotiation fail.
+        }
         return socket;
     }
 

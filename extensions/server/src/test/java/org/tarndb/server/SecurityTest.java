@@ -3,6 +3,7 @@ package org.tarndb.server;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.tarndb.server.TestServer.assertState;
 import static org.tarndb.server.TestServer.run;
@@ -11,6 +12,8 @@ import static org.tarndb.server.WireClient.VERSION_3_0;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -19,9 +22,14 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.BitSet;
 import java.util.List;
 import java.util.concurrent.FutureTask;
 import java.util.function.Consumer;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.OS;
@@ -218,6 +226,63 @@ class SecurityTest {
             server.run("SELECT pg_terminate_backend(pid) FROM pg_stat_activity");
             server.await("", "SELECT pid FROM pg_stat_activity");
             assertState("57P01", () -> run(connection, "SELECT 1"));
+        }
+    }
+
+    @Test
+    void rejectsWeakCiphersAndRenegotiation() throws Exception {
+        createCertificate();
+        KeyStore trusted = KeyStore.getInstance(directory.resolve("store").toFile(), "secret".toCharArray());
+        TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
+        trust.init(trusted);
+        SSLContext context = SSLContext.getInstance("TLSv1.2");
+        context.init(null, trust.getTrustManagers(), null);
+        try (TestServer server = new TestServer("mem:;listen=0;tls_certificate=" + directory.resolve("CERTIFICATE")
+                        + ";tls_key=" + directory.resolve("PRIVATE KEY"));
+                SSLSocket weak = requestTls(context, server.port, "TLS_ECDHE_ECDSA_WITH_AES_128_CBC_SHA");
+                SSLSocket strong = requestTls(context, server.port, "TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256")) {
+            assertThrows(IOException.class, weak::startHandshake);
+            strong.startHandshake();
+            strong.startHandshake(); // The client does not wait for a renegotiation.
+            assertThrows(SSLException.class, () -> strong.getInputStream().read());
+        }
+    }
+
+    private static SSLSocket requestTls(SSLContext context, int port, String cipher) throws IOException {
+        Socket plain = new Socket(InetAddress.getLoopbackAddress(), port);
+        plain.setSoTimeout(30_000);
+        plain.getOutputStream()
+                .write(ByteBuffer.allocate(8).putInt(8).putInt(SSL_REQUEST).array());
+        assertEquals('S', plain.getInputStream().read());
+        SSLSocket socket = (SSLSocket) context.getSocketFactory().createSocket(plain, null, port, true);
+        socket.setEnabledCipherSuites(new String[] {cipher});
+        return socket;
+    }
+
+    @Test
+    void keepsPasswordOfBuiltInAdministrator() throws Exception {
+        try (TestServer server = new TestServer()) {
+            assertState("0A000", () -> server.run("ALTER USER tarn PASSWORD NULL"));
+            server.run("ALTER USER tarn NOLOGIN");
+            assertState("28000", () -> server.connect(""));
+        }
+    }
+
+    /** The salt of an unknown user is uniformly random, so a constant bit would reveal that a user exists. */
+    @Test
+    void saltsHaveNoConstantBits() throws Exception {
+        try (TestServer server = new TestServer()) {
+            BitSet zeros = new BitSet();
+            BitSet ones = new BitSet();
+            for (int i = 0; i < 40; i++) {
+                server.run("CREATE USER u" + i + " PASSWORD 'x'");
+                String verifier = server.run("SELECT rolpassword FROM pg_authid WHERE rolname = 'u" + i + "'");
+                BitSet salt = BitSet.valueOf(Base64.getDecoder().decode(verifier.split("[$:]", -1)[2]));
+                ones.or(salt);
+                salt.flip(0, 128);
+                zeros.or(salt);
+            }
+            assertEquals(256, ones.cardinality() + zeros.cardinality());
         }
     }
 

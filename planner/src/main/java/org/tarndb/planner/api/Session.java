@@ -107,6 +107,12 @@ public interface Session extends AutoCloseable {
      */
     void stop();
 
+    /**
+     * Waits until a cluster node has applied all acknowledged commits. Also returns if the node has stopped, or applies
+     * nothing for the time that a read waits for a quorum. Does nothing outside a cluster. Thread-safe.
+     */
+    void catchUp();
+
     /** Returns the verifier of a user's password, or null if there is no such user or password. Thread-safe. */
     @Nullable
     ScramVerifier passwordVerifier(String user);

@@ -50,7 +50,7 @@ public final class SqlLanguage implements RoutineLanguage {
                 new SqlParser().parse(statement.text(), context.cancellation()::throwIfCancelled);
             }
         } catch (ParseException e) {
-            throw StatementErrors.from(e).withContext(describe(definition));
+            throw StatementErrors.withoutPassword(e, definition.body().text()).withContext(describe(definition));
         }
     }
 

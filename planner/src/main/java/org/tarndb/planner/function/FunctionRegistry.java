@@ -236,7 +236,8 @@ public final class FunctionRegistry {
                 .toList();
     }
 
-    List<FunctionDefinition> overloads(String name) {
+    /** Returns the built-in overloads of a name, or else those of the application. */
+    public List<FunctionDefinition> overloads(String name) {
         List<FunctionDefinition> overloads = new ArrayList<>();
         builtIn.forEach(index -> overloads.addAll(index.find(name)));
         return overloads.isEmpty() ? application.find(name) : overloads;

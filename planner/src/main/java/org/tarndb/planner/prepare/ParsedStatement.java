@@ -16,6 +16,7 @@ import org.tarndb.parser.ast.type.TypeName;
 import org.tarndb.planner.analyzer.SessionLiterals;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.function.Variables;
+import org.tarndb.planner.function.builtin.BuiltinFunctions;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.type.BuiltinTypes;
@@ -199,8 +200,8 @@ public final class ParsedStatement {
             return !BuiltinTypes.hasName(type.builtinName());
         }
         if (tree instanceof FunctionCall call
-                && call.name().toString().matches("(pg_catalog\\.)?(nextval|to_reg\\w+)")) {
-            return true; // The argument names an object.
+                && BuiltinFunctions.mayReadDatabase(call.name().toString().replaceFirst("^pg_catalog\\.", ""))) {
+            return true;
         }
         if (tree instanceof List<?> list) {
             return list.stream().anyMatch(ParsedStatement::mentionsReplicatedData);

@@ -57,6 +57,7 @@ import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TextStyle;
 import org.tarndb.storage.type.TypeKind;
 import org.tarndb.storage.type.TypeOids;
+import org.tarndb.txn.Database;
 import org.tarndb.txn.StatementScope;
 import org.tarndb.txn.access.ExternalAccess;
 import org.tarndb.txn.cluster.Cluster;
@@ -225,6 +226,22 @@ public final class DefaultSession implements Session {
     @Override
     public void setMaxRows(long maxRows) {
         executor.maxRows = maxRows;
+    }
+
+    @Override
+    public void catchUp() {
+        Database database = engine.database();
+        for (long applied = -1; applied < database.confirmedVersion().csn(); ) {
+            applied = database.confirmedVersion().csn();
+            try {
+                database.awaitCurrent(newCancellation());
+                return;
+            } catch (TarnException e) {
+                if (e.code() != ErrorCode.NO_QUORUM) {
+                    return;
+                }
+            }
+        }
     }
 
     @Override

@@ -57,7 +57,7 @@ record PreparedScript(
         try {
             return new SqlParser().parse(statement.text(), () -> {}).parameterCount();
         } catch (ParseException e) {
-            throw locate(StatementErrors.from(e), statement);
+            throw locate(StatementErrors.withoutPassword(e, statement.text()), statement);
         }
     }
 

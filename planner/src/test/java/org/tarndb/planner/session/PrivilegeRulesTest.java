@@ -486,8 +486,11 @@ class PrivilegeRulesTest {
     @ParameterizedTest
     @ValueSource(strings = {"hunter2", "\"hunter2\"", "= 'hunter2'", "'a' 'hunter2'", "'hunter2"})
     void syntaxErrorsOmitPassword(String password) {
-        for (Throwable e = failure("ALTER USER eve PASSWORD " + password); e != null; e = e.getCause()) {
-            assertFalse(e.toString().contains("hunter2"), e.toString());
+        String alter = "ALTER USER eve PASSWORD " + password;
+        for (String sql : List.of(alter, "CREATE PROCEDURE pg_temp.p() LANGUAGE sql AS $$" + alter + "$$")) {
+            for (Throwable e = failure(sql); e != null; e = e.getCause()) {
+                assertFalse(e.toString().contains("hunter2"), e.toString());
+            }
         }
     }
 

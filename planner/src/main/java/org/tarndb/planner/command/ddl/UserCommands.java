@@ -22,12 +22,12 @@ import org.tarndb.storage.catalog.PredefinedRole;
 import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
-import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.schema.AccessEditor;
 
 /** CREATE USER, ALTER USER and DROP USER. */
 public final class UserCommands {
     private static final int MAX_PASSWORD_LENGTH = 1024;
+    private static final int SALT_BYTES = 16;
 
     private UserCommands() {}
 
@@ -137,6 +137,11 @@ public final class UserCommands {
             if (user.isBuiltIn() && (node.newName() != null || Boolean.FALSE.equals(options.superuser()))) {
                 throw StatementErrors.unsupported("renaming or demoting the built-in administrator", node);
             }
+            if (user.isBuiltIn() && user.verifier() != null && "".equals(options.password())) {
+                // A server would take the database for a new one, and install its initial password again.
+                throw StatementErrors.unsupported("removing the password of the built-in administrator", node)
+                        .withHint("Use NOLOGIN to reject its network logins.");
+            }
             return apply(ddl, user, node.newName(), options);
         });
     }
@@ -184,10 +189,7 @@ public final class UserCommands {
         }
         return ScramVerifier.parse(password) != null
                 ? password
-                : ScramVerifier.of(
-                                password,
-                                SqlType.UUID.encode(
-                                        ddl.session().context().entropy().nextUuid()))
+                : ScramVerifier.of(password, ddl.session().context().entropy().nextBytes(SALT_BYTES))
                         .toString();
     }
 

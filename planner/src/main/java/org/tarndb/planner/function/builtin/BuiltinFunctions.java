@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.function.Arguments;
 import org.tarndb.planner.function.Declarations;
+import org.tarndb.planner.function.Function;
 import org.tarndb.planner.function.FunctionLibrary;
 import org.tarndb.planner.function.FunctionRegistry;
 import org.tarndb.planner.function.ResolvedCall;
@@ -50,8 +51,27 @@ public final class BuiltinFunctions {
         return List.copyOf(libraries);
     }
 
+    /**
+     * Returns whether a built-in function of this name may read tables, sequences or definitions. Any function that
+     * reads more than the time and its arguments is assumed to, unless its library concerns the session or the node.
+     */
+    public static boolean mayReadDatabase(String name) {
+        for (FunctionLibrary library : LIBRARIES) {
+            if (library instanceof Library named && named.isLocal() && named.names.contains(name)) {
+                return name.startsWith("pg_input_"); // The argument names a type.
+            }
+        }
+        return !name.startsWith("current_schema") // Connection pools call it, also on a node without a quorum.
+                && REGISTRY.overloads(name).stream()
+                        .anyMatch(function -> function.input().compareTo(Function.Input.CLOCK) > 0);
+    }
+
     /** A library of this package, whose class is loaded when one of its names is used. */
     private record Library(String className, Set<String> names) implements FunctionRegistry.IndexedLibrary {
+        boolean isLocal() {
+            return className.matches("(System|Connection|Cluster|AdvisoryLock)Functions");
+        }
+
         @Override
         public void declare(Declarations declarations) {
             FunctionLibrary library;
