@@ -8,6 +8,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
+import org.apache.ratis.util.ProtoUtils;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.env.FileHandle;
 import org.tarndb.storage.env.FileSystem;
@@ -165,6 +168,30 @@ final class LogDirectory {
         replace(
                 segments.resolve("raft-meta"),
                 ("term=" + term + "\nvotedFor=" + self.name() + "\n").getBytes(StandardCharsets.UTF_8));
+    }
+
+    /**
+     * Makes this node the only member again, if its last configuration adds a second one. No Raft server may be running.
+     *
+     * <p>Every quorum of that configuration includes this node. Its log therefore has all committed entries, and no
+     * other node can win a term without its vote. It acts as the leader of the next term, and appends a configuration.
+     */
+    void abandonAddition(LogPosition checkpoint) {
+        recover(checkpoint);
+        LogSegments log = readLog(checkpoint);
+        RaftConfigurationProto last = log.lastConfiguration();
+        List<Member> peers = Member.of(ProtoUtils.toRaftPeers(last.getPeersList()));
+        if (peers.size() == 2
+                && peers.contains(self)
+                && Member.of(ProtoUtils.toRaftPeers(last.getOldPeersList())).stream()
+                        .allMatch(self::equals)) {
+            log.append(LogEntryProto.newBuilder()
+                    .setTerm(readWatermark().term() + 1)
+                    .setIndex(log.lastIndex() + 1)
+                    .setConfigurationEntry(RaftConfigurationProto.newBuilder()
+                            .addPeers(self.toPeer().getRaftPeerProto()))
+                    .build());
+        }
     }
 
     LogSegments readLog(LogPosition checkpoint) {

@@ -1,18 +1,22 @@
 package org.tarndb.replication;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.raftlog.segmented.LogSegment;
 import org.apache.ratis.server.raftlog.segmented.LogSegmentPath;
 import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLogFormat;
+import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLogOutputStream;
 import org.apache.ratis.thirdparty.com.google.protobuf.CodedOutputStream;
 import org.tarndb.storage.env.FileHandle;
 import org.tarndb.storage.env.FileSystem;
@@ -22,6 +26,8 @@ import org.tarndb.txn.commit.LogPosition;
 
 /** The readable part of a Ratis log that continues a checkpoint. The Raft server must not be running. */
 final class LogSegments {
+    private static final int SMALL_SEGMENT_BYTES = 4096;
+
     private final FileSystem files;
     private final Path directory;
     private final LogPosition checkpoint;
@@ -118,6 +124,39 @@ final class LogSegments {
     /** Reads the usable entries, committed or not. */
     void forEachEntry(Consumer<LogEntryProto> action) {
         usable.forEach(segment -> read(segment.file, action));
+    }
+
+    /** Returns the last configuration among the usable entries, which has no peers if there is none. */
+    RaftConfigurationProto lastConfiguration() {
+        AtomicReference<RaftConfigurationProto> last =
+                new AtomicReference<>(RaftConfigurationProto.getDefaultInstance());
+        forEachEntry(entry -> {
+            if (entry.hasConfigurationEntry()) {
+                last.set(entry.getConfigurationEntry());
+            }
+        });
+        return last.get();
+    }
+
+    /** Adds a segment with one small entry, atomically and durably. This object does not include it. */
+    void append(LogEntryProto entry) {
+        Path temporary = directory.resolve("appended.tmp");
+        try (SegmentedRaftLogOutputStream out = new SegmentedRaftLogOutputStream(
+                temporary.toFile(),
+                false,
+                SMALL_SEGMENT_BYTES,
+                SMALL_SEGMENT_BYTES,
+                ByteBuffer.allocate(SMALL_SEGMENT_BYTES))) {
+            out.write(entry);
+        } catch (IOException e) {
+            throw new TarnException(
+                    ErrorCode.IO_ERROR, "could not write \"" + temporary + "\": " + Calls.describe(e), e);
+        }
+        try (FileHandle file = files.open(temporary, FileSystem.OpenMode.READ_WRITE)) {
+            file.force();
+        }
+        files.rename(temporary, directory.resolve("log_" + entry.getIndex() + "-" + entry.getIndex()));
+        files.syncDirectory(directory);
     }
 
     /** Durably reduces the files to the usable entries, given the index up to which they are known to be on disk. */

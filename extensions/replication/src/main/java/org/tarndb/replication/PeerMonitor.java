@@ -52,16 +52,21 @@ final class PeerMonitor {
         onAnswer.run();
     }
 
-    boolean hasAnsweredSince(String peer, long nanos) {
-        return termSince(peer, nanos) >= 0;
+    /** Returns the index that a peer had applied at some moment after the given time, or -1. */
+    long appliedIndexSince(String peer, long nanos) {
+        NodeStatus status = statusSince(peer, nanos);
+        return status == null ? -1 : status.appliedIndex();
     }
 
     /** Returns the term that a peer had at some moment after the given time, or -1. */
     long termSince(String peer, long nanos) {
+        NodeStatus status = statusSince(peer, nanos);
+        return status == null ? -1 : status.term();
+    }
+
+    private @Nullable NodeStatus statusSince(String peer, long nanos) {
         Answer answer = answers.get(peer);
-        return answer != null && answer.report != null && answer.askedNanos - nanos > 0
-                ? answer.report.status().term()
-                : -1;
+        return answer != null && answer.report != null && answer.askedNanos - nanos > 0 ? answer.report.status() : null;
     }
 
     /** Returns whether a peer is the leader and does not count a node among the members. */

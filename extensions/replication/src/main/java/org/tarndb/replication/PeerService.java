@@ -24,7 +24,6 @@ final class PeerService implements AutoCloseable {
     static final int PIECE_BYTES = 2 << 20;
 
     private static final long WAIT_NANOS = TimeUnit.SECONDS.toNanos(2);
-    private static final long TRANSFER_IDLE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     enum Request {
         REPORT,
@@ -33,12 +32,12 @@ final class PeerService implements AutoCloseable {
         NEXT_CHUNK
     }
 
-    private record Transfer(StateTransfer chunks, Queue<ByteBuffer> unsent, Lock lock, long usedNanos) {}
+    private record Transfer(StateTransfer chunks, Queue<ByteBuffer> unsent, Lock lock, TransferProgress progress) {}
 
     private final RaftNode node;
     private final Replica replica;
 
-    /** The transfers by receiver. They outlive their last chunk, so that the log is kept until the receiver has started. */
+    /** The transfers by receiver. They outlive their last chunk, and keep the log for the receiver. */
     private final Map<String, Transfer> transfers = new ConcurrentHashMap<>();
 
     PeerService(RaftNode node, Replica replica) {
@@ -72,7 +71,12 @@ final class PeerService implements AutoCloseable {
     private List<Member> beginTransfer(String receiver, long requiredIndex) throws IOException {
         node.awaitCopyable(requiredIndex, WAIT_NANOS);
         Transfer previous = transfers.put(
-                receiver, new Transfer(replica.export(), new ArrayDeque<>(), new ReentrantLock(), System.nanoTime()));
+                receiver,
+                new Transfer(
+                        replica.export(),
+                        new ArrayDeque<>(),
+                        new ReentrantLock(),
+                        new TransferProgress(System.nanoTime())));
         if (previous != null) {
             previous.chunks.close();
         }
@@ -81,11 +85,11 @@ final class PeerService implements AutoCloseable {
 
     /** Writes a piece of the current chunk, and whether more pieces of it follow. */
     private void writeNextPiece(String receiver, ByteWriter reply) throws IOException {
-        Transfer transfer = transfers.computeIfPresent(
-                receiver, (name, old) -> new Transfer(old.chunks, old.unsent, old.lock, System.nanoTime()));
+        Transfer transfer = transfers.get(receiver);
         if (transfer == null) {
             throw new IOException("transfer has expired");
         }
+        transfer.progress.onRequest(System.nanoTime());
         transfer.lock.lock();
         try {
             ByteBuffer chunk =
@@ -109,11 +113,15 @@ final class PeerService implements AutoCloseable {
         return transfers.containsKey(receiver);
     }
 
-    /** Ends the transfers whose receivers are running again or have gone silent. */
-    void endTransfers(PeerMonitor peers) {
+    /** Ends the transfers whose receivers have stalled, or have applied the log up to this node's checkpoint. */
+    void endTransfers(PeerMonitor peers, long checkpointIndex) {
+        long now = System.nanoTime();
         transfers.forEach((receiver, transfer) -> {
-            boolean over = peers.hasAnsweredSince(receiver, transfer.usedNanos)
-                    || System.nanoTime() - transfer.usedNanos > TRANSFER_IDLE_NANOS;
+            long applied = peers.appliedIndexSince(receiver, transfer.progress.lastRequestNanos());
+            if (applied >= 0) {
+                transfer.progress.onReport(replica.appliedIndex() - applied, now);
+            }
+            boolean over = applied >= checkpointIndex || transfer.progress.hasStalled(now);
             if (over && transfers.remove(receiver, transfer)) {
                 transfer.chunks.close();
             }

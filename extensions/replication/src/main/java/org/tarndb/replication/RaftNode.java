@@ -81,6 +81,7 @@ final class RaftNode implements AutoCloseable {
 
     private long observedIndex;
     private int stalledTicks;
+    private int leaderlessTicks;
 
     RaftNode(NodeContext context, LogPosition checkpointed, LogDirectory directory, List<Member> members) {
         this.context = context;
@@ -110,7 +111,7 @@ final class RaftNode implements AutoCloseable {
     /** Does the periodic work. Called by one thread. */
     void tick(LogPosition checkpointed) {
         peers.poll(others());
-        service.endTransfers(peers);
+        service.endTransfers(peers, checkpointed.index());
         truncate(checkpointed);
         machine.tick();
         appends.tick(
@@ -219,6 +220,17 @@ final class RaftNode implements AutoCloseable {
             stalledTicks = 0;
         }
         return machine.isBehind() || ++stalledTicks > MAX_STALLED_TICKS;
+    }
+
+    /**
+     * Returns whether this node was the only member, and has had no leader since the failed addition of a second one.
+     * Ratis lets that node vote only once it has the final configuration. Called once per tick.
+     */
+    boolean isBlockedByAddition() {
+        leaderlessTicks = leader() == null ? leaderlessTicks + 1 : 0;
+        return leaderlessTicks > 3 * context.config().ticksPerElectionTimeout()
+                && others().size() == 1
+                && appliedMembers().equals(List.of(self));
     }
 
     /** Returns whether this node has a damaged run, and another node leads and reports no error. */

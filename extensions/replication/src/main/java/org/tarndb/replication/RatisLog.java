@@ -172,6 +172,9 @@ final class RatisLog implements ReplicatedLog {
         if ((running.isBehind() || running.isRepairable()) && leader != null) {
             stopNode("");
             bootstrap.catchUp(leader, Objects.requireNonNull(id()));
+        } else if (running.isBlockedByAddition()) {
+            stopNode("");
+            directory().abandonAddition(Objects.requireNonNull(checkpointed));
         } else {
             running.tick(Objects.requireNonNull(checkpointed));
         }

@@ -12,6 +12,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Arrays;
@@ -439,6 +441,37 @@ class DiskFaultTest {
         cluster.start("d", "ad", "");
         cluster.start("a", "ad", recover);
         cluster.assertReads("1010", "a", COUNT);
+    }
+
+    @Test
+    @Tag("slow")
+    void onlyMemberResumesAfterFailedAddition() throws Exception {
+        cluster.startAll("a", OPTIONS);
+        cluster.write("CREATE TABLE IF NOT EXISTS t (id int PRIMARY KEY, v text)");
+        insertUpTo(10);
+        cluster.start("b", "ab", OPTIONS);
+        cluster.awaitLocal("b", "term >= 0");
+        String add = "SELECT tarn_cluster_add('b', '" + cluster.address("b") + "')";
+        try (TestDisk.Hang hang = TestDisk.hang(directory.resolve("b"), () -> membersOfA() == 2)) {
+            hang.failWrites();
+            assertThrows(SQLException.class, () -> cluster.run("a", add));
+            cluster.stop("b");
+        }
+        insertUpTo(20);
+        assertEquals(1, membersOfA());
+        cluster.start("b", "ab", OPTIONS);
+        cluster.write(add);
+        insertUpTo(30);
+        cluster.assertReads("30", "b", COUNT);
+    }
+
+    private int membersOfA() {
+        try (Connection connection = DriverManager.getConnection(cluster.url("a"))) {
+            return Integer.parseInt(
+                    TestCluster.run(connection, "SELECT count(*) FROM information_schema.tarn_cluster"));
+        } catch (SQLException e) {
+            throw new AssertionError(e);
+        }
     }
 
     @Test

@@ -417,7 +417,11 @@ public final class Sequences {
                 return version;
             }
             Map<Long, SequencePosition> positions = version.sequencePositions();
-            positions.keySet().retainAll(liveCounterIds);
+            // Followers keep the discarded positions, so an ID that a new counter could receive must stay reserved.
+            positions
+                    .keySet()
+                    .removeIf(id ->
+                            !liveCounterIds.contains(id) && id <= tip.catalog().lastObjectId());
             return version.withSequencePositions(positions);
         }
 
