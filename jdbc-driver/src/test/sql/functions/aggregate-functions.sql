@@ -204,3 +204,7 @@ SELECT avg(x) FROM unnest('{Infinity,1e200,1}'::float8[]) x;
 --> Infinity
 SELECT avg(x) FROM unnest('{1,NaN,1e200}'::float8[]) x;
 --> NaN
+
+SELECT any_value(nullif(x, 5) ORDER BY x DESC), any_value(x ORDER BY x), any_value(x ORDER BY x) FILTER (WHERE x > 5)
+    FROM generate_series(1, 5) x;
+--> 4|1|NULL

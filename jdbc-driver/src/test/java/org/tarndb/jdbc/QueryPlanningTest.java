@@ -92,6 +92,16 @@ class QueryPlanningTest {
     }
 
     @Test
+    void findsFirstRowOfLargeGroupThroughIndex() throws SQLException {
+        Sql.run(connection, """
+                CREATE TEMP TABLE c AS SELECT n % 3 AS parent, n, n::text AS s FROM generate_series(1, 9000) n;
+                CREATE INDEX ON c (parent, n); ANALYZE c""");
+        String plan = column("EXPLAIN SELECT (SELECT s FROM c WHERE parent = o.n % 3 ORDER BY n LIMIT 1) FROM c o")
+                .toString();
+        assertTrue(plan.contains("IndexScan") && !plan.contains("TopN"), plan);
+    }
+
+    @Test
     void treatsStringAsVarcharIfNoTypeIsImplied() throws SQLException {
         assertEquals(List.of("\"a\""), column("SELECT to_jsonb(?)", "a"));
     }

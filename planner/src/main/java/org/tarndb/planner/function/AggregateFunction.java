@@ -55,6 +55,23 @@ public enum AggregateFunction {
     /** A bit mask of the argument columns that are not in the row's grouping set. */
     GROUPING;
 
+    /** Returns whether the result can depend on the order in which rows arrive, other than by rounding. */
+    public boolean dependsOnOrder() {
+        return switch (this) {
+            case STRING_AGG,
+                    ARRAY_AGG,
+                    JSON_AGG,
+                    JSON_AGG_STRICT,
+                    JSON_OBJECT_AGG,
+                    JSON_OBJECT_AGG_STRICT,
+                    JSON_OBJECT_AGG_UNIQUE,
+                    JSON_OBJECT_AGG_UNIQUE_STRICT,
+                    ANY_VALUE,
+                    USER_DEFINED -> true;
+            default -> false;
+        };
+    }
+
     /** Returns true for the fraction of a percentile, and throws NUMERIC_OUT_OF_RANGE for any other number. */
     public static boolean checkFraction(double fraction) {
         if (!(fraction >= 0 && fraction <= 1)) {

@@ -21,6 +21,7 @@ import org.tarndb.planner.algebra.CatalogTable;
 import org.tarndb.planner.algebra.OperatorRel;
 import org.tarndb.planner.algebra.RelMap;
 import org.tarndb.planner.algebra.Rexes;
+import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.join.HashLookup;
 import org.tarndb.planner.exec.join.JoinKind;
 import org.tarndb.planner.expr.Call;
@@ -217,7 +218,10 @@ final class LookupPlanner {
         for (RexNode conjunct : conjuncts) {
             addKey(Rexes.toExpr(conjunct), columns, values);
         }
-        if (columns.isEmpty() || !Rels.isRepeatable(rel) || Rels.contains(source, LookupPlanner::varies)) {
+        if (columns.isEmpty()
+                || !Rels.isRepeatable(rel)
+                || Rels.contains(source, LookupPlanner::varies)
+                || (required.hasOrder() && plain.ordered() && searchesByOuterValues(plain.plan()))) {
             return plain;
         }
         List<Expr> invariant = new ArrayList<>();
@@ -247,6 +251,13 @@ final class LookupPlanner {
         return planner.plan(
                 Rels.project(Rels.filter(lookup, Exprs.remapColumns(Logical.and(remaining), used::indexOf)), outputs),
                 required);
+    }
+
+    /** Returns whether a plan is a scan whose bounds cover all its conditions on outer values. */
+    private static boolean searchesByOuterValues(Plan plan) {
+        return plan instanceof org.tarndb.planner.exec.scan.TableScan scan
+                ? scan.filter() == null || !Exprs.contains(scan.filter().source(), CorrelationRef.class::isInstance)
+                : plan instanceof org.tarndb.planner.exec.Project project && searchesByOuterValues(project.input());
     }
 
     /** Adds a key if a condition equates a column with an outer value that does not belong to a lookup join. */

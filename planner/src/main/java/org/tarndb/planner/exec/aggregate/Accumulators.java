@@ -87,7 +87,10 @@ public final class Accumulators {
                     HYPOTHETICAL_PERCENT_RANK,
                     HYPOTHETICAL_CUME_DIST -> new OrderedSetAccumulator(call, inputTypes, context);
 
-            case ANY_VALUE -> new ObjectReduction(types.get(0), (first, later) -> first, memory);
+            case ANY_VALUE ->
+                call.order().isEmpty()
+                        ? new ObjectReduction(types.get(0), (first, later) -> first, memory)
+                        : firstInOrder(call, inputTypes, context);
             case USER_DEFINED -> FoldAccumulator.of(call, inputTypes, memory, context);
             case GROUPING -> throw TarnException.internal(call.function() + " has no state");
         };
@@ -115,6 +118,21 @@ public final class Accumulators {
                 ColumnVector result = ColumnVector.of(call.type().representation(), 1);
                 sum.writeResult(0, result, 0);
                 return result.get(0);
+            }
+
+            @Override
+            boolean ignores(ColumnVector[] row, int position) {
+                return row[0].isNull(position);
+            }
+        };
+    }
+
+    private static Accumulator firstInOrder(AggregateCall call, List<SqlType> inputTypes, ExecutionContext context) {
+        return new BufferingAccumulator(call, inputTypes, context) {
+            @Override
+            @Nullable
+            Object result(List<@Nullable Object[]> rows) {
+                return rows.isEmpty() ? null : rows.get(0)[0];
             }
 
             @Override

@@ -44,16 +44,7 @@ public record AggregateCall(
     /** Returns the input columns passed to the accumulator: the arguments, then the sort keys if order matters. */
     public int[] stateColumns() {
         boolean ordered = switch (function) {
-            case USER_DEFINED,
-                    STRING_AGG,
-                    ARRAY_AGG,
-                    JSON_AGG,
-                    JSON_AGG_STRICT,
-                    JSON_OBJECT_AGG,
-                    JSON_OBJECT_AGG_STRICT,
-                    JSON_OBJECT_AGG_UNIQUE,
-                    JSON_OBJECT_AGG_UNIQUE_STRICT,
-                    PERCENTILE_CONT,
+            case PERCENTILE_CONT,
                     PERCENTILE_DISC,
                     MODE,
                     HYPOTHETICAL_RANK,
@@ -61,7 +52,7 @@ public record AggregateCall(
                     HYPOTHETICAL_PERCENT_RANK,
                     HYPOTHETICAL_CUME_DIST -> true;
             case SUM, AVG -> type.kind().isApproximate();
-            default -> false;
+            default -> function.dependsOnOrder();
         };
         int[] columns = new int[arguments.size() + (ordered ? order.size() : 0)];
         for (int i = 0; i < columns.length; i++) {

@@ -263,7 +263,9 @@ public final class Decorrelator {
         // An ordered call may be a hypothetical-set aggregate, whose result for no rows is neither NULL nor zero.
         if (input == null
                 || !Lists.allMatch(input.conditions, Decorrelator::isKeyEquality)
-                || Lists.anyMatch(calls, call -> !call.order().isEmpty())) {
+                || Lists.anyMatch(
+                        calls,
+                        call -> !call.order().isEmpty() && !call.function().dependsOnOrder())) {
             return null;
         }
         ImmutableBitSet keys = input.conditionColumns();
