@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.storage.testkit.PostgresServer;
@@ -207,6 +208,77 @@ class BackfillTest {
             run(other, "CREATE SEQUENCE s; INSERT INTO t VALUES (0)");
             SQLException error = Sql.assertState("40001", () -> run(migrator, "COMMIT"));
             assertEquals(1318, error.getErrorCode(), "BACKFILL_OUTDATED");
+        }
+    }
+
+    /** The writer reverses the index order of some duplicates, through a column that the statement does not read. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "id NOT IN (SELECT DISTINCT ON (email) id FROM u ORDER BY email)",
+                "id NOT IN (SELECT DISTINCT ON (email) id FROM visible)",
+                "id IN (WITH c AS (TABLE u) SELECT id FROM (SELECT id, row_number() OVER (PARTITION BY email) n"
+                        + " FROM c WHERE email >= 'e') s WHERE n > 1)",
+                "id IN (SELECT id FROM (SELECT id, lag(id) OVER (PARTITION BY email) p FROM u WHERE email >= 'e') s"
+                        + " WHERE p IS NOT NULL)",
+                "id <> (SELECT id FROM u b WHERE b.email = u.email LIMIT 1)",
+                "id <> (SELECT id FROM u b WHERE b.email = u.email ORDER BY length(email) LIMIT 1)",
+                "id <> (SELECT (array_agg(id))[1] FROM u b WHERE b.email = u.email)",
+                "id <> (SELECT any_value(id) FROM u b WHERE b.email = u.email)"
+            })
+    void deduplicationKeepsOneRowOfEachGroup(String condition) throws SQLException {
+        String url = "jdbc:tarn:mem:backfill" + UUID.randomUUID();
+        try (Connection migrator = DriverManager.getConnection(url);
+                Connection writer = DriverManager.getConnection(url)) {
+            run(writer, """
+                    CREATE TABLE u (id int PRIMARY KEY, email text NOT NULL, seen int); CREATE INDEX ON u (email, seen);
+                    INSERT INTO u SELECT i, 'e' || i % 1100, i FROM generate_series(1, 2200) i;
+                    CREATE VIEW visible AS SELECT email, id FROM u; ANALYZE; SET lock_timeout = '1ms'""");
+            run(migrator, "SET online_ddl = require; BEGIN; DROP TABLE IF EXISTS x; DELETE FROM u WHERE " + condition);
+            run(writer, "UPDATE u SET seen = 9999 WHERE id <= 40");
+            run(migrator, "COMMIT");
+            assertEquals(List.of("1100|1100"), query(writer, "SELECT count(*), count(DISTINCT email) FROM u"));
+        }
+    }
+
+    /** The results are those of PostgreSQL, which passes on the order of a subquery, an array or a union. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "SELECT string_agg(id::text, '') FROM (SELECT id FROM c WHERE p = t.id ORDER BY n) s",
+                "SELECT string_agg(id::text, '') FROM unnest(ARRAY[2, 1]) x JOIN c ON c.id = x AND p = t.id",
+                "SELECT '21' FROM c WHERE p = t.id AND id = 2 UNION ALL SELECT '1' FROM c WHERE p = t.id LIMIT 1",
+                "SELECT string_agg(r || '', '' ORDER BY id) FROM (SELECT id, rank() OVER (ORDER BY p)"
+                        + " + (n > 0)::int r FROM c WHERE p = t.id) s"
+            })
+    void breakingTiesKeepsIntendedOrder(String value) throws SQLException {
+        try (Connection migrator = DriverManager.getConnection("jdbc:tarn:mem:backfill" + UUID.randomUUID())) {
+            run(migrator, """
+                    CREATE TABLE t (id int PRIMARY KEY, v text); CREATE TABLE c (id int PRIMARY KEY, p int, n int);
+                    INSERT INTO t VALUES (1); INSERT INTO c VALUES (1, 1, 9), (2, 1, 0)""");
+            run(migrator, "SET online_ddl = require; BEGIN; ALTER TABLE t ADD x int");
+            run(migrator, "UPDATE t SET v = (" + value + "); COMMIT");
+            assertEquals(List.of("21"), query(migrator, "SELECT v FROM t"));
+        }
+    }
+
+    /** A handler that caught these errors would skip its statement, and let the migration commit without it. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            55P03 | BEGIN; INSERT INTO t VALUES (2) | UPDATE t SET copy = n
+            55P03 | BEGIN; INSERT INTO other VALUES (2) | PERFORM FROM other
+            23505 | INSERT INTO t VALUES (1) | INSERT INTO t VALUES (3, 3)
+            """)
+    void handlerDoesNotCatchErrorOfEarlierStatement(String state, String write, String guarded) throws SQLException {
+        String url = "jdbc:tarn:mem:backfill" + UUID.randomUUID();
+        try (Connection migrator = DriverManager.getConnection(url);
+                Connection writer = DriverManager.getConnection(url)) {
+            run(writer, "CREATE TABLE t AS SELECT 1 AS n; CREATE TABLE other (n int)");
+            run(migrator, "SET online_ddl = prefer; SET lock_timeout = '1ms'; BEGIN; ALTER TABLE t ADD copy int");
+            run(migrator, "UPDATE t SET copy = n; CREATE UNIQUE INDEX ON t (copy)");
+            run(writer, write);
+            Sql.assertState(
+                    state, () -> run(migrator, "DO 'BEGIN " + guarded + "; EXCEPTION WHEN others THEN NULL; END'"));
         }
     }
 

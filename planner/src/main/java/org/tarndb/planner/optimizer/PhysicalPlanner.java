@@ -154,7 +154,7 @@ public final class PhysicalPlanner {
             other = loose == null
                     ? null
                     : new Candidate(rel.implement(List.of(loose.plan())), loose.cost(), sorted.ordered());
-        } else if (plan instanceof Window window) {
+        } else if (plan instanceof Window window && !window.presorted()) {
             other = sorts.firstWindowRows(rel.getInput(0), window, required);
         } else if (plan instanceof TopN ties) {
             other = sorts.firstTies(rel.getInput(0), ties, required);

@@ -211,6 +211,7 @@ final class StagePlanner {
             QueryPlanner queries =
                     new StatementPlanner(session, prepared.parsed(), view, context, privileges, guards).queries();
             QueryCompilation compilation = QueryPlanners.withoutFastPath(queries);
+            compilation.breakTies();
             TableModify plan = statement.plan(compilation);
             PlannedStatement planned = PlannedStatement.of(
                     plan, Map.of(), view, List.of(), privileges.result(), List.of(), new PlanVariants());

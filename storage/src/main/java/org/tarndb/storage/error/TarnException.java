@@ -52,6 +52,7 @@ public final class TarnException extends RuntimeException {
     // These fields are assigned only in a new copy.
     private String sqlState;
     private @Nullable String context;
+    private boolean isDeferred;
 
     public TarnException(ErrorCode code, String message) {
         this(code, message, null);
@@ -120,6 +121,18 @@ public final class TarnException extends RuntimeException {
         return copy;
     }
 
+    /** Returns a copy that is marked as the failure of work that an earlier statement of a migration has deferred. */
+    public TarnException asDeferred() {
+        TarnException copy = copy(detail, hint, position, subject);
+        copy.isDeferred = true;
+        return copy;
+    }
+
+    /** Returns whether the error belongs to an earlier statement, so that no exception handler may catch it. */
+    public boolean isDeferred() {
+        return isDeferred;
+    }
+
     /**
      * Returns a copy whose context has another line, which names a routine or statement that the error has left. The
      * copy has no position, because that refers to a text other than the client's statement.
@@ -136,6 +149,7 @@ public final class TarnException extends RuntimeException {
     private TarnException inherit(TarnException original) {
         sqlState = code == original.code ? original.sqlState : sqlState;
         context = original.context;
+        isDeferred = original.isDeferred;
         return this;
     }
 

@@ -139,7 +139,7 @@ public final class Backfills {
                                     + e.primaryMessage() + ".")
                             .withHint("Retry the transaction.");
                 }
-                throw e;
+                throw e.asDeferred();
             }
         }
         return round;

@@ -183,6 +183,14 @@ public final class OnlineChanges {
 
     /** Takes the deferred locks, and makes the transaction read the stores of its jobs and stages. */
     public void cutOver(RunningStatement statement) {
+        try {
+            lockAndAdopt(statement);
+        } catch (TarnException e) {
+            throw e.asDeferred();
+        }
+    }
+
+    private void lockAndAdopt(RunningStatement statement) {
         DeferredDdl deferred = transaction.deferred();
         catchUpAndLock(statement, () -> statement.lockTables(deferred.locks()));
         Runnable adoptStages = backfills.finish(statement);

@@ -686,8 +686,12 @@ public final class MigrationGuard implements VersionReadView.Guard {
                 && transaction.recorder() == null
                 && !locks.holds(transaction.owner(), key, LockMode.SHARE)
                 && (isInUse || !locks.tryAcquire(Objects.requireNonNull(owner), key, READ_MODE))) {
-            statement.lockTables(
-                    transaction.deferred().withLock(object.id(), READ_MODE).locks());
+            try {
+                statement.lockTables(
+                        transaction.deferred().withLock(object.id(), READ_MODE).locks());
+            } catch (TarnException e) {
+                throw e.asDeferred();
+            }
             cutOver(statement.cancellation());
         }
         lock(statement, object);

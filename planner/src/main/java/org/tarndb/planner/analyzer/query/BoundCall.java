@@ -113,19 +113,24 @@ record BoundCall(
                 && inputs().stream().anyMatch(input -> Exprs.contains(input, CorrelationRef.class::isInstance));
     }
 
-    /** Converts an aggregate. {@code columns} returns the input column that holds an expression. */
-    AggregateCall toAggregate(ToIntFunction<Expr> columns) {
-
+    /**
+     * Converts an aggregate.
+     *
+     * @param columns returns the input column that holds an expression
+     * @param breakTies extends the sort keys of an aggregate whose result depends on the order of its input
+     */
+    AggregateCall toAggregate(ToIntFunction<Expr> columns, UnaryOperator<List<OrderKey>> breakTies) {
+        AggregateFunction aggregate = function == null
+                ? AggregateFunction.GROUPING
+                : transition != null
+                        ? AggregateFunction.USER_DEFINED
+                        : function.definition().implementation(AggregateFunction.class);
         return new AggregateCall(
-                function == null
-                        ? AggregateFunction.GROUPING
-                        : transition != null
-                                ? AggregateFunction.USER_DEFINED
-                                : function.definition().implementation(AggregateFunction.class),
+                aggregate,
                 Lists.map(arguments, columns::applyAsInt),
                 distinct,
                 filter == null ? AggregateCall.NO_FILTER : columns.applyAsInt(filter),
-                OrderKey.toSortKeys(order, columns),
+                OrderKey.toSortKeys(aggregate.dependsOnOrder() && !distinct ? breakTies.apply(order) : order, columns),
                 type(),
                 transition);
     }
@@ -137,7 +142,7 @@ record BoundCall(
         return new WindowCall(
                 aggregate ? WindowFunction.AGGREGATE : definition.implementation(WindowFunction.class),
                 arguments.stream().map(columns::applyAsInt).toList(),
-                aggregate ? toAggregate(columns) : null,
+                aggregate ? toAggregate(columns, UnaryOperator.identity()) : null,
                 Objects.requireNonNull(window).frame().compile(),
                 ignoreNulls,
                 type());

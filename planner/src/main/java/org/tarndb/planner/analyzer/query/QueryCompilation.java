@@ -88,6 +88,7 @@ public final class QueryCompilation implements QueryPlanner {
     /** The latest query or source before its optimization, or null. */
     private @Nullable RelNode source;
 
+    private @Nullable TieBreaker tieBreaker;
     private int relations;
     private int workTables;
 
@@ -125,6 +126,17 @@ public final class QueryCompilation implements QueryPlanner {
         Plan plan = optimize(rel);
         source = rel;
         return plan;
+    }
+
+    /** Makes the plans choose among equal rows by their row keys, so that a repair agrees with the first run. */
+    public void breakTies() {
+        tieBreaker = new TieBreaker(this);
+    }
+
+    /** Returns null unless {@link #breakTies} was called. */
+    @Nullable
+    TieBreaker tieBreaker() {
+        return tieBreaker;
     }
 
     /** Returns the links in the source of the data statement that has been planned, which need not have a source. */

@@ -131,7 +131,9 @@ final class ResultClauses {
         Set<Expr> unclaimedKeys = new HashSet<>(Lists.map(order, key -> pipeline.resolve(key.expr())));
         columns = Lists.map(
                 columns, column -> column.withExpr(project(column.expr(), unclaimedKeys.remove(column.expr()), input)));
-        List<SortKey> keys = OrderKey.toSortKeys(order, key -> input.add(pipeline.resolve(key)));
+        List<OrderKey> resolved = pipeline.resolveOrder(order);
+        List<SortKey> keys =
+                OrderKey.toSortKeys(mayBreakTies() ? pipeline.withTieBreakers(resolved) : resolved, input::add);
         LockRows.Locks locks = locking.resolve(row, environment.context(), input);
         RelNode rel = environment.subqueries().project(pipeline.rel(), input.expressions());
         if (distinct) {
@@ -146,6 +148,21 @@ final class ResultClauses {
                     .asNonRepeatable();
         }
         return sortAndLimit(new AnalyzedQuery(rel, columns), keys, !distinctOn.isEmpty() || locks != null);
+    }
+
+    /**
+     * Returns whether further sort keys leave the result valid. An uncorrelated limit gets none, because it is cheap
+     * enough for a backfill only if an index supplies its order.
+     */
+    private boolean mayBreakTies() {
+        RowLimit limit = clauses.limit();
+        OuterRow outer = environment.outer();
+        return !distinct
+                && locking.isEmpty()
+                && (limit == null
+                        || (!limit.withTies()
+                                && (!distinctOn.isEmpty()
+                                        || (outer != null && !outer.values().isEmpty()))));
     }
 
     /**

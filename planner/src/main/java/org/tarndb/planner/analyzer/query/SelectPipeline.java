@@ -20,6 +20,7 @@ import org.tarndb.planner.analyzer.Projection;
 import org.tarndb.planner.exec.aggregate.Aggregate;
 import org.tarndb.planner.exec.aggregate.AggregateCall;
 import org.tarndb.planner.exec.scan.FunctionScan;
+import org.tarndb.planner.exec.sort.Sort;
 import org.tarndb.planner.exec.sort.SortKey;
 import org.tarndb.planner.exec.window.Window;
 import org.tarndb.planner.exec.window.WindowCall;
@@ -72,6 +73,24 @@ final class SelectPipeline {
         return computed.isEmpty() ? columns : Lists.map(columns, column -> column.withExpr(resolve(column.expr())));
     }
 
+    /** Appends the row keys of the current relation to some resolved sort keys, if the statement is a backfill. */
+    List<OrderKey> withTieBreakers(List<OrderKey> order) {
+        TieBreaker tieBreaker = environment.compilation().tieBreaker();
+        if (tieBreaker == null) {
+            return order;
+        }
+        List<Expr> keys = Lists.filter(
+                tieBreaker.columnsOf(rel), key -> !OrderKey.exprs(order).contains(key));
+        return Lists.concat(order, Lists.map(keys, key -> new OrderKey(key, false, false)));
+    }
+
+    /** Rewrites sort keys to read the current relation. */
+    List<OrderKey> resolveOrder(List<OrderKey> order) {
+        return computed.isEmpty()
+                ? order
+                : Lists.map(order, key -> new OrderKey(resolve(key.expr()), key.descending(), key.nullsFirst()));
+    }
+
     void filter(Expr condition) {
         rel = environment.subqueries().filter(rel, resolve(condition));
     }
@@ -98,7 +117,9 @@ final class SelectPipeline {
         List<Integer> keys = Lists.map(grouping.keys(), key -> input.add(evaluateOnce(resolve(key))));
         List<BoundCall> bound = calls.ofKind(CallKind.AGGREGATE, CallKind.GROUPING);
         List<AggregateCall> aggregates = Lists.map(
-                bound, call -> call.mapInputs(this::resolve, this::evaluateOnce).toAggregate(input::add));
+                bound,
+                call -> call.mapInputs(this::resolve, this::evaluateOnce)
+                        .toAggregate(input::add, this::withTieBreakers));
         rel = environment.subqueries().project(rel, input.expressions());
         boolean plain = grouping.sets().size() == 1;
         rel = plain
@@ -135,6 +156,9 @@ final class SelectPipeline {
 
     /** Drops the FROM columns that no expression uses, so that windows do not buffer them. */
     void retainColumns(List<Expr> exprs) {
+        if (environment.compilation().tieBreaker() != null) {
+            return; // The windows also need the row keys.
+        }
         Projection used = new Projection();
         exprs.forEach(expr -> Exprs.forEach(expr, part -> {
             if (part instanceof ColumnRef && calls.callOf(part) == null) {
@@ -183,11 +207,11 @@ final class SelectPipeline {
             read.set(index);
             return index;
         };
-        List<SortKey> sortKeys = OrderKey.toSortKeys(keys, columns);
+        List<SortKey> sortKeys = OrderKey.toSortKeys(withTieBreakers(keys), columns);
         List<Integer> partition = sortKeys.subList(0, window.partition().size()).stream()
                 .map(SortKey::column)
                 .toList();
-        List<SortKey> order = sortKeys.subList(partition.size(), sortKeys.size());
+        List<SortKey> order = sortKeys.subList(partition.size(), keys.size());
         List<WindowCall> windowCalls =
                 resolved.stream().map(call -> call.toWindowCall(columns)).toList();
         List<SqlType> types = new ArrayList<>(Exprs.types(input.expressions()));
@@ -202,10 +226,12 @@ final class SelectPipeline {
                         Rels.project(rel, input.expressions()),
                         types,
                         offsets,
-                        plan -> new Window(plan, partition, order, windowCalls))
+                        plan -> sortKeys.size() == keys.size()
+                                ? new Window(plan, partition, order, windowCalls)
+                                : new Window(new Sort(plan, sortKeys), partition, order, windowCalls, true))
                 .withPartition(ImmutableBitSet.of(partition))
                 .withReadColumns(read.build())
-                .withNumbering(numbersRows ? order : null);
+                .withNumbering(numbersRows ? sortKeys.subList(partition.size(), sortKeys.size()) : null);
     }
 
     /** Joins the rows of the set-returning calls in some expressions. Calls of equal nesting depth advance in lockstep. */
@@ -224,7 +250,7 @@ final class SelectPipeline {
     void sort(List<OrderKey> order, BiFunction<RelNode, List<SortKey>, RelNode> operator) {
         Projection input = new Projection();
         input.addAll(Rels.columns(rel));
-        List<SortKey> keys = OrderKey.toSortKeys(order, key -> input.add(resolve(key)));
+        List<SortKey> keys = OrderKey.toSortKeys(withTieBreakers(resolveOrder(order)), input::add);
         rel = operator.apply(Rels.sort(Rels.project(rel, input.expressions()), keys, null, null), keys);
     }
 

@@ -60,6 +60,7 @@ final class Conditions {
         boolean others =
                 conditions.stream().anyMatch(condition -> condition.text().equals("others"));
         return error -> !FATAL_CLASSES.contains(error.code().sqlState().substring(0, 2))
+                && !error.isDeferred()
                 && ((others && isOther(error)) || prefixes.stream().anyMatch(error.sqlState()::startsWith));
     }
 
