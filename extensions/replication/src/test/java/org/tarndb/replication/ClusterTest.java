@@ -797,6 +797,31 @@ class ClusterTest {
         assertEquals("1", once(url + "new", "SELECT 1"));
     }
 
+    @Test
+    @Tag("slow")
+    void newCounterDoesNotInheritPositionOfRolledBackSequence() throws Exception {
+        String leader = cluster.startAll("abc", PATIENT);
+        String follower = cluster.followers().get(0);
+        cluster.run(leader, "CREATE SEQUENCE s; CREATE SEQUENCE other");
+        cluster.run(leader, "BEGIN; CREATE SEQUENCE scratch; SELECT nextval('scratch'); ROLLBACK");
+        lead(follower);
+        lead(leader);
+        cluster.run(leader, "SELECT nextval('other')"); // A new leader discards stale positions.
+        cluster.stop(leader);
+        cluster.start(leader, "abc", PATIENT);
+        lead(leader);
+        cluster.run(leader, "ALTER SEQUENCE s RESTART WITH 1001");
+        lead(follower);
+        assertEquals("1001", cluster.run(follower, "SELECT nextval('s')"));
+    }
+
+    private void lead(String node) throws Exception {
+        cluster.await(() -> {
+            cluster.tryRun(cluster.leader(), "SELECT tarn_cluster_transfer('" + node + "')");
+            return cluster.leader().equals(node);
+        });
+    }
+
     private void awaitPublished() throws Exception {
         cluster.await(
                 () -> cluster.run(cluster.leader(), "SELECT count(last_csn) FROM information_schema.tarn_publications")
