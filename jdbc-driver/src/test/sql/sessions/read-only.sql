@@ -64,8 +64,6 @@ SELECT attempt('UPDATE scratch SET n = (SELECT n FROM t FOR UPDATE)'), attempt('
 --> 25006|25006
 SELECT attempt('EXPLAIN ANALYZE DELETE FROM t'), attempt('EXPLAIN ANALYZE UPDATE scratch SET n = n');
 --> 25006|ok
-SELECT attempt('EXPLAIN ANALYZE SHOW search_path'), attempt('EXPLAIN SHOW search_path');
---> 0A000|ok
 INSERT INTO emptied VALUES (2) RETURNING attempt('DELETE FROM t');
 --> 25006
 COMMIT;

@@ -221,6 +221,10 @@ class BackfillTest {
                         + " FROM c WHERE email >= 'e') s WHERE n > 1)",
                 "id IN (SELECT id FROM (SELECT id, lag(id) OVER (PARTITION BY email) p FROM u WHERE email >= 'e') s"
                         + " WHERE p IS NOT NULL)",
+                "other NOT IN (SELECT DISTINCT ON (email) other FROM (SELECT other, email FROM u) s)",
+                "id NOT IN (SELECT DISTINCT ON (email) id FROM (VALUES (1)) v (x) JOIN u ON email >= 'e')",
+                "id <> (SELECT DISTINCT id FROM u b WHERE b.email = u.email LIMIT 1)",
+                "id <> (ARRAY(SELECT id FROM u b WHERE b.email = u.email))[1]",
                 "id <> (SELECT id FROM u b WHERE b.email = u.email LIMIT 1)",
                 "id <> (SELECT id FROM u b WHERE b.email = u.email ORDER BY length(email) LIMIT 1)",
                 "id <> (SELECT (array_agg(id))[1] FROM u b WHERE b.email = u.email)",
@@ -231,8 +235,9 @@ class BackfillTest {
         try (Connection migrator = DriverManager.getConnection(url);
                 Connection writer = DriverManager.getConnection(url)) {
             run(writer, """
-                    CREATE TABLE u (id int PRIMARY KEY, email text NOT NULL, seen int); CREATE INDEX ON u (email, seen);
-                    INSERT INTO u SELECT i, 'e' || i % 1100, i FROM generate_series(1, 2200) i;
+                    CREATE TABLE u (id int PRIMARY KEY, email text NOT NULL, seen int, other int NOT NULL);
+                    CREATE INDEX ON u (email, seen, other);
+                    INSERT INTO u SELECT i, 'e' || i % 1100, i, -i FROM generate_series(1, 2200) i;
                     CREATE VIEW visible AS SELECT email, id FROM u; ANALYZE; SET lock_timeout = '1ms'""");
             run(migrator, "SET online_ddl = require; BEGIN; DROP TABLE IF EXISTS x; DELETE FROM u WHERE " + condition);
             run(writer, "UPDATE u SET seen = 9999 WHERE id <= 40");
@@ -246,6 +251,10 @@ class BackfillTest {
     @ValueSource(
             strings = {
                 "SELECT string_agg(id::text, '') FROM (SELECT id FROM c WHERE p = t.id ORDER BY n) s",
+                "SELECT string_agg(id::text, '') FROM (SELECT id, row_number() OVER (ORDER BY n) r FROM c"
+                        + " WHERE p = t.id) s WHERE r < 3",
+                "SELECT array_to_string(ARRAY(SELECT id FROM c WHERE p = t.id ORDER BY n), '')",
+                "SELECT string_agg(c.id::text, '') FROM t o CROSS JOIN unnest(ARRAY[o.id + 1, 1]) e JOIN c ON c.id = e",
                 "SELECT string_agg(id::text, '') FROM unnest(ARRAY[2, 1]) x JOIN c ON c.id = x AND p = t.id",
                 "SELECT '21' FROM c WHERE p = t.id AND id = 2 UNION ALL SELECT '1' FROM c WHERE p = t.id LIMIT 1",
                 "SELECT string_agg(r || '', '' ORDER BY id) FROM (SELECT id, rank() OVER (ORDER BY p)"

@@ -102,6 +102,13 @@ class QueryPlanningTest {
     }
 
     @Test
+    void doesNotAnalyzeUtilityStatements() throws SQLException {
+        assertEquals(List.of("COMMIT"), column("EXPLAIN COMMIT"));
+        assertFails("0A000", "EXPLAIN ANALYZE COMMIT");
+        assertFails("0A000", "EXPLAIN ANALYZE SHUTDOWN");
+    }
+
+    @Test
     void treatsStringAsVarcharIfNoTypeIsImplied() throws SQLException {
         assertEquals(List.of("\"a\""), column("SELECT to_jsonb(?)", "a"));
     }

@@ -135,7 +135,7 @@ final class LogSegments {
                 last.set(entry.getConfigurationEntry());
             }
         });
-        return last.get();
+        return Objects.requireNonNull(last.get());
     }
 
     /** Adds a segment with one small entry, atomically and durably. This object does not include it. */

@@ -99,6 +99,8 @@ final class PeerService implements AutoCloseable {
             reply.putBytes(piece).putBoolean(chunk.hasRemaining());
             if (chunk.hasRemaining()) {
                 transfer.unsent.add(chunk);
+            } else if (transfer.chunks.isComplete()) {
+                transfer.progress.onCopied();
             }
         } finally {
             transfer.lock.unlock();

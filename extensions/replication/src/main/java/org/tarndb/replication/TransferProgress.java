@@ -12,6 +12,7 @@ final class TransferProgress {
     private final long startNanos;
     private long requestNanos;
     private long progressNanos;
+    private long limitNanos = IDLE_NANOS;
     private long smallestLag = Long.MAX_VALUE;
 
     TransferProgress(long nowNanos) {
@@ -26,6 +27,11 @@ final class TransferProgress {
         progressNanos = nowNanos;
     }
 
+    /** Allows time for the receiver's checkpoint, which grows with the database like the duration of the copy. */
+    synchronized void onCopied() {
+        limitNanos = IDLE_NANOS + 2 * (requestNanos - startNanos);
+    }
+
     synchronized long lastRequestNanos() {
         return requestNanos;
     }
@@ -38,8 +44,7 @@ final class TransferProgress {
         }
     }
 
-    /** The limit grows with the duration of the copy, as does the checkpoint during which the receiver is silent. */
     synchronized boolean hasStalled(long nowNanos) {
-        return nowNanos - progressNanos > IDLE_NANOS + 2 * (requestNanos - startNanos);
+        return nowNanos - progressNanos > limitNanos;
     }
 }

@@ -11,8 +11,9 @@ class TransferProgressTest {
 
     @Test
     void allowsLongerSilenceAfterLongCopy() {
-        assertTrue(progress.hasStalled(SECONDS.toNanos(31)));
         progress.onRequest(SECONDS.toNanos(100));
+        assertTrue(progress.hasStalled(SECONDS.toNanos(131)));
+        progress.onCopied();
         assertFalse(progress.hasStalled(SECONDS.toNanos(330)));
         assertTrue(progress.hasStalled(SECONDS.toNanos(331)));
     }

@@ -400,7 +400,7 @@ public final class RowScope implements Scope {
         absent = Stream.concat(absent.stream(), Stream.of(column)).toList();
     }
 
-    /** Appends columns that only the join tree refers to. */
+    /** Appends columns that no name refers to. */
     public void addUnnamed(int count) {
         width += count;
     }

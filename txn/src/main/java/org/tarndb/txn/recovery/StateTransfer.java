@@ -71,6 +71,11 @@ public final class StateTransfer implements AutoCloseable {
                 .toBytes();
     }
 
+    /** Returns whether {@link #next} has returned the last chunk. */
+    public boolean isComplete() {
+        return chunks > 0 && cursor == null && stores.isEmpty();
+    }
+
     private void writeHeader(ByteWriter writer) {
         DatabaseVersion version = state.version();
         if (encryption != null) {

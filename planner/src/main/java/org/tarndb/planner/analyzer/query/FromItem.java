@@ -57,10 +57,15 @@ record FromItem(RelNode rel, RowScope row, boolean readsWorkTable) {
         Relation relation = new Relation(
                 alias == null ? null : alias.name().text(), schema, null, source, columns, hidden, rowType, domain);
         RowScope row = new RowScope().add(relation, false);
+        TieBreaker tieBreaker = environment.compilation().tieBreaker();
         if (query.merged() != null) {
             values.addAll(Rels.columns(query.input()));
             row.addUnnamed(Rels.width(query.input()));
             row.joinTree().merge(query.merged(), OutputColumn.exprs(query.columns()), hidden.get(0));
+        } else if (tieBreaker != null) { // An enclosing query needs the row keys even if this one omits them.
+            List<Expr> keys = tieBreaker.columnsOf(query.input());
+            values.addAll(keys);
+            row.addUnnamed(keys.size());
         }
         return new FromItem(environment.subqueries().project(query.input(), values), row, false);
     }

@@ -132,8 +132,14 @@ final class ResultClauses {
         columns = Lists.map(
                 columns, column -> column.withExpr(project(column.expr(), unclaimedKeys.remove(column.expr()), input)));
         List<OrderKey> resolved = pipeline.resolveOrder(order);
-        List<SortKey> keys =
-                OrderKey.toSortKeys(mayBreakTies() ? pipeline.withTieBreakers(resolved) : resolved, input::add);
+        if (mayBreakTies() && !distinct) {
+            resolved = pipeline.withTieBreakers(resolved);
+        }
+        List<SortKey> keys = new ArrayList<>(OrderKey.toSortKeys(resolved, input::add));
+        if (mayBreakTies() && distinct && clauses.limit() != null) { // The values identify a distinct row.
+            keys.addAll(SortKey.grouping(Lists.filter(
+                    Lists.range(input.size()), column -> Lists.noneMatch(keys, key -> key.column() == column))));
+        }
         LockRows.Locks locks = locking.resolve(row, environment.context(), input);
         RelNode rel = environment.subqueries().project(pipeline.rel(), input.expressions());
         if (distinct) {
@@ -151,13 +157,13 @@ final class ResultClauses {
     }
 
     /**
-     * Returns whether further sort keys leave the result valid. An uncorrelated limit gets none, because it is cheap
-     * enough for a backfill only if an index supplies its order.
+     * Returns whether this is part of a backfill whose ties need further sort keys. An uncorrelated limit gets none,
+     * because it is cheap enough for a backfill only if an index supplies its order.
      */
     private boolean mayBreakTies() {
         RowLimit limit = clauses.limit();
         OuterRow outer = environment.outer();
-        return !distinct
+        return environment.compilation().tieBreaker() != null
                 && locking.isEmpty()
                 && (limit == null
                         || (!limit.withTies()

@@ -76,12 +76,7 @@ final class SelectPipeline {
     /** Appends the row keys of the current relation to some resolved sort keys, if the statement is a backfill. */
     List<OrderKey> withTieBreakers(List<OrderKey> order) {
         TieBreaker tieBreaker = environment.compilation().tieBreaker();
-        if (tieBreaker == null) {
-            return order;
-        }
-        List<Expr> keys = Lists.filter(
-                tieBreaker.columnsOf(rel), key -> !OrderKey.exprs(order).contains(key));
-        return Lists.concat(order, Lists.map(keys, key -> new OrderKey(key, false, false)));
+        return tieBreaker == null ? order : tieBreaker.extend(order, rel);
     }
 
     /** Rewrites sort keys to read the current relation. */

@@ -634,8 +634,16 @@ final class Subqueries {
 
         @Override
         public Expr array() {
+            TieBreaker tieBreaker = compilation.tieBreaker();
+            List<OrderKey> order = tieBreaker == null ? List.of() : tieBreaker.extend(List.of(), query.input());
+            RelNode rows =
+                    Rels.sort(query.input(), OrderKey.toSortKeys(order, key -> ((ColumnRef) key).index()), null, null);
             return define(
-                    Kind.ARRAY, rel(), SqlType.array(columns().get(0).type().baseType()), List.of(), Literal.TRUE);
+                    Kind.ARRAY,
+                    project(rows, OutputColumn.exprs(query.columns())),
+                    SqlType.array(columns().get(0).type().baseType()),
+                    List.of(),
+                    Literal.TRUE);
         }
 
         @Override
