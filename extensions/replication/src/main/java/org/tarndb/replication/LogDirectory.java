@@ -171,7 +171,7 @@ final class LogDirectory {
     }
 
     /**
-     * Makes this node the only member again, if its last configuration adds a second one. No Raft server may be running.
+     * Makes this node the only member again, if its last configuration adds a second one. No Raft server may run.
      *
      * <p>Every quorum of that configuration includes this node. Its log therefore has all committed entries, and no
      * other node can win a term without its vote. It acts as the leader of the next term, and appends a configuration.

@@ -101,22 +101,22 @@ class RequestCountsTest {
         }
     }
 
-    /** A manifest store replaces most listings but adds a staging object. */
+    /** A manifest store adds a staging object. Listings show whether the store is behind. */
     @Test
     void requestsWithManifestStore() throws Exception {
         try (RequestRecorder requests = new RequestRecorder(ManifestDatabase.H2)) {
             assertEquals(
-                    "LIST, PUT data, PUT manifest, PUT list, LIST, HEAD v1, PUT v1 staged, PUT v1, HEAD v1,"
-                            + " DELETE v1 staged, PUT hint, HEAD v1, GET hint",
+                    "LIST, LIST, PUT data, PUT manifest, PUT list, LIST, HEAD v1, PUT v1 staged, PUT v1, HEAD v1,"
+                            + " DELETE v1 staged, PUT hint, LIST, HEAD v1, GET hint",
                     requests.forPublish());
-            assertEquals("HEAD v1, GET v1, GET hint", requests.forPublish());
+            assertEquals("LIST, HEAD v1, GET v1, GET hint", requests.forPublish());
             requests.sql.run("UPDATE t SET x = 1 WHERE id = 1");
             assertEquals(
-                    "HEAD v1, GET v1, GET hint, GET list, GET manifest, PUT data, PUT data,"
+                    "LIST, HEAD v1, GET v1, GET hint, GET list, GET manifest, PUT data, PUT data,"
                             + " PUT manifest, PUT manifest, PUT list, HEAD v1, HEAD v2, PUT v2 staged, PUT v2, HEAD v2,"
-                            + " DELETE v2 staged, PUT hint, HEAD v2, GET hint",
+                            + " DELETE v2 staged, PUT hint, LIST, HEAD v2, GET hint",
                     requests.forPublish());
-            assertEquals("HEAD v2, GET v2, GET hint", requests.forShowSnapshots());
+            assertEquals("LIST, HEAD v2, GET v2, GET hint", requests.forShowSnapshots());
         }
     }
 }
