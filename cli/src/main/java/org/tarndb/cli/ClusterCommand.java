@@ -113,13 +113,15 @@ final class ClusterCommand {
                                 "Cluster %s, as seen by node %s",
                                 nodes.get(0).clusterId(), nodes.get(0).name());
                 List<List<String>> table = new ArrayList<>();
-                table.add(List.of("NODE", "ROLE", "TERM", "APPLIED", "LAG", "PEER ADDRESS", "CLIENT ADDRESS", "ERROR"));
+                table.add(List.of(
+                        "NODE", "ROLE", "TERM", "LOG", "APPLIED", "LAG", "PEER ADDRESS", "CLIENT ADDRESS", "ERROR"));
                 nodes.stream()
                         .sorted(Comparator.comparing(NodeRow::name))
                         .forEach(node -> table.add(List.of(
                                 node.name(),
                                 node.role(),
                                 node.term(),
+                                node.lastEntry(),
                                 node.applied(),
                                 node.lag(),
                                 node.address(),
@@ -189,7 +191,8 @@ final class ClusterCommand {
             name = "recover",
             description = {
                 "Replace a cluster that has lost its majority with one surviving node.",
-                "Commits that reached only the other nodes are lost. Stop all nodes first, and pass the survivor's usual node options."
+                "Commits that reached only the other nodes are lost, so choose the highest LOG in \"tarn cluster status\".",
+                "Stop all nodes first, and pass the survivor's usual node options."
             })
     static final class Recover extends BaseCommand {
         @Parameters(paramLabel = "DATABASE", description = "The survivor's directory.")

@@ -8,11 +8,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** A row of {@code information_schema.tarn_cluster}. Null values are empty strings. */
+/**
+ * A row of {@code information_schema.tarn_cluster}. Null values are empty strings.
+ *
+ * @param lastEntry the term and the index of the last log entry, such as {@code 2:17}
+ */
 record NodeRow(
         String name,
         String role,
         String term,
+        String lastEntry,
         String applied,
         String lag,
         String address,
@@ -23,7 +28,8 @@ record NodeRow(
     static List<NodeRow> readAll(Connection connection) throws SQLException {
         List<NodeRow> nodes = new ArrayList<>();
         try (Statement statement = connection.createStatement();
-                ResultSet rows = statement.executeQuery("SELECT * FROM information_schema.tarn_cluster")) {
+                ResultSet rows = statement.executeQuery(
+                        "SELECT *, log_term || ':' || log_index AS last_entry FROM information_schema.tarn_cluster")) {
             while (rows.next()) {
                 nodes.add(
                         text(rows, "is_local").equals("YES") ? 0 : nodes.size(),
@@ -31,6 +37,7 @@ record NodeRow(
                                 text(rows, "node"),
                                 text(rows, "role"),
                                 text(rows, "term"),
+                                text(rows, "last_entry"),
                                 text(rows, "applied_index"),
                                 text(rows, "lag_entries"),
                                 text(rows, "address"),

@@ -19,13 +19,15 @@ record NodeContext(
         Executor executor,
         Supplier<byte[]> progress,
         Cancellation closing) {
-    NodeStatus status(NodeStatus.Role role, long term, String error) {
+    NodeStatus status(NodeStatus.Role role, long term, long logTerm, long logIndex, String error) {
         return new NodeStatus(
                 config.self.name(),
                 config.self.address(),
                 config.clientAddress,
                 role,
                 term,
+                logTerm,
+                logIndex,
                 replica.appliedIndex(),
                 replica.csn(),
                 error);

@@ -86,7 +86,7 @@ final class PeerMonitor {
     }
 
     private static NodeStatus unreachable(Member peer, String error) {
-        return new NodeStatus(peer.name(), peer.address(), "", NodeStatus.Role.UNREACHABLE, -1, -1, -1, error);
+        return new NodeStatus(peer.name(), peer.address(), "", NodeStatus.Role.UNREACHABLE, -1, -1, -1, -1, -1, error);
     }
 
     Map<String, byte[]> progress() {

@@ -18,7 +18,7 @@ import org.tarndb.txn.replica.Replica;
 
 /** The requests that nodes exchange outside the log. They travel as Ratis queries, and so share its TLS. Thread-safe. */
 final class PeerService implements AutoCloseable {
-    static final int VERSION = 3;
+    static final int VERSION = 4;
 
     /** A chunk ends with a whole value, however large, but each reply must arrive within the request timeout. */
     static final int PIECE_BYTES = 2 << 20;

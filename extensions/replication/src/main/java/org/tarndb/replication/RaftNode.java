@@ -27,6 +27,7 @@ import org.apache.ratis.rpc.CallId;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.util.IOUtils;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.env.Clock;
@@ -76,6 +77,9 @@ final class RaftNode implements AutoCloseable {
     /** The index of the checkpoint before the latest. Later entries are kept for followers that lag. */
     private long previousCheckpointIndex;
 
+    /** The end of the log at the latest tick. Reading the log itself could block the monitoring view on a hung disk. */
+    private volatile TermIndex lastEntry;
+
     private long purgedIndex;
     private CompletableFuture<Void> roleUpdate = CompletableFuture.completedFuture(null);
 
@@ -106,10 +110,14 @@ final class RaftNode implements AutoCloseable {
         }
         this.disk = new DiskMonitor(context, division.getRaftLog(), watermark);
         this.appends = new AppendMonitor(context, server.getServerRpc());
+        this.lastEntry = machine.getLatestSnapshot().getTermIndex();
     }
 
     /** Does the periodic work. Called by one thread. */
     void tick(LogPosition checkpointed) {
+        lastEntry = Objects.requireNonNullElse(
+                division.getRaftLog().getLastEntryTermIndex(),
+                machine.getLatestSnapshot().getTermIndex());
         peers.poll(others());
         service.endTransfers(peers, checkpointed.index());
         truncate(checkpointed);
@@ -281,7 +289,8 @@ final class RaftNode implements AutoCloseable {
     }
 
     private NodeStatus status() {
-        return context.status(role(), division.getInfo().getCurrentTerm(), problem());
+        TermIndex last = lastEntry;
+        return context.status(role(), division.getInfo().getCurrentTerm(), last.getTerm(), last.getIndex(), problem());
     }
 
     private NodeStatus.Role role() {

@@ -319,7 +319,12 @@ final class RatisLog implements ReplicatedLog {
         return running != null
                 ? running.statuses()
                 : List.of(context()
-                        .status(joining ? NodeStatus.Role.JOINING : NodeStatus.Role.STOPPED, -1, describeProblem()));
+                        .status(
+                                joining ? NodeStatus.Role.JOINING : NodeStatus.Role.STOPPED,
+                                -1,
+                                -1,
+                                -1,
+                                describeProblem()));
     }
 
     @Override

@@ -23,6 +23,8 @@ record Report(NodeStatus status, List<Member> members, boolean initial, byte[] p
                 .putString(status.clientAddress())
                 .putString(status.role().name());
         writer.putLong(status.term())
+                .putLong(status.logTerm())
+                .putLong(status.logIndex())
                 .putLong(status.appliedIndex())
                 .putLong(status.csn())
                 .putString(status.error());
@@ -35,6 +37,8 @@ record Report(NodeStatus status, List<Member> members, boolean initial, byte[] p
                 reader.getString(),
                 reader.getString(),
                 NodeStatus.Role.valueOf(reader.getString()),
+                reader.getLong(),
+                reader.getLong(),
                 reader.getLong(),
                 reader.getLong(),
                 reader.getLong(),

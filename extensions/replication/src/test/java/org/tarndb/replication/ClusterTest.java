@@ -1001,6 +1001,32 @@ class ClusterTest {
         assertEquals("5", once(cluster.url("x"), "TABLE own"));
     }
 
+    /** A restarted node has applied only its checkpoint, so only the log shows which survivor has a commit. */
+    @Test
+    @Tag("slow")
+    void lastLogEntryIdentifiesSurvivorWithAllCommits() throws Exception {
+        String lost = cluster.startAll("abc", "");
+        String behind = cluster.followers().get(0);
+        String ahead = cluster.followers().get(1);
+        cluster.write("CREATE TABLE t (x int)");
+        cluster.assertReads("0", behind, "SELECT count(*) FROM t");
+        String id = cluster.local(ahead, "cluster_id");
+        cluster.stop(behind);
+        cluster.write("INSERT INTO t VALUES (1)");
+        String applied = cluster.local(cluster.leader(), "applied_index");
+        cluster.stop(lost);
+        cluster.stop(ahead);
+
+        cluster.start(behind, "abc", "");
+        cluster.awaitLocal(behind, "log_index BETWEEN 1 AND " + applied + " - 1");
+        cluster.stop(behind);
+        cluster.start(ahead, "abc", "");
+        cluster.awaitLocal(ahead, "log_term >= 1 AND log_index >= " + applied);
+        cluster.stop(ahead);
+        cluster.start(ahead, "abc", ";recover_cluster=" + id);
+        assertEquals("1", cluster.run(cluster.leader(), "TABLE t"));
+    }
+
     @Test
     @Tag("slow")
     void followersCallStoredFunctionsAndDeriveTheirIndexes() throws Exception {

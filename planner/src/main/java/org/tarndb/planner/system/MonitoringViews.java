@@ -181,6 +181,8 @@ final class MonitoringViews {
                 .yesNo("is_local", n -> n.status == n.all.get(0))
                 .text("role", n -> displayName(n.status.role()))
                 .bigint("term", n -> nullIfNegative(n.status.term()))
+                .bigint("log_term", n -> nullIfNegative(n.status.logTerm()))
+                .bigint("log_index", n -> nullIfNegative(n.status.logIndex()))
                 .bigint("applied_index", n -> nullIfNegative(n.status.appliedIndex()))
                 .bigint("csn", n -> nullIfNegative(n.status.csn()))
                 .bigint("lag_entries", n -> n.status.appliedIndex() < 0 ? null : n.status.lagEntries(n.all))

@@ -7,6 +7,8 @@ import java.util.List;
  *
  * @param address the address for other nodes
  * @param clientAddress the address for clients, or empty text
+ * @param logTerm the term of the last entry in the node's log
+ * @param logIndex the index of that entry, which need not be committed
  * @param appliedIndex the index of the last log entry that the node has applied
  * @param csn the CSN of the node's confirmed version
  * @param error the reason why the node is not working, or empty text
@@ -17,6 +19,8 @@ public record NodeStatus(
         String clientAddress,
         Role role,
         long term,
+        long logTerm,
+        long logIndex,
         long appliedIndex,
         long csn,
         String error) {
