@@ -361,6 +361,40 @@ class BackfillTest {
     }
 
     @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "last_value FROM t_id_seq",
+                "last_value FROM pg_sequences",
+                "last_value FROM pg_get_sequence_data('t_id_seq')",
+                "pg_sequence_last_value('t_id_seq')"
+            })
+    void savedSequencePositionPrecedesLaterValues(String position) throws SQLException {
+        try (Connection migrator = DriverManager.getConnection("jdbc:tarn:mem:backfill" + UUID.randomUUID())) {
+            run(migrator, "CREATE TABLE t (id serial); INSERT INTO t DEFAULT VALUES; CREATE TABLE saved (n bigint)");
+            run(migrator, "SET online_ddl = prefer; BEGIN; INSERT INTO saved SELECT " + position);
+            run(migrator, "INSERT INTO t DEFAULT VALUES; ALTER TABLE t ADD x int; COMMIT");
+            assertEquals(List.of("1"), query(migrator, "TABLE saved"));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', 40001", "DROP TABLE IF EXISTS scratch,"})
+    void temporaryCopyIsOnlineOnlyAfterMigrationHasStarted(String first, String expected) throws SQLException {
+        String url = "jdbc:tarn:mem:backfill" + UUID.randomUUID();
+        try (Connection migrator = DriverManager.getConnection(url);
+                Connection writer = DriverManager.getConnection(url)) {
+            run(writer, "CREATE TABLE t AS SELECT 1 id; SET lock_timeout = '1ms'");
+            run(migrator, "SET online_ddl = require; BEGIN;" + first + "; CREATE TEMP TABLE scratch AS TABLE t");
+            run(writer, "INSERT INTO t VALUES (2)");
+            String error = tryRun(migrator, "CREATE TABLE copy AS TABLE scratch; COMMIT");
+            assertEquals(expected, error == null ? null : error.substring(0, 5));
+            if (error == null) {
+                assertEquals(List.of("1", "2"), query(writer, "TABLE copy ORDER BY 1"));
+            }
+        }
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"TRUNCATE t", "CREATE INDEX ON t (id)", "CREATE TABLE other (id int)"})
     void batchAndCopyWriteAllRows(String ddl) throws IOException, SQLException {
         Path file = Files.writeString(directory.resolve("rows"), "1\n2\n");

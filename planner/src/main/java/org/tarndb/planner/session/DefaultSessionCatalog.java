@@ -353,6 +353,8 @@ final class DefaultSessionCatalog implements SessionCatalog {
                 && old.counterId() != sequence.counterId()) {
             return Sequences.storedPosition(snapshot, old); // The visible rows predate a restart of the sequence.
         }
+        // A rollback does not undo later draws, so a repetition of the statement could read another position.
+        session.transaction().onSideEffect(false);
         Cancellation cancellation = session.executor().currentContext().cancellation();
         return counters().position(session.transaction().open(sequence, false, cancellation));
     }
