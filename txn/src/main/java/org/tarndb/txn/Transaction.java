@@ -234,6 +234,17 @@ public final class Transaction {
         return state.viewCatalog(state.newestToRead());
     }
 
+    /** Returns {@link #catalog} without the transaction's own changes. */
+    public Catalog sharedCatalog() {
+        return state.newestToRead().catalog();
+    }
+
+    /** Returns the catalog of the read snapshot without the transaction's own changes, or null if it has none. */
+    public @Nullable Catalog sharedSnapshotCatalog() {
+        DatabaseVersion snapshot = state.snapshot();
+        return snapshot == null ? null : snapshot.catalog();
+    }
+
     public boolean hasChanges() {
         return !state.changes().isEmpty();
     }

@@ -81,6 +81,10 @@ public interface NestedStatements {
     /** Returns the catalog that the next statement would see. */
     Catalog catalog();
 
+    /** Returns the DDL of other transactions that overlaps the outermost statement, or null if there is none. */
+    @Nullable
+    ConcurrentDdl concurrentDdl();
+
     /** Returns the catalog that determined the result columns of a statement's last execution. */
     Catalog catalogOf(PreparedSql statement);
 
@@ -149,7 +153,7 @@ public interface NestedStatements {
         /** Returns the lines that the routine adds to the context of an error. */
         String describe();
 
-        /** Reads the remaining rows of the running loops, which outlast the transaction. */
+        /** Checks the routine's types, and reads the remaining rows of its loops, which outlast the transaction. */
         void beforeTransactionEnd();
 
         /** Returns whether the routine may act on the number of rows that one of its statements has changed. */

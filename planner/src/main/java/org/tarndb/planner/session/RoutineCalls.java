@@ -19,6 +19,7 @@ import org.tarndb.planner.catalog.PgNames;
 import org.tarndb.planner.command.SqlLanguage;
 import org.tarndb.planner.command.plpgsql.PlPgSql;
 import org.tarndb.planner.exec.statement.StatementContext;
+import org.tarndb.planner.function.ConcurrentDdl;
 import org.tarndb.planner.function.KeptLiterals;
 import org.tarndb.planner.function.Routine;
 import org.tarndb.planner.function.RoutineLanguage;
@@ -154,7 +155,7 @@ final class RoutineCalls {
                     boolean more = attributes.changesSession()
                             ? runAs(owner, attributes.settings(), pending::advance)
                             : pending.advance();
-                    session.transaction().afterCall(routine.definition(), null);
+                    afterCall(routine, caller, null);
                     return more;
                 },
                 pending.close());
@@ -219,16 +220,26 @@ final class RoutineCalls {
                                                 onDemand)));
                 result = rename.apply(result);
             }
-            session.transaction().afterCall(definition, null);
+            afterCall(routine, caller, null);
             return result;
         } catch (TarnException e) {
-            session.transaction().afterCall(definition, e);
+            afterCall(routine, caller, e);
             throw e;
         } catch (StackOverflowError e) {
             throw StackDepth.exceeded(); // A deep expression can need more than the checked reserve.
         } finally {
             running.pop();
             atomicDepth -= atomic;
+        }
+    }
+
+    /** Throws MIGRATION_CONFLICT if another transaction has changed a routine or the types of its signature. */
+    private void afterCall(Routine routine, StatementContext caller, @Nullable TarnException failure) {
+        session.transaction().afterCall(routine.definition(), failure);
+        ConcurrentDdl ddl = session.transaction().concurrentDdl(caller);
+        if (ddl != null) {
+            routine.parameters().forEach(parameter -> ddl.requireCurrent(parameter.type(), failure));
+            ddl.requireCurrent(routine.result().type(), failure);
         }
     }
 

@@ -26,6 +26,8 @@ import org.tarndb.planner.api.SessionSavepoint;
 import org.tarndb.planner.command.ddl.TableCommands;
 import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.StatementContext;
+import org.tarndb.planner.function.ConcurrentDdl;
+import org.tarndb.planner.function.NestedStatements;
 import org.tarndb.planner.prepare.PlannedStatement;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.RoutineDef;
@@ -518,6 +520,23 @@ final class SessionTransaction {
         Transaction transaction = writing();
         Catalog latest = transaction == null ? database.confirmedVersion().catalog() : transaction.catalog();
         return jobObjects == null ? latest : jobObjects.apply(latest);
+    }
+
+    /** Returns the newest committed catalog, without the transaction's own changes. */
+    Catalog sharedCatalog() {
+        Transaction transaction = writing();
+        return transaction == null ? database.confirmedVersion().catalog() : transaction.sharedCatalog();
+    }
+
+    /** See {@link NestedStatements#concurrentDdl}. */
+    @SuppressWarnings("ReferenceEquality") // Catalogs are compared by identity.
+    @Nullable
+    ConcurrentDdl concurrentDdl(StatementContext context) {
+        Transaction transaction = writing();
+        Catalog snapshot = transaction == null ? null : transaction.sharedSnapshotCatalog();
+        Catalog before = snapshot != null ? snapshot : context.startCatalog();
+        Catalog after = sharedCatalog();
+        return before == null || before == after ? null : new ConcurrentDdl(before, after, snapshot != null);
     }
 
     /** Runs an action that sees the uncommitted definitions of a job, which a function adds to each catalog. */

@@ -42,6 +42,7 @@ import org.tarndb.planner.exec.statement.LockingPlan;
 import org.tarndb.planner.exec.statement.QueryPlan;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.exec.statement.StatementPlan;
+import org.tarndb.planner.function.ConcurrentDdl;
 import org.tarndb.planner.function.KeptLiterals;
 import org.tarndb.planner.function.NestedStatements;
 import org.tarndb.planner.function.Routine;
@@ -59,6 +60,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.run.Pin;
 import org.tarndb.storage.tree.Cursor;
+import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.Savepoint;
 import org.tarndb.txn.StatementBody;
@@ -778,7 +780,23 @@ final class StatementExecutor {
         lockSources(prepared.planned(), scope, false);
         transaction.openDefinitions(prepared.planned(), true, context.cancellation());
         context.setView(scope.view());
+        ConcurrentDdl ddl = context.isOutermost() ? null : transaction.concurrentDdl(context);
+        if (ddl != null) {
+            requireCurrentArguments(context.parameters(), ddl);
+        }
         return plan;
+    }
+
+    /** Throws SCHEMA_CHANGED if a nested statement has received a row of an outdated type. */
+    private static void requireCurrentArguments(Parameters arguments, ConcurrentDdl ddl) {
+        try {
+            for (int i = 0; i < arguments.count(); i++) {
+                ddl.requireCurrent(Objects.requireNonNullElse(arguments.type(i), SqlType.UNKNOWN), null);
+            }
+        } catch (TarnException e) {
+            // A conflict would restart this statement with the same arguments.
+            throw e.wrap(ErrorCode.SCHEMA_CHANGED, e.primaryMessage());
+        }
     }
 
     /** Locks either the views or the tables that a plan reads. */
@@ -813,7 +831,9 @@ final class StatementExecutor {
     }
 
     StatementContext newContext(Parameters parameters, Cancellation cancellation) {
-        return new StatementContext(host, parameters, cancellation, externalAccess());
+        StatementContext context = new StatementContext(host, parameters, cancellation, externalAccess());
+        context.setStartCatalog(transaction.sharedCatalog());
+        return context;
     }
 
     ExternalAccess access() {
@@ -957,7 +977,11 @@ final class StatementExecutor {
             try {
                 if (commit) {
                     session.routines().beforeCommit();
+                    boolean hasDdl = transaction.transactionWithDdl() != null;
                     session.commit(caller.cancellation());
+                    if (hasDdl) {
+                        caller.setStartCatalog(transaction.sharedCatalog()); // The routine's own DDL is not concurrent.
+                    }
                 } else {
                     session.rollback();
                 }
@@ -973,6 +997,11 @@ final class StatementExecutor {
         @Override
         public Catalog catalog() {
             return transaction.latestCatalog();
+        }
+
+        @Override
+        public @Nullable ConcurrentDdl concurrentDdl() {
+            return transaction.concurrentDdl(caller);
         }
 
         @Override

@@ -40,11 +40,13 @@ final class BlockScope {
     /**
      * The state that all scopes of a routine share.
      *
+     * @param namedTypes the declarations that name a schema object
      * @param slots the initial type of each variable
      * @param literals the literals of each fragment, in the order of compilation
      */
     record Unit(
             NameResolver names,
+            List<NamedType> namedTypes,
             Collation collation,
             Variables.Conflict conflict,
             boolean readOnly,

@@ -36,6 +36,7 @@ import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.PseudoType;
 import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.TypeDef;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -162,53 +163,80 @@ final class Compiler {
         };
     }
 
-    /** Returns the type of a variable, or null for a record. */
+    /** Returns the type of a variable, or null for a record, and notes a type that other transactions can change. */
     private static @Nullable ColumnDef typeOf(Declaration.Variable node, BlockScope scope) {
-        TypeName type = node.type();
-        NameResolver names = scope.unit().names();
-        if (node.source() == Declaration.TypeSource.NAME) {
-            if (PseudoType.find(type.builtinName()) == null) {
-                ColumnDef declared = TypeNames.declare(type, names);
-                return type.collation() != null
-                        ? declared
-                        : declared.withType(scope.unit().collation().passTo(declared.type()));
-            }
-            if (!type.builtinName().equals("record") || type.array()) {
-                throw errorAt(
-                        type,
-                        ErrorCode.FEATURE_NOT_SUPPORTED,
-                        "variable \"" + node.name() + "\" has pseudo-type " + type.name());
-            }
+        Function<NameResolver, ColumnDef> lookup = lookupOf(node, scope);
+        if (lookup == null) {
             return null;
         }
-        ColumnDef copied = node.source() == Declaration.TypeSource.TYPE
-                ? typeOf(type.name(), scope)
-                : new ColumnDef("", relation(type.name(), names).rowType(), true, null);
-        if (copied == null || !type.array() || copied.type().kind() == TypeKind.ARRAY) {
-            return copied;
+        BlockScope.Unit unit = scope.unit();
+        ColumnDef declared = lookup.apply(unit.names());
+        TypeName type = node.type();
+        if (node.source() != Declaration.TypeSource.NAME
+                || declared.domain() != null
+                || !TypeDef.addressesOf(declared.type()).isEmpty()) {
+            unit.namedTypes().add(new NamedType(declared.type(), unit.names().path(), lookup));
         }
-        DomainDef.Use domain = copied.domain();
-        return copied.withType(SqlType.array(copied.type()))
+        if (node.source() == Declaration.TypeSource.NAME) {
+            return type.collation() != null
+                    ? declared
+                    : declared.withType(unit.collation().passTo(declared.type()));
+        }
+        if (!type.array() || declared.type().kind() == TypeKind.ARRAY) {
+            return declared;
+        }
+        DomainDef.Use domain = declared.domain();
+        return declared.withType(SqlType.array(declared.type()))
                 .withDomain(domain == null ? null : new DomainDef.Use(domain.definition(), true));
     }
 
-    private static @Nullable ColumnDef typeOf(QualifiedName name, BlockScope scope) {
+    /** Returns the function that resolves the type name of a declaration, or null for a record. */
+    private static @Nullable Function<NameResolver, ColumnDef> lookupOf(Declaration.Variable node, BlockScope scope) {
+        TypeName type = node.type();
+        if (node.source() == Declaration.TypeSource.TYPE) {
+            return lookupOf(type.name(), scope);
+        }
+        if (node.source() != Declaration.TypeSource.NAME) {
+            return names -> new ColumnDef("", relation(type.name(), names).rowType(), true, null);
+        }
+        if (PseudoType.find(type.builtinName()) == null) {
+            return names -> TypeNames.declare(type, names);
+        }
+        if (!type.builtinName().equals("record") || type.array()) {
+            throw errorAt(
+                    type,
+                    ErrorCode.FEATURE_NOT_SUPPORTED,
+                    "variable \"" + node.name() + "\" has pseudo-type " + type.name());
+        }
+        return null;
+    }
+
+    private static @Nullable Function<NameResolver, ColumnDef> lookupOf(QualifiedName name, BlockScope scope) {
         Fragment.Reference found = scope.find(name.texts());
         if (found != null) {
             Converter type = found.variable.type();
             SqlType row = scope.unit().slots().get(found.variable.slot());
-            int field = found.field == null ? -1 : Converter.fieldIndex(row, found.field);
-            if (found.field == null || field >= 0) {
-                return field >= 0 ? ColumnDef.of(row.fields().get(field)) : type == null ? null : type.declaration();
+            String field = found.field;
+            if (field == null) {
+                return type == null ? null : names -> type.declaration();
+            }
+            if (Converter.fieldIndex(row, field) >= 0) {
+                return names -> {
+                    SqlType current = TypeDef.refresh(row, names.catalog());
+                    SqlType source = Converter.fieldIndex(current, field) >= 0 ? current : row;
+                    return ColumnDef.of(source.fields().get(Converter.fieldIndex(source, field)));
+                };
             }
         }
         QualifiedName table = name.qualifier();
         if (table == null) {
             throw errorAt(name, ErrorCode.UNDEFINED_OBJECT, "variable \"" + name + "\" does not exist");
         }
-        SchemaObject relation = relation(table, scope.unit().names());
-        ColumnDef column = relation.columns().get(NameResolver.requireColumn(relation, name.last()));
-        return new ColumnDef("", column.type(), true, null).withDomain(column.domain());
+        return names -> {
+            SchemaObject relation = relation(table, names);
+            ColumnDef column = relation.columns().get(NameResolver.requireColumn(relation, name.last()));
+            return new ColumnDef("", column.type(), true, null).withDomain(column.domain());
+        };
     }
 
     private static SchemaObject relation(QualifiedName name, NameResolver names) {

@@ -15,6 +15,7 @@ import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.exec.PooledContext;
 import org.tarndb.planner.exec.ResultBuffer;
+import org.tarndb.planner.function.ConcurrentDdl;
 import org.tarndb.planner.function.NestedStatements;
 import org.tarndb.planner.function.RoutineLanguage;
 import org.tarndb.planner.function.SessionInfo;
@@ -48,7 +49,7 @@ final class Frame implements PooledContext, NestedStatements.Activation {
     final SqlType[] types;
 
     final RoutineLanguage.Invocation call;
-    private final Catalog compiledFor;
+    private final BlockScope.Unit unit;
 
     /** The type of the value that a {@link Fragment} has just returned. */
     SqlType lastType = SqlType.UNKNOWN;
@@ -176,14 +177,14 @@ final class Frame implements PooledContext, NestedStatements.Activation {
     Frame(
             String routine,
             SqlType[] types,
-            Catalog compiledFor,
+            BlockScope.Unit unit,
             boolean readsRowCount,
             RoutineLanguage.Invocation call) {
         this.readsRowCount = readsRowCount;
         this.routine = routine;
         this.values = new @Nullable Object[types.length];
         this.types = types.clone();
-        this.compiledFor = compiledFor;
+        this.unit = unit;
         this.call = call;
         this.caller = (PooledContext) call.context();
         this.statements = caller.statements();
@@ -198,8 +199,10 @@ final class Frame implements PooledContext, NestedStatements.Activation {
         stack.push(this);
         try {
             body.run(this);
+            requireCurrentTypes(null);
             return result;
         } catch (TarnException e) {
+            requireCurrentTypes(e);
             throw e.withContext(describe());
         } catch (StackOverflowError e) {
             throw StackDepth.exceeded();
@@ -207,6 +210,19 @@ final class Frame implements PooledContext, NestedStatements.Activation {
             stack.pop();
             if (variableMemory != null) {
                 variableMemory.release();
+            }
+        }
+    }
+
+    /** Throws MIGRATION_CONFLICT if the type of a declaration or of a value has become outdated during the call. */
+    private void requireCurrentTypes(@Nullable TarnException failure) {
+        ConcurrentDdl ddl = statements.concurrentDdl();
+        if (ddl != null) {
+            unit.namedTypes().forEach(declared -> declared.requireCurrent(ddl, failure));
+            for (int slot = 0; slot < values.length; slot++) {
+                if (values[slot] != null) {
+                    ddl.requireCurrent(types[slot], failure);
+                }
             }
         }
     }
@@ -228,7 +244,7 @@ final class Frame implements PooledContext, NestedStatements.Activation {
                         || (types[slot].kind() == TypeKind.ARRAY
                                 && SqlType.elements(value).isEmpty()))) {
             Catalog current = statements.catalog();
-            if (current != compiledFor) {
+            if (current != unit.names().catalog()) {
                 types[slot] = TypeDef.refresh(types[slot], current);
             }
         }
@@ -325,6 +341,7 @@ final class Frame implements PooledContext, NestedStatements.Activation {
 
     @Override
     public void beforeTransactionEnd() {
+        requireCurrentTypes(null);
         for (LoopRows loop : loops) {
             if (!loop.isSelect) {
                 throw new TarnException(

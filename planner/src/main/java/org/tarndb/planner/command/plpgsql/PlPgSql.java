@@ -116,6 +116,7 @@ public final class PlPgSql implements RoutineLanguage {
                         Objects.requireNonNull(statements.session().services().setting("plpgsql." + name)));
         return new BlockScope.Unit(
                 new NameResolver(statements.catalog(), statements.session().searchPath()),
+                new ArrayList<>(),
                 routine == null
                         ? Collation.DEFAULT
                         : Collation.of(
@@ -157,7 +158,7 @@ public final class PlPgSql implements RoutineLanguage {
         String signature =
                 routine == null ? "inline_code_block" : routine.definition().signature();
         return call -> {
-            Frame frame = new Frame(signature, types, scope.unit().names().catalog(), readsRowCount, call);
+            Frame frame = new Frame(signature, types, scope.unit(), readsRowCount, call);
             for (int i = 0; i < inputs.size(); i++) {
                 frame.values[inputs.get(i).slot()] = call.arguments()[i];
             }

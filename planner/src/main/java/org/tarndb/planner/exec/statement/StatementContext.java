@@ -23,6 +23,7 @@ import org.tarndb.planner.exec.SnapshotSource;
 import org.tarndb.planner.exec.VersionResolver;
 import org.tarndb.planner.function.NestedStatements;
 import org.tarndb.planner.function.SessionInfo;
+import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.env.Entropy;
 import org.tarndb.storage.env.Env;
@@ -88,6 +89,7 @@ public final class StatementContext implements PooledContext, VersionResolver {
     private @Nullable StatementContext caller;
     private LongPredicate tables = id -> false;
     private @Nullable ReadView view;
+    private @Nullable Catalog startCatalog;
 
     public StatementContext(
             Host host, Parameters parameters, Cancellation cancellation, ExternalAccess externalAccess) {
@@ -168,6 +170,19 @@ public final class StatementContext implements PooledContext, VersionResolver {
 
     public boolean isOutermost() {
         return caller == null;
+    }
+
+    /** Returns the committed catalog at the start of the outermost statement, or null if it is unknown. */
+    public @Nullable Catalog startCatalog() {
+        return caller == null ? startCatalog : caller.startCatalog();
+    }
+
+    public void setStartCatalog(Catalog catalog) {
+        if (caller == null) {
+            startCatalog = catalog;
+        } else {
+            caller.setStartCatalog(catalog);
+        }
     }
 
     public void setTables(LongPredicate ids) {
