@@ -73,6 +73,10 @@ final class DefaultPreparedSql implements PreparedSql {
 
     /** Whether the result columns may change although the parameter types are fixed. */
     boolean resultTypeMayChange;
+    /** The statement before its inferred parameter types were fixed, or null if it has none. */
+    private @Nullable ParsedStatement inferredFrom;
+    /** The latest plan for which that inference must still hold, or null if the types outlast DDL. */
+    private @Nullable PlannedStatement inference;
     /** Whether the next execution must start from the SQL text, as after DISCARD PLANS. */
     private boolean needsReparse;
     /** The arguments of a generic plan, or null if the plan was created for this statement's own text. */
@@ -119,13 +123,44 @@ final class DefaultPreparedSql implements PreparedSql {
             prepared = session.preparer().prepare(prepared.parsed, cancellation);
         }
         FixedParameters fixed = FixedParameters.of(prepared, types.subList(0, declared.size()));
+        ParsedStatement source = prepared.parsed;
         prepared.fixed = fixed;
         if (fixed.declarations().stream().anyMatch(type -> type.domain() != null)) {
             // Plan again with the inferred domains, so that assignments do not repeat the argument checks.
             prepared = session.preparer().prepare(prepared.withFixedParameters(prepared.parsed), cancellation);
             prepared.fixed = fixed;
         }
+        prepared.inferredFrom = types.contains(ParameterTypes.UNKNOWN) ? source : null;
         return prepared;
+    }
+
+    /** Enables {@link #requireSameInference}. As in PostgreSQL, a named statement keeps its types instead. */
+    void watchInference() {
+        inference = planned;
+    }
+
+    /**
+     * Throws SCHEMA_CHANGED if the arguments would now be read as other types, and could so have other values.
+     * PostgreSQL prevents that by locking the tables at Parse.
+     */
+    void requireSameInference(Catalog catalog, Function<ParsedStatement, PlannedStatement> planner) {
+        if (inferredFrom == null || inference == null || inference.isBoundTo(catalog)) {
+            return;
+        }
+        List<SqlType> before = parameterTypes();
+        PlannedStatement current = planner.apply(inferredFrom);
+        List<SqlType> after = current.plan().parameterTypes();
+        for (int i = 0; i < Math.min(before.size(), after.size()); i++) {
+            TypeKind from = before.get(i).baseType().kind();
+            TypeKind to = after.get(i).baseType().kind();
+            if (from != to && !(from.isInteger() && (to.isInteger() || to == TypeKind.DECIMAL))) {
+                throw new TarnException(
+                                ErrorCode.SCHEMA_CHANGED,
+                                "type of parameter $" + (i + 1) + " changed after the statement was parsed")
+                        .withHint("Retry the transaction.");
+            }
+        }
+        inference = current;
     }
 
     /** Returns the statement with fixed types, as described for {@link #withFixedTypes}. */
@@ -396,6 +431,9 @@ final class DefaultPreparedSql implements PreparedSql {
     }
 
     void replan(Cancellation cancellation) {
+        requireSameInference(
+                session.preparer().planningView(parsed).catalog(),
+                source -> session.preparer().prepare(source, cancellation).planned);
         boolean keepsLiterals = parsed.literals().keepsValues();
         if (keepsLiterals && !needsReparse && session.searchPath().equals(parsed.path())) {
             forgetLiteralsIfChanged(session.preparer().planningView(parsed).catalog());
@@ -457,9 +495,18 @@ final class DefaultPreparedSql implements PreparedSql {
         if (fixed != null && !resultTypeMayChange && !resultType(newer).equals(resultType(planned))) {
             throw new TarnException(ErrorCode.RESULT_TYPE_CHANGED, "cached plan must not change result type");
         }
+        if (!newer.plan().binaryInput().equals(planned.plan().binaryInput())) {
+            throw binaryInputChanged();
+        }
         parsed = source;
         planned = newer;
         literals = null;
+    }
+
+    /** Creates the error for a client that may have encoded its COPY data for the earlier types of the columns. */
+    static TarnException binaryInputChanged() {
+        return new TarnException(ErrorCode.SCHEMA_CHANGED, "column types changed before binary COPY could start")
+                .withHint("Retry the transaction, and look up the column types again.");
     }
 
     /** Switches to another variant of the same plan. */

@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
@@ -26,10 +27,13 @@ import org.tarndb.planner.api.Session;
 import org.tarndb.planner.catalog.PgType;
 import org.tarndb.planner.function.ClientConnection;
 import org.tarndb.planner.prepare.ParsedStatement;
+import org.tarndb.planner.prepare.PlannedStatement;
 import org.tarndb.planner.session.SessionTransaction.CommitUnit;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.DatabaseDef;
 import org.tarndb.storage.catalog.DomainDef;
+import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.env.Clock;
 import org.tarndb.storage.error.Cancellation;
@@ -73,6 +77,9 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
 
     /** Whether a cancel request has arrived since the session was last idle. It also cancels later steps. */
     private volatile boolean cancelRequested;
+
+    /** The objects that the most recently parsed statement reads. */
+    private List<SchemaObject> lastSources = List.of();
 
     private DefaultRemoteSession(DefaultSession session, InetSocketAddress client, InetSocketAddress server) {
         this.session = session;
@@ -195,19 +202,46 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
             prepared.fixLiterals(Objects.requireNonNull(running));
         } else if (prepared != null) {
             prepared.resultTypeMayChange = statement.copyFormat() == null;
+            prepared.watchInference();
+        }
+        if (prepared != null) {
+            requireDescribedTypes(prepared.planned());
         }
         objects.add(name, statement, sql, false);
         return statement;
     }
 
-    /** Waits for DDL on the target tables, because the parameter types that are inferred from them cannot change. */
+    /**
+     * Rejects a binary COPY if its table has changed since the preceding statement of the transaction was parsed. Drivers
+     * describe a query to learn the types, and rely on the lock that PostgreSQL takes for it.
+     */
+    private void requireDescribedTypes(PlannedStatement planned) {
+        List<SchemaObject> earlier = lastSources;
+        lastSources = planned.sources();
+        if (planned.plan().binaryInput().isEmpty() || !transaction.isInBlock()) {
+            return;
+        }
+        TableDef table = planned.targets().get(0);
+        if (earlier.stream()
+                .filter(source -> source.name().equals(table.name()))
+                .flatMap(source -> source.columns().stream())
+                .anyMatch(old -> table.columns().stream()
+                        .anyMatch(column -> column.name().equals(old.name())
+                                && TypeOids.of(column.type()) != TypeOids.of(old.type())))) {
+            throw DefaultPreparedSql.binaryInputChanged();
+        }
+    }
+
+    /** Waits for DDL on the tables of a write, because the parameter types that are inferred from them cannot change. */
     private boolean awaitsNewParameterTypes(DefaultNamedStatement statement) {
         DefaultPreparedSql prepared = statement.prepared();
         Cancellation cancellation = running;
         return prepared != null
                 && cancellation != null
                 && !prepared.parameterTypes().isEmpty()
-                && prepared.planned().targets().stream().anyMatch(table -> transaction.awaitDdl(table, cancellation));
+                && !prepared.planned().targets().isEmpty()
+                && Stream.concat(prepared.planned().targets().stream(), prepared.planned().sources().stream())
+                        .anyMatch(used -> used instanceof TableDef table && transaction.awaitDdl(table, cancellation));
     }
 
     private DefaultNamedStatement prepare(String sql, List<ColumnDef> types) {

@@ -189,6 +189,9 @@ final class StatementPreparer {
             prepared.retype(
                     context.parameters(), parsed -> planOrPlaceholder(parsed, view, context), context.cancellation());
         }
+        if (prepared.fixedParameters() != null) {
+            prepared.requireSameInference(view.catalog(), source -> planOrPlaceholder(source, view, context));
+        }
         PlannedStatement planned = prepared.planned();
         if (!planned.isValidFor(view, context) || prepared.parsed().statement() instanceof SessionStatement) {
             ParsedStatement parsed = prepared.parsedForReplanning(view.catalog(), context.cancellation());

@@ -58,12 +58,19 @@ record CopyFromPlan(
         return options.format();
     }
 
+    @Override
+    public List<SqlType> binaryInput() {
+        return options.binary
+                ? ordinals.stream()
+                        .map(ordinal ->
+                                target.table().columns().get(ordinal).type().unconstrained())
+                        .toList()
+                : List.of();
+    }
+
     private RecordReader records(@Nullable Reader opened, StatementContext context) {
         if (options.binary) {
-            List<SqlType> types = ordinals.stream()
-                    .map(ordinal -> target.table().columns().get(ordinal).type().unconstrained())
-                    .toList();
-            return new BinaryRecordReader(context.takeBinaryCopy(), types, options);
+            return new BinaryRecordReader(context.takeBinaryCopy(), binaryInput(), options);
         }
         Reader input = opened == null ? context.takeCopyInput() : opened;
         return options.csv ? new CsvRecordReader(input, options) : new TextRecordReader(input, options);

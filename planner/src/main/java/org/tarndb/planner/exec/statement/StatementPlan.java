@@ -48,4 +48,9 @@ public sealed interface StatementPlan permits QueryPlan, LockingPlan, DmlPlan, E
         Plan root = operators();
         return root == null ? null : Explainer.Node.of(root);
     }
+
+    /** Returns the types of the fields of a binary COPY FROM, which its data does not identify, or an empty list. */
+    default List<SqlType> binaryInput() {
+        return List.of();
+    }
 }
