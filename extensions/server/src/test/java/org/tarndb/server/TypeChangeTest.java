@@ -4,8 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -45,6 +47,7 @@ class TypeChangeTest {
         text      | int USING v::int                       | 7                   | true
         int       | bigint                                 | 7                   | false
         int       | numeric                                | 7                   | false
+        varchar   | text                                   | ab                  | false
         char(2)   | char(4)                                | ab                  | false""")
     void unnamedStatementDoesNotMisreadArgument(String from, String to, String value, boolean fails) throws Exception {
         for (boolean isBound : new boolean[] {false, true}) {
@@ -80,5 +83,52 @@ class TypeChangeTest {
                 .execute("", 0)
                 .send('f', "started")
                 .sync());
+    }
+
+    @Test
+    void automaticRetryDoesNotHideChangeAfterBind() throws Exception {
+        server.run("CREATE TABLE t (v bigint)");
+        client.parse("", "COPY t FROM STDIN (FORMAT binary)").bind("", "");
+        awaitReply('2');
+        server.run("ALTER TABLE t ALTER v TYPE float8");
+        assertRetryable(client.execute("", 0).send('f', "started").sync());
+    }
+
+    /** Runs a prepared binary COPY with a header and a trailer, but no rows. */
+    private String copyNothing(String statement) throws IOException {
+        byte[] data = "PGCOPY\n\377\r\n\0\0\0\0\0\0\0\0\0\377\377".getBytes(StandardCharsets.ISO_8859_1);
+        return client.bind("", statement)
+                .execute("", 0)
+                .send('d', data)
+                .send('c')
+                .sync();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ADD z int, false", "ALTER s TYPE text, false", "ALTER v TYPE float8, true"})
+    void namedBinaryCopyFailsAtMostOnce(String change, boolean fails) throws Exception {
+        server.run("CREATE TABLE t (v bigint, s varchar(9))");
+        client.parse("copy", "COPY t FROM STDIN (FORMAT binary)").sync();
+        server.run("ALTER TABLE t " + change);
+        if (fails) {
+            assertRetryable(copyNothing("copy"));
+        }
+        String reply = copyNothing("copy");
+        assertTrue(reply.contains("COPY 0"), reply);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"t", "w"})
+    void binaryCopyIgnoresQueryOfEarlierTransaction(String target) throws Exception {
+        server.run("""
+                CREATE TABLE t (v bigint);
+                CREATE VIEW w AS SELECT 1 AS v;
+                CREATE FUNCTION f() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN NEW; END';
+                CREATE TRIGGER f INSTEAD OF INSERT ON w FOR EACH ROW EXECUTE FUNCTION f()""");
+        client.parse("begin", "BEGIN").run("SELECT v FROM t").sync();
+        server.run("ALTER TABLE t ALTER v TYPE float8");
+        client.bind("", "begin").execute("", 0).parse("", "COPY " + target + " FROM STDIN (FORMAT binary)");
+        String reply = copyNothing("");
+        assertTrue(reply.contains("COPY 0"), reply);
     }
 }

@@ -1,9 +1,13 @@
 package org.tarndb.planner.function;
 
+import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.error.ErrorCode;
@@ -21,8 +25,27 @@ import org.tarndb.storage.type.TypeKind;
  * @param before the committed catalog at the start of the statement, or that of the transaction's read snapshot
  * @param after the newest committed catalog
  * @param readsBefore whether queries still use {@code before}
+ * @param changesTypes whether any type can be outdated
  */
-public record ConcurrentDdl(Catalog before, Catalog after, boolean readsBefore) {
+public record ConcurrentDdl(Catalog before, Catalog after, boolean readsBefore, boolean changesTypes) {
+    /** Compares two catalogs. */
+    public static ConcurrentDdl between(Catalog before, Catalog after, boolean readsBefore) {
+        boolean changesTypes = Stream.concat(
+                        after.idsNotSharedWith(before).stream(), before.idsNotSharedWith(after).stream())
+                .anyMatch(id -> !Objects.equals(declaredBy(before.object(id)), declaredBy(after.object(id))));
+        return new ConcurrentDdl(before, after, readsBefore, changesTypes);
+    }
+
+    /** Returns the part of an object that the declarations of other sessions can depend on, or null. */
+    private static @Nullable Object declaredBy(@Nullable SchemaObject object) {
+        if (object == null || object.name().isTemporary()) {
+            return null;
+        }
+        return object.hasRowType()
+                ? List.of(object.name(), object.rowType())
+                : object.kind() == ObjectKind.SEQUENCE ? object.name() : object;
+    }
+
     /**
      * Throws MIGRATION_CONFLICT if a type contains an outdated row type.
      *
@@ -38,7 +61,7 @@ public record ConcurrentDdl(Catalog before, Catalog after, boolean readsBefore) 
     }
 
     /**
-     * Throws MIGRATION_CONFLICT if a type is outdated. After a failure, any change counts, because it may be the cause.
+     * Throws MIGRATION_CONFLICT if a type is outdated. Any change counts if it may have caused the failure.
      *
      * @param lookup returns the type that the same name denotes in a catalog, or null
      */
@@ -56,7 +79,9 @@ public record ConcurrentDdl(Catalog before, Catalog after, boolean readsBefore) 
                 && !old.equals(current)
                 && !(suits(type, current, failure) && (!readsBefore || suits(type, old, failure)))) {
             throw TarnException.migrationConflict(failure)
-                    .withDetail("Type " + type + " was in use while another transaction changed or replaced it.")
+                    .withDetail(
+                            "Another transaction changed the definition behind a variable, parameter or result of type "
+                                    + type + ".")
                     .withHint("Retry the transaction.");
         }
     }
@@ -67,7 +92,11 @@ public record ConcurrentDdl(Catalog before, Catalog after, boolean readsBefore) 
     }
 
     private static boolean suits(SqlType type, SqlType other, @Nullable TarnException failure) {
-        return failure == null ? keepsValues(type, other) : type.equals(other);
+        // Even a widened or added field can cause an overflow, a mismatch or a missing value.
+        boolean isSuspect = failure != null
+                && (failure.code() == ErrorCode.SCHEMA_CHANGED
+                        || failure.sqlState().matches("(0A|22|42)...|23502"));
+        return isSuspect ? type.equals(other) : keepsValues(type, other);
     }
 
     /** Returns whether assignments in both directions either fail, or keep each value under the same field name. */
@@ -80,7 +109,7 @@ public record ConcurrentDdl(Catalog before, Catalog after, boolean readsBefore) 
         if (first == null || second == null) {
             return a.equals(b)
                     || (a.kind().isInteger() && b.kind().isInteger())
-                    || (a.kind() == TypeKind.VARCHAR && b.kind() == TypeKind.VARCHAR)
+                    || (a.kind().isUnpaddedCharacter() && b.kind().isUnpaddedCharacter())
                     || (isFixedPoint(a) && isFixedPoint(b) && a.scale() == b.scale());
         }
         // The versions of one type are converted by field number, and different types by position.

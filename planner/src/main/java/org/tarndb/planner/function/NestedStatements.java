@@ -81,7 +81,7 @@ public interface NestedStatements {
     /** Returns the catalog that the next statement would see. */
     Catalog catalog();
 
-    /** Returns the DDL of other transactions that overlaps the outermost statement, or null if there is none. */
+    /** Returns the DDL of other transactions that overlaps the outermost statement, or null if it changes no type. */
     @Nullable
     ConcurrentDdl concurrentDdl();
 

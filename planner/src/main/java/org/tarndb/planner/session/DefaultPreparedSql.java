@@ -153,7 +153,9 @@ final class DefaultPreparedSql implements PreparedSql {
         for (int i = 0; i < Math.min(before.size(), after.size()); i++) {
             TypeKind from = before.get(i).baseType().kind();
             TypeKind to = after.get(i).baseType().kind();
-            if (from != to && !(from.isInteger() && (to.isInteger() || to == TypeKind.DECIMAL))) {
+            if (from != to
+                    && !(from.isUnpaddedCharacter() && to.isUnpaddedCharacter())
+                    && !(from.isInteger() && (to.isInteger() || to == TypeKind.DECIMAL))) {
                 throw new TarnException(
                                 ErrorCode.SCHEMA_CHANGED,
                                 "type of parameter $" + (i + 1) + " changed after the statement was parsed")
@@ -495,18 +497,27 @@ final class DefaultPreparedSql implements PreparedSql {
         if (fixed != null && !resultTypeMayChange && !resultType(newer).equals(resultType(planned))) {
             throw new TarnException(ErrorCode.RESULT_TYPE_CHANGED, "cached plan must not change result type");
         }
-        if (!newer.plan().binaryInput().equals(planned.plan().binaryInput())) {
-            throw binaryInputChanged();
-        }
         parsed = source;
         planned = newer;
         literals = null;
     }
 
-    /** Creates the error for a client that may have encoded its COPY data for the earlier types of the columns. */
-    static TarnException binaryInputChanged() {
-        return new TarnException(ErrorCode.SCHEMA_CHANGED, "column types changed before binary COPY could start")
-                .withHint("Retry the transaction, and look up the column types again.");
+    /** Compares the fields of two plans of a binary COPY. The COPY itself detects a wrong number of fields. */
+    static void requireSameEncoding(PlannedStatement earlier, PlannedStatement current) {
+        List<SqlType> before = earlier.plan().binaryInput();
+        List<SqlType> after = current.plan().binaryInput();
+        for (int i = 0; i < Math.min(before.size(), after.size()); i++) {
+            requireSameEncoding(before.get(i), after.get(i));
+        }
+    }
+
+    /** Throws SCHEMA_CHANGED if binary COPY data for a column's earlier type would be misread as its current type. */
+    static void requireSameEncoding(SqlType earlier, SqlType current) {
+        if (TypeOids.of(earlier) != TypeOids.of(current)
+                && !(earlier.kind().isUnpaddedCharacter() && current.kind().isUnpaddedCharacter())) {
+            throw new TarnException(ErrorCode.SCHEMA_CHANGED, "column types changed before binary COPY could start")
+                    .withHint("Retry the transaction, and look up the column types again.");
+        }
     }
 
     /** Switches to another variant of the same plan. */

@@ -25,6 +25,7 @@ import org.tarndb.planner.api.Portal;
 import org.tarndb.planner.api.RemoteSession;
 import org.tarndb.planner.api.Session;
 import org.tarndb.planner.catalog.PgType;
+import org.tarndb.planner.exec.statement.DmlPlan;
 import org.tarndb.planner.function.ClientConnection;
 import org.tarndb.planner.prepare.ParsedStatement;
 import org.tarndb.planner.prepare.PlannedStatement;
@@ -78,7 +79,7 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
     /** Whether a cancel request has arrived since the session was last idle. It also cancels later steps. */
     private volatile boolean cancelRequested;
 
-    /** The objects that the most recently parsed statement reads. */
+    /** The objects that the transaction's most recently parsed statement reads. */
     private List<SchemaObject> lastSources = List.of();
 
     private DefaultRemoteSession(DefaultSession session, InetSocketAddress client, InetSocketAddress server) {
@@ -218,17 +219,17 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
     private void requireDescribedTypes(PlannedStatement planned) {
         List<SchemaObject> earlier = lastSources;
         lastSources = planned.sources();
-        if (planned.plan().binaryInput().isEmpty() || !transaction.isInBlock()) {
+        if (!(planned.plan() instanceof DmlPlan copy) || copy.binaryInput().isEmpty() || !transaction.isInBlock()) {
             return;
         }
-        TableDef table = planned.targets().get(0);
-        if (earlier.stream()
-                .filter(source -> source.name().equals(table.name()))
-                .flatMap(source -> source.columns().stream())
-                .anyMatch(old -> table.columns().stream()
-                        .anyMatch(column -> column.name().equals(old.name())
-                                && TypeOids.of(column.type()) != TypeOids.of(old.type())))) {
-            throw DefaultPreparedSql.binaryInputChanged();
+        for (SchemaObject source : earlier) {
+            if (source.name().equals(copy.table().name())) {
+                for (ColumnDef old : source.columns()) {
+                    copy.table().columns().stream()
+                            .filter(column -> column.name().equals(old.name()))
+                            .forEach(column -> DefaultPreparedSql.requireSameEncoding(old.type(), column.type()));
+                }
+            }
         }
     }
 
@@ -287,7 +288,9 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
             transaction.awaitCurrent(start(statement.sql(), session.newCancellation()));
         }
         if (prepared != null && prepared.isStale()) {
+            PlannedStatement earlier = prepared.planned();
             prepared.replan(start(prepared.sql(), session.newCancellation()));
+            DefaultPreparedSql.requireSameEncoding(earlier, prepared.planned()); // The client's retry passes.
         }
         return statement;
     }
@@ -428,6 +431,7 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
         stopTimer();
         if (!transaction.isInBlock()) {
             transactionStart = null;
+            lastSources = List.of();
         }
         Instant now = clock.now();
         countTime(now);

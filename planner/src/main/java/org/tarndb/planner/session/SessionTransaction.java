@@ -101,6 +101,9 @@ final class SessionTransaction {
     /** See {@link #withJobObjects}. The job's transaction, and not this one, protects the routines that run meanwhile. */
     private @Nullable UnaryOperator<Catalog> jobObjects;
 
+    /** The latest comparison of two catalogs, which each call of a routine would otherwise repeat. */
+    private @Nullable ConcurrentDdl lastConcurrentDdl;
+
     private Block block = Block.NONE;
     private CommitUnit unit = CommitUnit.STATEMENT;
     /** The cause of the state {@link Block#FAILED}. */
@@ -536,7 +539,15 @@ final class SessionTransaction {
         Catalog snapshot = transaction == null ? null : transaction.sharedSnapshotCatalog();
         Catalog before = snapshot != null ? snapshot : context.startCatalog();
         Catalog after = sharedCatalog();
-        return before == null || before == after ? null : new ConcurrentDdl(before, after, snapshot != null);
+        if (before == null || before == after) {
+            return null;
+        }
+        ConcurrentDdl ddl = lastConcurrentDdl;
+        if (ddl == null || ddl.before() != before || ddl.after() != after || ddl.readsBefore() != (snapshot != null)) {
+            ddl = ConcurrentDdl.between(before, after, snapshot != null);
+            lastConcurrentDdl = ddl;
+        }
+        return ddl.changesTypes() ? ddl : null;
     }
 
     /** Runs an action that sees the uncommitted definitions of a job, which a function adds to each catalog. */

@@ -129,6 +129,24 @@ class RoutineTypeChangeTest {
         }
     }
 
+    /** PostgreSQL returns the same value. */
+    @ParameterizedTest
+    @ValueSource(strings = {"ADD c int", "ALTER s TYPE text"})
+    void handlerCatchesErrorThatWideningHasNotCaused(String change) {
+        try (ScheduledDatabase database = new ScheduledDatabase()) {
+            Connection migration = createTables(database, "ALTER TABLE t ADD s varchar(9)");
+            migration.run("CREATE FUNCTION find(i int) RETURNS t LANGUAGE plpgsql"
+                    + " AS 'DECLARE v t; BEGIN SELECT * INTO STRICT v FROM t WHERE id = i; RETURN v; END'");
+            migration.run("CREATE FUNCTION f() RETURNS int LANGUAGE plpgsql"
+                    + " AS 'BEGIN RETURN (find(9)).b; EXCEPTION WHEN no_data_found THEN RETURN -1; END'");
+            Connection reader = database.connect();
+            reader.run("BEGIN ISOLATION LEVEL REPEATABLE READ");
+            reader.run("TABLE log");
+            migration.run("ALTER TABLE t " + change);
+            assertEquals("[[-1]]", reader.run("SELECT f()"));
+        }
+    }
+
     /** PostgreSQL rounds the value too. */
     @ParameterizedTest
     @ValueSource(strings = {"", "COMMIT;"})

@@ -169,6 +169,11 @@ public enum TypeKind {
         return this == CHAR || this == VARCHAR || this == TEXT;
     }
 
+    /** Returns whether this is {@code varchar} or {@code text}, whose values and encodings are the same. */
+    public boolean isUnpaddedCharacter() {
+        return this == VARCHAR || this == TEXT;
+    }
+
     public boolean isBitString() {
         return this == BIT || this == VARBIT;
     }
