@@ -114,3 +114,15 @@ CREATE COLLATION root_language (provider = icu, locale = 'und-u-kn');
 CREATE DATABASE rejected_language TEMPLATE template0 LOCALE_PROVIDER icu ICU_LOCALE 'zz';
 --> ERROR 22023
 RESET icu_validation_level;
+-- A trigram index finds the rows that ILIKE matches under the rules of a language.
+CREATE EXTENSION pg_trgm;
+CREATE TABLE places (id int PRIMARY KEY, name text);
+INSERT INTO places SELECT g, 'x' || g FROM generate_series(1, 1000) g;
+--> COUNT 1000
+INSERT INTO places VALUES (-1, 'ISPARTA'), (-2, 'ΟΔΟΣ ΕΡΜΟΥ');
+--> COUNT 2
+CREATE INDEX ON places USING gin (name gin_trgm_ops);
+SELECT id FROM places WHERE name ILIKE '%ısparta%' COLLATE "tr-x-icu";
+--> -1
+SELECT id FROM places WHERE name ILIKE '%οδος%' COLLATE "en-x-icu";
+--> -2

@@ -106,3 +106,17 @@ DROP EXTENSION vector;
 DROP EXTENSION vector CASCADE;
 SELECT count(*) FROM pg_indexes WHERE indexname ~ '^i\d';
 --> 0
+-- A maximum distance of 0 finds an equal vector.
+CREATE EXTENSION vector;
+CREATE TABLE copies (id int PRIMARY KEY, e vector(3), h bit(64));
+INSERT INTO copies SELECT g, ARRAY[sin(g) * 10, cos(g * 1.7) * 10, sin(g * 0.31) * 10],
+    ('x' || substr(md5(g::text), 1, 16))::bit(64) FROM generate_series(1, 5000) g;
+--> COUNT 5000
+INSERT INTO copies VALUES (0, '[1,2,3]', x'00000000000000ff');
+--> COUNT 1
+CREATE INDEX ON copies USING hnsw (e vector_l2_ops);
+CREATE INDEX ON copies USING hnsw (h bit_hamming_ops);
+SELECT id FROM copies WHERE e <-> '[1,2,3]' <= 0 ORDER BY e <-> '[1,2,3]' LIMIT 5;
+--> 0
+SELECT id FROM copies WHERE h <~> x'00000000000000ff' <= 0 ORDER BY h <~> x'00000000000000ff' LIMIT 5;
+--> 0

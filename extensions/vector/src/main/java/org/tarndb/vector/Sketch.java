@@ -179,9 +179,12 @@ final class Sketch implements DistanceClass.Search {
     }
 
     private double distance(byte[] bytes, int offset, double cosine) {
-        return metric == Metric.COSINE
-                ? 1 - cosine
-                : metric.distance(norm, normAt(bytes, offset + prefixLength + signs.length * Long.BYTES), cosine);
+        if (metric == Metric.COSINE) {
+            return 1 - cosine;
+        }
+        // A sketch rounds the length down to 21 bits, which must not give an equal vector a positive bound.
+        double stored = normAt(bytes, offset + prefixLength + signs.length * Long.BYTES);
+        return metric.distance(norm, Math.abs(norm - stored) <= norm * 0x1p-19 ? norm : stored, cosine);
     }
 
     @Override

@@ -158,6 +158,10 @@ public final class TrigramExtension extends BundledExtension {
         @Override
         public KeyQuery query(Operator operator, List<@Nullable Object> arguments, UnaryOperator<String> settings) {
             String text = (String) Objects.requireNonNull(arguments.get(operator.other()));
+            if (operator.name().equals("~~*")) {
+                // In ICU, the lower case of these characters depends on their context, so they count as wildcards.
+                text = text.replaceAll("\\\\*[Σσς\\u0130\\u0307]", "_");
+            }
             Trigrams trigrams =
                     operator.name().startsWith("~~") ? Trigrams.ofPattern(text) : Trigrams.of(text, () -> {});
             List<KeyQuery> keys = Arrays.stream(trigrams.distinct())

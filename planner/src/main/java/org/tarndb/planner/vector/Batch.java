@@ -1,8 +1,10 @@
 package org.tarndb.planner.vector;
 
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.type.SqlType;
 
 /**
  * A group of rows stored as column vectors.
@@ -37,6 +39,20 @@ public final class Batch {
     /** Returns a batch with the same selection and different columns. */
     public Batch withColumns(ColumnVector[] others) {
         return new Batch(others, positions, selection, size);
+    }
+
+    /**
+     * Returns a view in which placeholders for unused columns have become NULLs of the types that a plan declares.
+     * Operators such as sorts copy every column according to its declared type.
+     */
+    public Batch asDeclared(List<SqlType> actual, List<SqlType> declared) {
+        ColumnVector[] converted = columns.clone();
+        for (int i = 0; i < declared.size(); i++) {
+            if (!actual.get(i).equals(declared.get(i))) {
+                converted[i] = ColumnVector.constant(declared.get(i).representation(), null, positions);
+            }
+        }
+        return withColumns(converted);
     }
 
     /** Returns a view that selects the first {@code count} positions in an ascending array. */

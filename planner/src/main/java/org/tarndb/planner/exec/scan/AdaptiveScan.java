@@ -1,10 +1,12 @@
 package org.tarndb.planner.exec.scan;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.vector.Batch;
+import org.tarndb.storage.type.SqlType;
 
 /**
  * A filtered scan that is expected to satisfy a limit early, with a second plan in case it does not. The matches of
@@ -27,27 +29,30 @@ public record AdaptiveScan(TableScan scan, long maxRejected, Plan input) impleme
     @Override
     public Operator createOperator(ExecutionContext context) {
         ScanOperator first = scan.createOperator(context);
+        List<SqlType> actual = scan.outputTypes();
+        List<SqlType> declared = outputTypes();
         return new Operator() {
-            private @Nullable Operator chosen;
+            private boolean hasMatched;
+            private @Nullable Operator fallback;
 
             @Override
             public @Nullable Batch next() {
-                if (chosen != null) {
-                    return chosen.next();
+                if (fallback != null) {
+                    return fallback.next();
                 }
-                Batch batch = first.next(maxRejected);
-                if (batch == null || batch.size() > 0) {
-                    chosen = first;
-                    return batch;
+                Batch batch = hasMatched ? first.next() : first.next(maxRejected);
+                if (batch == null || hasMatched || batch.size() > 0) {
+                    hasMatched = true;
+                    return batch == null ? null : batch.asDeclared(actual, declared);
                 }
                 first.close();
-                chosen = input.open(context);
-                return chosen.next();
+                fallback = input.open(context);
+                return fallback.next();
             }
 
             @Override
             public void close() {
-                (chosen == null ? first : chosen).close();
+                (fallback == null ? first : fallback).close();
             }
         };
     }

@@ -87,10 +87,13 @@ public record InvertedScan(
                         context.activity().onIndexScan(table, indexes.get(i), scans, found, i == 0 ? found : 0);
                     }
                 });
+        List<SqlType> actual = TableColumns.types(table, rows.columns);
+        List<SqlType> declared = outputTypes();
         return new Operator() {
             @Override
             public @Nullable Batch next() {
-                return scan.next();
+                Batch batch = scan.next();
+                return batch == null ? null : batch.asDeclared(actual, declared);
             }
 
             @Override

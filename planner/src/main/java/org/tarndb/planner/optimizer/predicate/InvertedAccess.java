@@ -109,6 +109,9 @@ public record InvertedAccess(InvertedCondition condition, List<Expr> used, List<
                     || (collation.isIcu() && call.function().sqlName().matches("[<>]=?"))) {
                 return null; // The keys have the order and equality of code points.
             }
+            if (call.function().sqlName().equals("~~*") && collation.locale().matches("(az|lt|tr)([-_@].*)?")) {
+                return null; // These languages have their own lower case of the letter I.
+            }
             int term = terms.term(operand) != TableTerms.NONE ? terms.term(operand) : terms.term(uncast(operand));
             OperatorClass.Operator operator =
                     new OperatorClass.Operator(call.function().sqlName(), Exprs.types(call.arguments()), position);
