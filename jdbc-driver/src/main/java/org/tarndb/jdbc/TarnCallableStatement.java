@@ -86,9 +86,12 @@ final class TarnCallableStatement extends TarnPreparedStatement implements Calla
 
     @Override
     protected void requireResultKind(boolean query) throws SQLException {
+        if (!query) {
+            return; // The call of a function is a query, even if the function returns nothing.
+        }
         if (outputs.isEmpty()) {
-            super.requireResultKind(query);
-        } else if (query) {
+            super.requireResultKind(true);
+        } else {
             throw SqlErrors.of(ErrorCode.WRONG_STATEMENT_KIND, "a call with output parameters does not return rows");
         }
     }

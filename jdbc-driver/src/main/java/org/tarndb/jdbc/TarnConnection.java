@@ -414,8 +414,14 @@ final class TarnConnection
 
     /** Sets the schema by its stored name, which is lower case unless it was created with quotes. */
     @Override
-    public void setSchema(String schema) throws SQLException {
-        runLocked(() -> session.setSchema(schema));
+    public void setSchema(@Nullable String schema) throws SQLException {
+        runLocked(() -> {
+            if (schema == null) {
+                session.set("search_path", null);
+            } else {
+                session.setSchema(schema);
+            }
+        });
     }
 
     @Override
@@ -695,9 +701,9 @@ final class TarnConnection
     }
 
     @Override
-    public Array createArrayOf(String typeName, Object[] elements) throws SQLException {
+    public @Nullable Array createArrayOf(String typeName, Object @Nullable [] elements) throws SQLException {
         requireOpen();
-        return ArrayValue.create(typeName, elements, valueOwner());
+        return elements == null ? null : ArrayValue.create(typeName, elements, valueOwner());
     }
 
     ArrayValue.Owner valueOwner() {

@@ -153,13 +153,12 @@ class TarnPreparedStatement extends TarnStatement implements PreparedStatement {
     @Override
     public long executeLargeUpdate() throws SQLException {
         requireResultKind(false);
-        return run().updateCount();
+        return discardRows(run());
     }
 
     @Override
     public int executeUpdate() throws SQLException {
-        requireResultKind(false);
-        return toInt(run().updateCount());
+        return toInt(executeLargeUpdate());
     }
 
     @Override
@@ -187,7 +186,6 @@ class TarnPreparedStatement extends TarnStatement implements PreparedStatement {
     @Override
     public long[] executeLargeBatch() throws SQLException {
         requireOpen();
-        requireNoQuery(prepared);
         List<Parameters> parameterSets = List.copyOf(batch);
         batch.clear();
         boolean ownTransaction =
@@ -217,7 +215,7 @@ class TarnPreparedStatement extends TarnStatement implements PreparedStatement {
                     Arrays.fill(counts, 1, counts.length, 1);
                     break;
                 }
-                counts[i] = executePrepared(prepared, parameterSets.get(i)).updateCount();
+                counts[i] = discardRows(executePrepared(prepared, parameterSets.get(i)));
             } catch (SQLException e) {
                 throw batchFailure(e, i, counts, autoCommitted);
             }
@@ -227,7 +225,7 @@ class TarnPreparedStatement extends TarnStatement implements PreparedStatement {
 
     /** Executes entries as one statement. Returns false, having changed nothing, if they must run separately. */
     private boolean tryCombined(List<Parameters> entries) throws SQLException {
-        Parameters combined = prepared.combine(entries);
+        Parameters combined = prepared.kind() == StatementKind.QUERY ? null : prepared.combine(entries);
         return combined != null && connection.callLocked(() -> tryInSavepoint(combined));
     }
 
@@ -450,6 +448,8 @@ class TarnPreparedStatement extends TarnStatement implements PreparedStatement {
         TypeKind kind = JdbcTypes.fromTypeCode(sqlType).kind();
         if (value instanceof java.util.Date date && (kind.isDateTime() || kind == TypeKind.TIME)) {
             setLegacy(index, kind, date, null);
+        } else if (value instanceof String text && kind == TypeKind.TIMESTAMP) {
+            setLegacy(index, kind, JavaValues.parseTimestamp(text), null); // Keeps the instant of text with an offset.
         } else {
             set(index, JavaValues.convert(value, sqlType, scaleOrLength));
         }

@@ -33,6 +33,7 @@ import org.tarndb.jdbc.convert.BinaryLob;
 import org.tarndb.jdbc.convert.ColumnReader;
 import org.tarndb.jdbc.convert.TextLob;
 import org.tarndb.jdbc.error.SqlErrors;
+import org.tarndb.planner.api.RowBuffer;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.api.ScrollableRows;
 import org.tarndb.storage.error.Cancellation;
@@ -72,7 +73,10 @@ final class TarnResultSet implements ResultSet, JdbcWrapper {
     /** The same object as {@link #rows} if the result set is scrollable, or else null. */
     private final @Nullable ScrollableRows buffer;
 
-    private final Rows rows;
+    /** The number of rows of a forward-only result set once {@link #isLast} has counted them, or else 0. */
+    private long rowCount;
+
+    private Rows rows;
     private final ResultLayout layout;
     private final ColumnReader[] readers;
     private boolean wasNull;
@@ -288,9 +292,34 @@ final class TarnResultSet implements ResultSet, JdbcWrapper {
         return onRow && position == 1;
     }
 
+    /** Buffers the remaining rows of a forward-only result set. */
     @Override
     public boolean isLast() throws SQLException {
-        return position == requireScrollable().size() && onRow;
+        connection.lockSession();
+        try {
+            requireOpen();
+            if (buffer != null) {
+                return onRow && position == buffer.size();
+            }
+            if (onRow && rowCount == 0) {
+                RowBuffer copy = connection.session().newBuffer(rows.columns());
+                try (Rows source = rows) {
+                    rows = copy;
+                    do {
+                        copy.add(source.toArray());
+                    } while ((maxRows == 0 || position + copy.size() <= maxRows) && source.next());
+                }
+                copy.next();
+                rowCount = position - 1 + copy.size();
+            }
+            return onRow && position == rowCount;
+        } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
+            onRow = false;
+            failure = connection.onFetchError(report(SqlErrors.of(e)));
+            throw failure;
+        } finally {
+            connection.unlockSession();
+        }
     }
 
     @Override
@@ -599,6 +628,9 @@ final class TarnResultSet implements ResultSet, JdbcWrapper {
         ColumnReader reader = reader(column);
         if (type == null) {
             throw SqlErrors.of(ErrorCode.INVALID_PARAMETER_VALUE, "target class must not be null");
+        }
+        if (type == ResultSet.class && getObject(column) instanceof ResultSet cursor) {
+            return type.cast(cursor);
         }
         return wasNull ? null : reader.readAs(type, rows, column - 1);
     }

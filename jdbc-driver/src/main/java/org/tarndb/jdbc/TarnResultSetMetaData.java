@@ -2,6 +2,7 @@ package org.tarndb.jdbc;
 
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
+import java.sql.Types;
 import java.util.List;
 import org.tarndb.jdbc.convert.JdbcTypes;
 import org.tarndb.jdbc.error.SqlErrors;
@@ -65,7 +66,11 @@ final class TarnResultSetMetaData implements JdbcWrapper, ResultSetMetaData {
 
     @Override
     public int getColumnType(int column) throws SQLException {
-        return JdbcTypes.typeCode(type(column).kind());
+        // The code must match the class of getObject, as with pgjdbc. Row sets and Hibernate rely on that.
+        int code = JdbcTypes.typeCode(type(column).kind());
+        return code == Types.TIMESTAMP_WITH_TIMEZONE
+                ? Types.TIMESTAMP
+                : code == Types.TIME_WITH_TIMEZONE ? Types.TIME : code;
     }
 
     @Override

@@ -155,6 +155,21 @@ class TarnStatement implements Statement, JdbcWrapper, JobWatcher, CopyStreams {
         }
     }
 
+    /** Reads any rows of an execution, so that their errors are reported, and returns its update count or 0. */
+    protected final long discardRows(Outcome outcome) throws SQLException {
+        TarnResultSet rows = outcome.resultSet();
+        if (rows != null) {
+            try {
+                while (rows.next()) {
+                    // pgjdbc discards the rows of a batch or a call too.
+                }
+            } finally {
+                closeResultSet();
+            }
+        }
+        return Math.max(0, outcome.updateCount());
+    }
+
     /** Converts an error that follows a successful change, so that the application does not repeat the change. */
     static SQLException lostResult(SQLException error) {
         return SqlErrors.of(SqlErrors.unwrap(error)
@@ -424,9 +439,7 @@ class TarnStatement implements Statement, JdbcWrapper, JobWatcher, CopyStreams {
         startExecution();
         for (int i = 0; i < counts.length; i++) {
             try {
-                PreparedSql prepared = prepare(statements.get(i), null);
-                requireNoQuery(prepared);
-                counts[i] = Math.max(0, executePrepared(prepared, NO_PARAMETERS).updateCount());
+                counts[i] = discardRows(executePrepared(prepare(statements.get(i), null), NO_PARAMETERS));
             } catch (SQLException e) {
                 throw batchFailure(e, i, counts, autoCommitted);
             }

@@ -11,15 +11,19 @@ import static org.tarndb.jdbc.Sql.run;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
+import com.zaxxer.hikari.pool.ProxyConnection;
+import java.lang.reflect.Field;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.tarndb.storage.error.ErrorCode;
 
 /** Tests the driver behind a HikariCP pool. */
 class PoolTest {
@@ -155,6 +159,17 @@ class PoolTest {
                 Connection connection = pool.getConnection()) {
             assertTrue(connection.isValid(1));
             run(connection, "SHUTDOWN");
+        }
+    }
+
+    /** HikariCP treats some vendor codes of other databases as a lost connection. */
+    @Test
+    void vendorCodesDoNotCloseConnection() throws Exception {
+        Field field = ProxyConnection.class.getDeclaredField("ERROR_CODES");
+        field.setAccessible(true);
+        Set<?> fatal = (Set<?>) field.get(null);
+        for (ErrorCode code : ErrorCode.values()) {
+            assertFalse(fatal.contains(code.number()), code.name());
         }
     }
 }

@@ -178,9 +178,11 @@ class StatementTest {
     }
 
     @Test
-    void batchRejectsQuery() throws Exception {
+    void batchDiscardsRowsButReportsTheirErrors() throws Exception {
         statement.addBatch("SELECT id FROM t");
-        assertState("07005", statement::executeBatch);
+        assertArrayEquals(new int[] {0}, statement.executeBatch());
+        statement.addBatch("SELECT 1 / (i - 5000) FROM generate_series(1, 9000) i");
+        assertState("22012", statement::executeBatch);
     }
 
     @ParameterizedTest

@@ -9,13 +9,28 @@ import org.flywaydb.core.internal.database.base.Table;
 import org.flywaydb.core.internal.exception.FlywaySqlException;
 import org.jspecify.annotations.Nullable;
 
-/** The search path and the migration lock of one connection. */
+/** The search path, the role and the migration lock of one connection. */
 final class MigrationConnection extends Connection<TarnDatabase> {
     /** The first half of the advisory lock's key. The second half identifies the history table. */
     private static final int LOCK_NAMESPACE = "flyway".hashCode();
 
+    private final String originalRole;
+
     MigrationConnection(TarnDatabase database, java.sql.Connection connection) {
         super(database, connection);
+        try {
+            originalRole = jdbcTemplate.queryForString("SHOW role");
+        } catch (SQLException e) {
+            throw new FlywaySqlException("Unable to determine the current role", e);
+        }
+    }
+
+    /** Undoes a migration's SET ROLE, because that role may lack the privileges on the history table. */
+    @Override
+    protected void doRestoreOriginalState() throws SQLException {
+        if (!originalRole.equals(jdbcTemplate.queryForString("SHOW role"))) {
+            execute("SELECT pg_catalog.set_config('role', ?, false)", originalRole);
+        }
     }
 
     @Override

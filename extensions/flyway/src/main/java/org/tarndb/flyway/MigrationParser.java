@@ -1,6 +1,7 @@
 package org.tarndb.flyway;
 
 import java.io.IOException;
+import java.util.List;
 import org.flywaydb.core.api.configuration.Configuration;
 import org.flywaydb.core.api.resource.Resource;
 import org.flywaydb.core.internal.parser.Parser;
@@ -41,6 +42,20 @@ final class MigrationParser extends Parser {
             reader.swallowUntilIncludingWithEscape('\'', true, '\\');
         }
         return new Token(TokenType.STRING, offset, line, column, null, null, context.getParensDepth());
+    }
+
+    /** Keeps the statements of a {@code BEGIN ATOMIC} body together. Inside it, only CASE also has an END. */
+    @Override
+    protected void adjustBlockDepth(ParserContext context, List<Token> tokens, Token keyword, PeekingReader reader) {
+        String word = keyword.getText();
+        boolean inBody = context.getBlockDepth() > 0;
+        if (inBody
+                ? "CASE".equalsIgnoreCase(word)
+                : "ATOMIC".equalsIgnoreCase(word) && lastTokenIs(tokens, keyword.getParensDepth(), "BEGIN")) {
+            context.increaseBlockDepth(word);
+        } else if (inBody && "END".equalsIgnoreCase(word)) {
+            context.decreaseBlockDepth();
+        }
     }
 
     @Override

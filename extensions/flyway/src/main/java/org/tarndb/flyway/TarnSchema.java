@@ -9,6 +9,8 @@ import org.flywaydb.core.internal.jdbc.JdbcTemplate;
 
 /** A schema that Flyway manages. */
 final class TarnSchema extends Schema<TarnDatabase, TarnTable> {
+    private static final String PARTITIONED_TABLE = "PARTITIONED TABLE";
+
     TarnSchema(JdbcTemplate jdbcTemplate, TarnDatabase database, String name) {
         super(jdbcTemplate, database, name);
     }
@@ -22,7 +24,8 @@ final class TarnSchema extends Schema<TarnDatabase, TarnTable> {
 
     @Override
     protected boolean doEmpty() throws SQLException {
-        return objects("TABLE", "VIEW", "MATERIALIZED VIEW", "SEQUENCE").isEmpty();
+        return objects("TABLE", PARTITIONED_TABLE, "VIEW", "MATERIALIZED VIEW", "SEQUENCE")
+                .isEmpty();
     }
 
     @Override
@@ -37,6 +40,7 @@ final class TarnSchema extends Schema<TarnDatabase, TarnTable> {
 
     @Override
     protected void doClean() throws SQLException {
+        drop("TABLE", objects(PARTITIONED_TABLE));
         for (String kind : List.of("MATERIALIZED VIEW", "VIEW", "TABLE", "SEQUENCE")) {
             drop(kind, objects(kind));
         }
@@ -52,6 +56,12 @@ final class TarnSchema extends Schema<TarnDatabase, TarnTable> {
                         "SELECT typname FROM pg_type JOIN pg_namespace n ON n.oid = typnamespace"
                                 + " WHERE typtype IN ('c', 'd', 'e') AND nspname = ?",
                         name));
+        drop(
+                "COLLATION",
+                jdbcTemplate.queryForStringList(
+                        "SELECT collname FROM pg_collation JOIN pg_namespace n ON n.oid = collnamespace"
+                                + " WHERE nspname = ?",
+                        name));
     }
 
     private void drop(String kind, List<String> objects) throws SQLException {
@@ -62,7 +72,7 @@ final class TarnSchema extends Schema<TarnDatabase, TarnTable> {
 
     @Override
     protected TarnTable[] doAllTables() throws SQLException {
-        return objects("TABLE").stream().map(this::getTable).toArray(TarnTable[]::new);
+        return objects("TABLE", PARTITIONED_TABLE).stream().map(this::getTable).toArray(TarnTable[]::new);
     }
 
     @Override

@@ -57,6 +57,9 @@ class FlywayTest {
                 CREATE PROCEDURE rest(p pair, OUT n amount) LANGUAGE plpgsql AS $$ BEGIN n := 1; END $$;
                 CREATE AGGREGATE total(text) (SFUNC = concat, STYPE = text);
                 CREATE INDEX ON customer (id) WHERE online;
+                CREATE TABLE event (day date) PARTITION BY RANGE (day); CREATE TABLE rest PARTITION OF event DEFAULT;
+                CREATE COLLATION plain FROM "C";
+                CREATE FUNCTION sign_of(a int) RETURNS int BEGIN ATOMIC SELECT 1; SELECT CASE WHEN a > 0 THEN 1 END; END;
                 INSERT INTO customer (email) SELECT $x$;'$$$x$ || e'\\';';
                 """)
                 .schemas("My_Shop", "public")
@@ -86,6 +89,19 @@ class FlywayTest {
                         .migrationsExecuted);
         configuration.load().clean();
         assertEquals(2, configuration.load().migrate().migrationsExecuted);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "BEGIN; CREATE TABLE t (id int); COMMIT;",
+                "CREATE ROLE app; GRANT CREATE ON SCHEMA public TO app; SET ROLE app; CREATE TABLE t (id int);"
+            })
+    void migrationMayControlItsTransactionAndRole(String migration) throws Exception {
+        Flyway flyway = configure(migration, "CREATE ROLE other").load();
+        assertEquals(2, flyway.migrate().migrationsExecuted);
+        assertEquals(0, flyway.migrate().migrationsExecuted);
+        assertEquals("0", execute("SELECT count(*) FROM t"));
     }
 
     @Test

@@ -25,7 +25,6 @@ import org.hibernate.type.SqlTypes;
 import org.hibernate.type.descriptor.jdbc.BlobJdbcType;
 import org.hibernate.type.descriptor.jdbc.ClobJdbcType;
 import org.hibernate.type.descriptor.jdbc.TimeUtcAsOffsetTimeJdbcType;
-import org.hibernate.type.descriptor.jdbc.VarbinaryJdbcType;
 import org.hibernate.type.descriptor.jdbc.spi.JdbcTypeRegistry;
 import org.jspecify.annotations.Nullable;
 
@@ -67,7 +66,7 @@ public class TarnDialect extends PostgreSQLDialect {
         types.addDescriptor(BlobJdbcType.MATERIALIZED);
         types.addDescriptor(ClobJdbcType.MATERIALIZED);
         types.addDescriptor(TimeUtcAsOffsetTimeJdbcType.INSTANCE);
-        types.addDescriptor(SqlTypes.INET, VarbinaryJdbcType.INSTANCE);
+        types.addDescriptor(new InetJdbcType());
     }
 
     @Override

@@ -15,6 +15,7 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.OffsetTime;
 import java.util.Arrays;
@@ -303,5 +304,13 @@ class TarnDialectTest {
         } finally {
             TimeZone.setDefault(original);
         }
+    }
+
+    @Test
+    void nativeQueryReturnsSameClassesAsOnPostgreSql() {
+        Object[] row = session.createNativeQuery("select now(), cast('10.0.0.1' as inet) as host", Object[].class)
+                .getSingleResult();
+        assertEquals(Instant.class, row[0].getClass());
+        assertEquals("/10.0.0.1", row[1].toString());
     }
 }

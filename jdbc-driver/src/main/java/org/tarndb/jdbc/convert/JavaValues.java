@@ -6,6 +6,7 @@ import static java.lang.reflect.Array.getLength;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.Reader;
+import java.lang.invoke.MethodType;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
@@ -35,7 +36,7 @@ import java.time.temporal.TemporalAmount;
 import java.util.ArrayList;
 import java.util.Calendar;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.TimeZone;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -71,6 +72,17 @@ public final class JavaValues {
     public static final long UNKNOWN_LENGTH = -1;
 
     private static final int BUFFER_SIZE = 8192;
+
+    /** The element types of arrays without a value, for the classes that PostgreSQL's driver accepts. */
+    private static final Map<Class<?>, SqlType> ELEMENT_TYPES = Map.of(
+            Boolean.class, SqlType.BOOLEAN,
+            Short.class, SqlType.SMALLINT,
+            Integer.class, SqlType.INTEGER,
+            Long.class, SqlType.BIGINT,
+            Float.class, SqlType.REAL,
+            Double.class, SqlType.DOUBLE,
+            UUID.class, SqlType.UUID,
+            byte[].class, SqlType.BYTEA);
 
     private JavaValues() {}
 
@@ -351,7 +363,14 @@ public final class JavaValues {
         if (!value.getClass().isArray()) {
             return ofExtension(value);
         }
-        SqlType type = Objects.requireNonNullElse(elementType(value, 1), SqlType.TEXT);
+        SqlType type = elementType(value, 1);
+        if (type == null) {
+            type = ELEMENT_TYPES.getOrDefault(
+                    MethodType.methodType(value.getClass().getComponentType())
+                            .wrap()
+                            .returnType(),
+                    SqlType.TEXT);
+        }
         return new SqlValue(SqlType.array(type), elements(value, type, ZoneId.systemDefault(), TextStyle.DEFAULT));
     }
 
@@ -472,6 +491,11 @@ public final class JavaValues {
             case UUID -> new SqlValue(target, source.readUuid(row, 0));
             default -> JavaValues.of(source.readObject(row, 0));
         };
+    }
+
+    /** Parses text like {@code ResultSet.getTimestamp}. */
+    public static Timestamp parseTimestamp(String text) throws SQLException {
+        return ColumnReader.of(SqlType.TEXT).readSqlTimestamp(ListRows.ofValue(SqlType.TEXT, text), 0, null);
     }
 
     private static SqlValue decimal(BigDecimal value, int scale) throws SQLException {

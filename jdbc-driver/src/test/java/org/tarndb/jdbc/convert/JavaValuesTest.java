@@ -94,7 +94,7 @@ class JavaValuesTest {
             row.next();
             assertEquals(OffsetTime.parse("08:00:00.000001+05:30"), row.getObject(1, OffsetTime.class));
             assertEquals(OffsetTime.parse("23:00Z"), row.getObject(2, OffsetTime.class));
-            assertEquals(Types.TIME_WITH_TIMEZONE, row.getMetaData().getColumnType(1));
+            assertEquals(Types.TIME, row.getMetaData().getColumnType(1));
             assertEquals("08:00:00.000001+05:30", row.getString(1));
             assertEquals(150 * 60_000, row.getTime(1).getTime());
         }

@@ -28,6 +28,10 @@ public record SessionInfo(
                 : new SessionInfo(newUser.name(), searchPath.withUser(newUser), catalog, zone, style, services);
     }
 
+    public SessionInfo withServices(SessionServices newServices) {
+        return new SessionInfo(user, searchPath, catalog, zone, style, newServices);
+    }
+
     public SessionInfo withZone(ZoneId newZone) {
         return new SessionInfo(user, searchPath, catalog, newZone, style, services);
     }

@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.statement.Commit;
 import org.tarndb.parser.ast.statement.Rollback;
-import org.tarndb.parser.ast.statement.StartTransaction;
 import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.parser.script.ScriptSplitter;
 import org.tarndb.planner.analyzer.ParameterTypes;
@@ -351,10 +350,6 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
         if (endsBlock && transaction.hasFailed()) {
             session.endTransaction("ROLLBACK", chain, session::rollback);
             portal.skip("ROLLBACK");
-        } else if (statement instanceof StartTransaction begin && transaction.isInBlock()) {
-            session.warn(ErrorCode.ACTIVE_TRANSACTION, "there is already a transaction in progress");
-            SessionCommands.setModes(session, begin.modes());
-            portal.skip(portal.statement().command());
         } else {
             if (endsBlock && !chain && !transaction.isInBlock()) {
                 session.warn(ErrorCode.NO_ACTIVE_TRANSACTION, "there is no transaction in progress");

@@ -28,7 +28,7 @@ import org.tarndb.txn.schema.OnlineDdl;
 import org.tarndb.txn.view.ReadView;
 
 /** The adapter through which SQL functions access their session. Not thread-safe. */
-final class FunctionServices implements SessionServices {
+class FunctionServices implements SessionServices {
     private final DefaultSession session;
     private final DefaultSessionCatalog catalog;
     private @Nullable Random random;
@@ -36,8 +36,17 @@ final class FunctionServices implements SessionServices {
     private long lastMicros;
 
     FunctionServices(DefaultSession session) {
+        this(session, new DefaultSessionCatalog(session));
+    }
+
+    private FunctionServices(DefaultSession session, DefaultSessionCatalog catalog) {
         this.session = session;
-        this.catalog = new DefaultSessionCatalog(session);
+        this.catalog = catalog;
+    }
+
+    /** Returns services that keep the current settings, users and transaction time, whatever the session does next. */
+    SessionServices freeze() {
+        return new Frozen(session, catalog);
     }
 
     @Override
@@ -257,5 +266,63 @@ final class FunctionServices implements SessionServices {
     public long ascendingMicros() {
         lastMicros = Math.max(lastMicros + 1, DateTimes.toMicros(env().clock().now()));
         return lastMicros;
+    }
+
+    /** The services for the unread rows of a query. A query that changes the session has no such rows. */
+    private static final class Frozen extends FunctionServices {
+        private final FunctionServices live;
+        private final SessionSettings.Frozen settings;
+        private final UserDef user;
+        private final UserDef sessionUser;
+        private final @Nullable Instant transactionStart;
+
+        Frozen(DefaultSession session, DefaultSessionCatalog catalog) {
+            super(session, catalog);
+            this.live = session.services();
+            this.settings = session.settings().freeze();
+            this.user = session.identity().current();
+            this.sessionUser = session.identity().sessionUser();
+            this.transactionStart = session.transaction().startTime();
+        }
+
+        @Override
+        public @Nullable String setting(String name) {
+            return settings.get(name);
+        }
+
+        @Override
+        public Authorizer authorizer() {
+            return new Authorizer(live.authorizer().catalog(), user.id());
+        }
+
+        @Override
+        public boolean isBuiltInUser() {
+            return user.isBuiltIn();
+        }
+
+        @Override
+        public UserDef sessionUser() {
+            return sessionUser;
+        }
+
+        @Override
+        public Instant transactionTime(Instant statementTime) {
+            return Objects.requireNonNullElse(transactionStart, statementTime);
+        }
+
+        @Override
+        public Random random() {
+            return live.random();
+        }
+
+        @Override
+        public boolean isSeeded() {
+            return live.isSeeded();
+        }
+
+        @Override
+        public long ascendingMicros() {
+            return live.ascendingMicros();
+        }
     }
 }

@@ -92,6 +92,11 @@ final class SessionCommands {
 
     void begin(StartTransaction node) {
         session.executor().requireNotNested();
+        if (!session.transaction().canBegin()) {
+            session.warn(ErrorCode.ACTIVE_TRANSACTION, "there is already a transaction in progress");
+            setModes(session, node.modes());
+            return;
+        }
         session.requireAccessMode(node.modes().readOnly());
         session.transaction().begin(node.modes().isolation(), node.modes().readOnly());
         setDeferrable(session, node.modes(), "");
@@ -120,7 +125,7 @@ final class SessionCommands {
     }
 
     /** Changes the modes of the current transaction. */
-    static void setModes(DefaultSession session, TransactionModes modes) {
+    private static void setModes(DefaultSession session, TransactionModes modes) {
         session.setTransactionModes(modes.isolation(), modes.readOnly());
         setDeferrable(session, modes, "");
         setDurability(modes, session.transaction()::setNextDurability);

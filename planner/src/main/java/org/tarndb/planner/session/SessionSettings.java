@@ -164,6 +164,9 @@ final class SessionSettings {
     /** The cached result of {@link #snapshot}, or null after a change. */
     private @Nullable Snapshot snapshot;
 
+    /** The cached result of {@link #freeze}, or null after a change. */
+    private @Nullable Frozen frozen;
+
     private final Set<String> readOnly = new HashSet<>();
     /** The stored parameters that only administrators may set. */
     private final Set<String> restricted = new HashSet<>();
@@ -504,11 +507,41 @@ final class SessionSettings {
 
     @Nullable
     String get(String name) {
-        if (parameters.containsKey(name) && !hidden.contains(name)) {
-            return value(name);
-        }
+        return parameters.containsKey(name) && !hidden.contains(name) ? value(name) : declaredDefault(name);
+    }
+
+    private static @Nullable String declaredDefault(String name) {
         Extension.Setting added = declared(name);
         return added == null ? null : added.defaultValue();
+    }
+
+    /** Returns the current values, which later assignments do not affect. */
+    Frozen freeze() {
+        if (frozen == null) {
+            frozen = new Frozen();
+        }
+        return frozen;
+    }
+
+    /** The values of all parameters at some point. They are copied only when the first of them changes. */
+    final class Frozen {
+        private @Nullable Map<String, @Nullable String> copy;
+
+        private void copyValues() {
+            Map<String, @Nullable String> values = new HashMap<>();
+            for (String name : parameters.keySet()) {
+                values.put(name, SessionSettings.this.get(name));
+            }
+            copy = values;
+        }
+
+        @Nullable
+        String get(String name) {
+            if (copy == null) {
+                return SessionSettings.this.get(name);
+            }
+            return copy.containsKey(name) ? copy.get(name) : declaredDefault(name);
+        }
     }
 
     /** Sets a parameter regardless of the transaction. A null value restores the default. */
@@ -822,6 +855,10 @@ final class SessionSettings {
     private void require(String name) {
         if (name.equals("transaction_isolation") || name.equals("transaction_read_only")) {
             session.transaction().requireNotStarted(name);
+        }
+        if (frozen != null) {
+            frozen.copyValues();
+            frozen = null;
         }
         version++;
         snapshot = null;

@@ -192,10 +192,14 @@ final class SessionTransaction {
         return commitsEachStatement();
     }
 
+    /** Returns whether a block can be opened. In a script, it takes over the implicit transaction. */
+    boolean canBegin() {
+        return block == Block.NONE && (open == null || autoCommit);
+    }
+
     /** Opens a transaction block. */
     void begin(@Nullable IsolationLevel isolation, @Nullable Boolean readOnly) {
-        // In a script, the block takes over the implicit transaction.
-        if (block != Block.NONE || (open != null && !autoCommit)) {
+        if (!canBegin()) {
             throw new TarnException(ErrorCode.ACTIVE_TRANSACTION, "there is already a transaction in progress");
         }
         setModes(isolation, readOnly);

@@ -213,6 +213,7 @@ final class StatementExecutor {
             SessionSettings.Snapshot settingsBefore = settings.snapshot();
             Pin pin = pinFor(prepared);
             boolean succeeded = false;
+            boolean streamsToClient = false;
             Result outcome;
             try {
                 lastEarlierPortal = session.objects().lastPortalNumber();
@@ -246,13 +247,16 @@ final class StatementExecutor {
                 if (caller == null && transaction.commitsAfterNested()) {
                     session.commitUnit(cancellation);
                 }
+                Rows unread = outcome.rows();
+                streamsToClient = caller == null && unread != null && unread.isStreaming();
                 succeeded = true;
             } finally {
                 // 5. Pop the statement, and undo it if it has failed.
                 lastEarlierPortal = outerPortal;
                 running = outer;
                 if (!mode.isCursor()) {
-                    context.freezeSession(); // A cursor computes each row with the user and settings of its FETCH.
+                    // A cursor instead computes each row with the user and settings of its FETCH.
+                    context.freezeSession(streamsToClient ? session.services().freeze() : null);
                 }
                 if (caller == null) {
                     endOutermost(succeeded);

@@ -80,10 +80,13 @@ class TransactionsTest {
     }
 
     @Test
-    void rejectsNestedBegin() {
+    void nestedBeginContinuesTransaction() {
         a.run("BEGIN");
-        a.fails(ErrorCode.ACTIVE_TRANSACTION, "BEGIN");
+        a.run("CREATE TABLE undone (id int)");
+        a.run("BEGIN");
+        a.fails(ErrorCode.ACTIVE_TRANSACTION, "BEGIN ISOLATION LEVEL SERIALIZABLE");
         a.run("ROLLBACK");
+        a.fails(ErrorCode.UNDEFINED_TABLE, "TABLE undone");
         a.run("BEGIN");
     }
 

@@ -58,7 +58,7 @@ public enum ErrorCode {
     NUMERIC_OUT_OF_RANGE(1102, "22003", false),
     INVALID_DATETIME(1103, "22007", false),
     DATETIME_OVERFLOW(1104, "22008", false),
-    DIVISION_BY_ZERO(1105, "22012", false),
+    DIVISION_BY_ZERO(1195, "22012", false), // HikariCP closes a connection after the codes 1105 and 2399.
     INVALID_CAST(1106, "22018", false),
     INVALID_TEXT_REPRESENTATION(1180, "22P02", false),
     INVALID_BINARY_REPRESENTATION(1190, "22P03", false),

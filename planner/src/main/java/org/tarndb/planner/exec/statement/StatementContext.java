@@ -23,6 +23,7 @@ import org.tarndb.planner.exec.SnapshotSource;
 import org.tarndb.planner.exec.VersionResolver;
 import org.tarndb.planner.function.NestedStatements;
 import org.tarndb.planner.function.SessionInfo;
+import org.tarndb.planner.function.SessionServices;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.env.Entropy;
@@ -125,9 +126,11 @@ public final class StatementContext implements PooledContext, VersionResolver {
 
     /**
      * Stops following the session's settings, so that later statements do not affect the rows that are still unread.
+     *
+     * @param services the replacement for the session's services, or null to keep them
      */
-    public void freezeSession() {
-        frozenSession = session();
+    public void freezeSession(@Nullable SessionServices services) {
+        frozenSession = services == null ? session() : session().withServices(services);
     }
 
     /** Returns the statement timestamp, which is fixed by the first call. */
