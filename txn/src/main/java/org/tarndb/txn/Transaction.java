@@ -924,6 +924,9 @@ public final class Transaction {
                     context.group.requireWritable(context);
                 }
                 commit = prepare(cancellation);
+                if (commit != null) {
+                    context.releasedLocks.add(state.owner(), commit.csn());
+                }
             } catch (TarnException e) {
                 throw rootCause(e);
             } finally {

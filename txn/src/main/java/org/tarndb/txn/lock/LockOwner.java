@@ -135,6 +135,14 @@ public abstract class LockOwner {
         grant.setOlder(newest);
         newest = grant;
         heldCount++;
+        onGrant(grant.entry().key(), grant.mode());
+    }
+
+    /** Receives each new lock. May run on the granting thread and under a latch, so it must not block. */
+    protected void onGrant(LockKey key, LockMode mode) {}
+
+    final @Nullable Grant newest() {
+        return newest;
     }
 
     /** Detaches the lock list and returns its head, the newest lock. */

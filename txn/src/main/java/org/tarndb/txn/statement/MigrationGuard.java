@@ -155,7 +155,7 @@ public final class MigrationGuard implements VersionReadView.Guard {
     /** Makes the transaction a migration. Throws SERIALIZATION_FAILURE if one of its earlier reads is stale. */
     private void begin(Cancellation cancellation) {
         RunningStatement statement = newStatement(cancellation);
-        TransactionOwner holder = new TransactionOwner(transaction.id(), transaction.startNanos());
+        TransactionOwner holder = new TransactionOwner(transaction, transaction.startNanos());
         holder.join(transaction.owner());
         holder.setMigrating(true);
         owner = holder;

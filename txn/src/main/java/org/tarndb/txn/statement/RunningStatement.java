@@ -844,7 +844,7 @@ public final class RunningStatement {
 
     private void await(PendingCommit pending, long deadlineNanos) {
         Cancellation combined = transaction.abortSignal().newChild();
-        transaction.owner().setAwaitedCsn(pending.csn());
+        transaction.owner().setAwaited(pending);
         try (Cancellation.Registration registration = combined.follow(cancellation)) {
             if (!pending.awaitDecided(transaction.context().env.waits(), deadlineNanos, combined)) {
                 throw new TarnException(ErrorCode.LOCK_TIMEOUT, "canceling statement due to lock timeout")
@@ -853,7 +853,7 @@ public final class RunningStatement {
                         .withHint("Retry the statement.");
             }
         } finally {
-            transaction.owner().setAwaitedCsn(-1);
+            transaction.owner().setAwaited(null);
         }
     }
 

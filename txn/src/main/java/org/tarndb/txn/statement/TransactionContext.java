@@ -34,6 +34,7 @@ import org.tarndb.txn.history.VersionHistory;
 import org.tarndb.txn.index.SortSpace;
 import org.tarndb.txn.lock.LockOwner;
 import org.tarndb.txn.lock.LockTable;
+import org.tarndb.txn.lock.ReleasedLocks;
 import org.tarndb.txn.memory.MemoryAccount;
 import org.tarndb.txn.notify.NotificationQueue;
 import org.tarndb.txn.recovery.Checkpointer;
@@ -55,6 +56,7 @@ public final class TransactionContext {
     public final Sequences sequences;
     public final VersionHistory history;
     public final ExclusiveCommits exclusiveCommits;
+    public final ReleasedLocks releasedLocks;
     public final AbandonedShadows abandonedShadows = new AbandonedShadows(this);
     public final NotificationQueue notifications = new NotificationQueue();
     /** The read snapshots that open transactions have exported, by ID. */
@@ -110,6 +112,7 @@ public final class TransactionContext {
         this.pipeline = pipeline;
         this.locks = locks;
         this.exclusiveCommits = new ExclusiveCommits(pipeline);
+        this.releasedLocks = new ReleasedLocks(() -> pipeline.confirmed().csn());
         this.lockTimeoutNanos = lockTimeoutNanos;
         this.sequences = new Sequences(pipeline, env, lockTimeoutNanos);
         reseed();

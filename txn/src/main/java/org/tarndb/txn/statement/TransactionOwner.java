@@ -1,19 +1,36 @@
 package org.tarndb.txn.statement;
 
+import org.jspecify.annotations.Nullable;
+import org.tarndb.txn.commit.PendingCommit;
+import org.tarndb.txn.lock.LockKey;
+import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.lock.LockOwner;
-import org.tarndb.txn.status.TransactionId;
 
 /** The identity of a transaction in the lock table, with the activity that other transactions can observe. */
 public final class TransactionOwner extends LockOwner {
-    private final TransactionId transactionId;
+    private final TransactionState transaction;
     /** Written by the transaction's thread and read by other threads for monitoring. They may see stale values. */
     private String statement = "";
 
-    private long awaitedCsn = -1;
+    private @Nullable PendingCommit awaited;
 
-    TransactionOwner(TransactionId transactionId, long startNanos) {
-        super(transactionId.number(), startNanos);
-        this.transactionId = transactionId;
+    private long requiredCsn;
+
+    TransactionOwner(TransactionState transaction, long startNanos) {
+        super(transaction.id().number(), startNanos);
+        this.transaction = transaction;
+    }
+
+    @Override
+    protected void onGrant(LockKey key, LockMode mode) {
+        requiredCsn = Math.max(requiredCsn, transaction.context().releasedLocks.requiredCsn(key, mode));
+    }
+
+    /** Returns and forgets the newest commit that may have held a lock that conflicts with one granted since, or 0. */
+    long takeRequiredCsn() {
+        long csn = requiredCsn;
+        requiredCsn = 0;
+        return csn;
     }
 
     public String statement() {
@@ -26,20 +43,21 @@ public final class TransactionOwner extends LockOwner {
 
     /** Returns the CSN of the prepared commit that the transaction is waiting for, or -1. */
     public long awaitedCsn() {
-        return awaitedCsn;
+        PendingCommit commit = awaited;
+        return commit == null ? -1 : commit.csn();
     }
 
-    void setAwaitedCsn(long csn) {
-        awaitedCsn = csn;
+    void setAwaited(@Nullable PendingCommit commit) {
+        awaited = commit;
     }
 
     @Override
     public String name() {
-        return transactionId.toString();
+        return transaction.id().toString();
     }
 
     @Override
     public String describe() {
-        return "transaction " + transactionId + (statement.isEmpty() ? "" : " running " + statement);
+        return "transaction " + name() + (statement.isEmpty() ? "" : " running " + statement);
     }
 }

@@ -137,7 +137,7 @@ public final class TransactionState extends ActiveTransaction {
             TransactionContext context, IsolationLevel isolation, boolean readOnly, RowEvaluator evaluator) {
         super(context.nextTransactionId());
         this.context = context;
-        this.owner = new TransactionOwner(id(), context.env.clock().nanoTime());
+        this.owner = new TransactionOwner(this, context.env.clock().nanoTime());
         this.isolation = isolation;
         this.readOnly = readOnly;
         this.evaluator = evaluator;
@@ -228,7 +228,12 @@ public final class TransactionState extends ActiveTransaction {
         return reads;
     }
 
+    /** Returns the prepared version that the transaction's changes or locks require it to read (I12), or null. */
     public @Nullable DatabaseVersion minimumVersion() {
+        long required = owner.takeRequiredCsn();
+        if (required > 0 && required > newestToRead().csn() && isolation == IsolationLevel.READ_COMMITTED) {
+            minimumVersion = context.pipeline.tipFor(this);
+        }
         return minimumVersion;
     }
 
@@ -639,8 +644,8 @@ public final class TransactionState extends ActiveTransaction {
 
     /** Returns the confirmed version, or the prepared version that the changes are based on if that is newer. */
     public DatabaseVersion newestToRead() {
+        DatabaseVersion prepared = minimumVersion();
         DatabaseVersion confirmed = context.pipeline.confirmed();
-        DatabaseVersion prepared = minimumVersion;
         if (prepared != null && prepared.csn() > confirmed.csn()) {
             return prepared;
         }
@@ -1007,6 +1012,7 @@ public final class TransactionState extends ActiveTransaction {
         changes = Changes.NONE;
         discardBatch();
         deferred = DeferredDdl.NONE;
+        owner.takeRequiredCsn();
         minimumVersion = null;
         discardSnapshot();
     }
