@@ -156,15 +156,24 @@ final class SpringDatabase implements DisposableBean {
         return values;
     }
 
-    private static void advanceSequences(Connection connection, Map<String, Long> values) throws SQLException {
+    /** Moves sequences only forward. {@code pg_sequences} has no position for one that has just been restarted. */
+    static void advanceSequences(Connection connection, Map<String, Long> values) throws SQLException {
         for (Map.Entry<String, Long> sequence : values.entrySet()) {
-            try (PreparedStatement advance = connection.prepareStatement(
-                    "SELECT pg_catalog.setval(?, greatest(last_value, ?)) FROM pg_catalog.pg_sequences"
-                            + " WHERE pg_catalog.format('%I.%I', schemaname, sequencename) = ?")) {
-                advance.setString(1, sequence.getKey());
-                advance.setLong(2, sequence.getValue());
-                advance.setString(3, sequence.getKey());
-                advance.executeQuery().next();
+            String name = sequence.getKey();
+            try (PreparedStatement find = connection.prepareStatement(
+                    "SELECT seqincrement FROM pg_catalog.pg_sequence WHERE seqrelid = pg_catalog.to_regclass(?)")) {
+                find.setString(1, name);
+                ResultSet found = find.executeQuery();
+                if (found.next()) {
+                    try (PreparedStatement advance = connection.prepareStatement("SELECT pg_catalog.setval(?, ?) FROM "
+                            + name + " WHERE last_value - CASE WHEN is_called THEN 0 ELSE ? END < ?")) {
+                        advance.setString(1, name);
+                        advance.setLong(2, sequence.getValue());
+                        advance.setLong(3, found.getLong(1));
+                        advance.setLong(4, sequence.getValue());
+                        advance.executeQuery().next();
+                    }
+                }
             }
         }
     }
