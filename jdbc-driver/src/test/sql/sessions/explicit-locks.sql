@@ -1,5 +1,7 @@
 SELECT hashtext(''), hashtext('a'), hashtext('eleven char'), hashtext('twelve chars'), hashtext(repeat('é', 23));
 --> -1477818771|1075015857|2061687923|1788333767|-1096888620
+SELECT hashtextextended('key', 0), hashtextextended('twelve chars', 42), hashtextextended('é', -1);
+--> -952761395333973752|-5673757951889625421|-2084981087129346127
 SELECT pg_try_advisory_lock(1), pg_try_advisory_lock(1), pg_try_advisory_lock_shared(1), pg_try_advisory_lock(NULL);
 --> true|true|true|NULL
 SELECT pg_advisory_unlock(0, 1);

@@ -158,7 +158,8 @@ class TarnPreparedStatement extends TarnStatement implements PreparedStatement {
 
     @Override
     public int executeUpdate() throws SQLException {
-        return toInt(executeLargeUpdate());
+        requireResultKind(false);
+        return toInt(discardRows(run()));
     }
 
     @Override

@@ -64,6 +64,17 @@ class TimeTravelTest {
     }
 
     @Test
+    void readsDroppedIndexAndPartitionsAfterEnumChange() throws SQLException {
+        run(connection, "CREATE TYPE e AS ENUM ('a'); CREATE TABLE u (k int, e e); CREATE INDEX ON u (k)");
+        run(connection, "CREATE TABLE p (k int, e e) PARTITION BY LIST (k); CREATE TABLE p1 PARTITION OF p DEFAULT");
+        run(connection, "INSERT INTO u SELECT i % 30, 'a' FROM generate_series(1, 600) i; INSERT INTO p TABLE u");
+        long before = csn();
+        run(connection, "ALTER TABLE u DROP k; DROP TABLE p; ALTER TYPE e ADD VALUE 'b'");
+        assertEquals(20L, queryValue("SELECT count(*) FROM u AS OF CSN " + before + " WHERE k = 4"));
+        assertEquals(20L, queryValue("SELECT count(*) FROM p AS OF CSN " + before + " WHERE k = 4"));
+    }
+
+    @Test
     void keepsAttributeAddedToNestedType() throws SQLException {
         run(connection, "CREATE TYPE part AS (i int); CREATE TYPE whole AS (p part); CREATE TABLE u (w whole)");
         String old = "u AS OF CSN " + csn();

@@ -32,7 +32,7 @@ final class UnsupportedFunctions {
             "the type money",
             "money|cash_words",
             "this PostgreSQL function",
-            "pg_\\w+|txid_\\w+|has_\\w+_privilege|to_reg\\w+|hashtext\\w*"
+            "pg_\\w+|txid_\\w+|has_\\w+_privilege|to_reg\\w+"
                     + "|erfc?|l?gamma|array_(sample|shuffle)|to_ascii|current_query|(icu_)?unicode_(version|assigned)"
                     + "|brin_(de)?summarize_\\w+|gin_clean_pending_list|getpgusername|similar_escape"
                     + "|system_user|amvalidate|currtid2|satisfies_hash_partition|binary_upgrade_\\w+",

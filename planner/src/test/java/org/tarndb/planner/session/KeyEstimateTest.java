@@ -144,4 +144,15 @@ class KeyEstimateTest {
     private String explain(String condition) {
         return client.text("EXPLAIN SELECT w FROM e WHERE " + condition + " ORDER BY w + 1");
     }
+
+    @Test
+    void nullsDoNotHideSmallGroupsFromJoin() {
+        client.run("CREATE TABLE ticket (id int PRIMARY KEY, owner int, title text)");
+        client.run(
+                "INSERT INTO ticket SELECT g, CASE WHEN g % 10 = 0 THEN 1 WHEN g % 10 > 3 THEN 1 + g * 7919 % 997 END"
+                        + " FROM generate_series(1, 20000) g");
+        client.run("CREATE INDEX by_owner ON ticket (owner)");
+        String plan = client.text("EXPLAIN SELECT title FROM t JOIN ticket ON owner = t.v WHERE t.id = 4");
+        assertTrue(plan.contains("by_owner"), plan);
+    }
 }

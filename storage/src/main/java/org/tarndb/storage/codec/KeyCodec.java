@@ -109,6 +109,11 @@ public final class KeyCodec {
         return writer.takeBytes();
     }
 
+    /** Returns the prefix of the keys whose first part is not NULL, which is empty if that part cannot be NULL. */
+    public byte[] notNullPrefix() {
+        return part(0).nullable() ? new byte[] {KeyWriter.NOT_NULL} : new byte[0];
+    }
+
     /** Returns whether any key column of the row is NULL. */
     public boolean hasNull(RowLayout layout, byte[] row) {
         RowReader reader = layout.reader(row);

@@ -80,7 +80,6 @@ import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TypeDef;
 import org.tarndb.storage.catalog.ViewDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.type.SqlType;
@@ -154,7 +153,7 @@ record FromAnalyzer(Environment environment, Environment lateral, Environment ou
                 && current.find(node.name()) instanceof TableDef table) {
             return earlierVersion(table, node, version);
         }
-        NameResolver names = version == null ? current : new NameResolver(catalogOf(version), current.path());
+        NameResolver names = version == null ? current : new NameResolver(version.catalog(), current.path());
         ObjectName name = names.resolve(node.name());
         environment.context().tree().addRelation(node.name(), name);
         VirtualTable system = compilation.sources().findSystemView(name);
@@ -227,20 +226,9 @@ record FromAnalyzer(Environment environment, Environment lateral, Environment ou
         return withLocks(item, query, inner);
     }
 
-    /** Returns the catalog of an earlier version with the current enum labels, so that its rows can meet new ones. */
-    private Catalog catalogOf(AsOfVersion version) {
-        Catalog catalog = version.view().catalog();
-        for (TypeDef type : environment.context().names().catalog().objects(TypeDef.class)) {
-            if (catalog.object(type.id()) instanceof TypeDef old && !old.equals(type)) {
-                catalog = catalog.withObject(type.withName(old.name()));
-            }
-        }
-        return catalog;
-    }
-
     /** Reads a table for stored SQL, which has its current names. A column that has changed its type has no name. */
     private FromItem earlierVersion(TableDef current, NamedTable node, AsOfVersion version) {
-        TableDef table = catalogOf(version).table(current.id());
+        TableDef table = version.catalog().table(current.id());
         if (table == null || !table.isPopulated()) {
             throw errorAt(node, ErrorCode.UNDEFINED_TABLE, current.describe() + " did not exist at that point");
         }

@@ -68,7 +68,6 @@ import org.tarndb.planner.optimizer.statistics.TableStatistics;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.Cancellation;
-import org.tarndb.txn.view.ReadView;
 
 /** The analysis and optimization of the queries in one statement. Not thread-safe. */
 public final class QueryCompilation implements QueryPlanner {
@@ -80,7 +79,7 @@ public final class QueryCompilation implements QueryPlanner {
     private final PlanContext sources;
     private final RelOptCluster cluster = Rels.newCluster();
     private final Subqueries subqueries = new Subqueries(this);
-    private final List<ReadView> asOfViews = new ArrayList<>();
+    private final List<AsOfVersion> asOfVersions = new ArrayList<>();
     private final Map<RelNode, CommonTableDefinition> commonTableScans = new HashMap<>();
     private final Map<TableDef, TableTerms> terms = new ConcurrentHashMap<>(2);
     private final Set<SubPlan> subPlans = new LinkedHashSet<>();
@@ -275,11 +274,14 @@ public final class QueryCompilation implements QueryPlanner {
         if (context
                 .isDefinition()) { // It must not depend on the history that is retained when it is created or restored.
             context.checkPrivileges();
-            return new AsOfVersion(point, sources.view());
+            return AsOfVersion.of(point, sources.view(), context.names().catalog());
         }
-        ReadView view = sources.versions().at(point, sources.view());
-        asOfViews.add(view);
-        return new AsOfVersion(point, view);
+        AsOfVersion version = AsOfVersion.of(
+                point,
+                sources.versions().at(point, sources.view()),
+                context.names().catalog());
+        asOfVersions.add(version);
+        return version;
     }
 
     /** Optimizes the query of a subplan unless that has been done. */
@@ -296,7 +298,7 @@ public final class QueryCompilation implements QueryPlanner {
         NameResolver names = context.names();
         return new TableStatistics(
                 sources.view(),
-                asOfViews,
+                asOfVersions,
                 table -> {
                     if (table.filledIndexes().isEmpty()) {
                         return IndexTerms.of(table, names); // The table definition caches its terms.

@@ -25,6 +25,10 @@ final class AdvisoryLockFunctions implements FunctionLibrary {
                 .volatileResult();
         d.scalar("hashtext(text) -> integer", "PostgreSQL's hash of a string, for use as a key.", a ->
                 (long) (int) PartitionHash.ofBytes(a.text(0).getBytes(StandardCharsets.UTF_8), 0));
+        d.scalar(
+                "hashtextextended(text, seed bigint) -> bigint",
+                "The 64-bit form of `hashtext`.",
+                a -> PartitionHash.ofBytes(a.text(0).getBytes(StandardCharsets.UTF_8), a.integer(1)));
     }
 
     private static void declareMode(Declarations d, LockMode mode, String suffix, String adjective) {

@@ -18,6 +18,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleBiFunction;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.algebra.AsOfVersion;
 import org.tarndb.planner.exec.scan.InvertedCondition;
 import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.expr.ColumnRef;
@@ -84,7 +85,7 @@ public final class TableStatistics {
 
     private final ReadView current;
     private final PlanGuards guards;
-    private final List<ReadView> earlier;
+    private final List<AsOfVersion> earlier;
     private final Function<TableDef, TableTerms> terms;
     private final Map<TableDef, TableFacts> tables = new HashMap<>();
     private final Map<PrefixKey, Double> rowsPerValue = new HashMap<>();
@@ -120,7 +121,7 @@ public final class TableStatistics {
      * @param terms supplies the columns and indexed expressions of each table
      */
     public TableStatistics(
-            ReadView current, List<ReadView> earlier, Function<TableDef, TableTerms> terms, PlanGuards guards) {
+            ReadView current, List<AsOfVersion> earlier, Function<TableDef, TableTerms> terms, PlanGuards guards) {
         this.guards = guards;
         this.current = current;
         this.earlier = List.copyOf(earlier);
@@ -166,7 +167,7 @@ public final class TableStatistics {
         for (int i = 0; i < earlier.size(); i++) {
             if (current.catalog().table(table.id()) != table
                     && earlier.get(i).catalog().table(table.id()) == table) {
-                return earlier.get(i);
+                return earlier.get(i).view();
             }
         }
         return current;
@@ -679,8 +680,11 @@ public final class TableStatistics {
             double average = entries / Math.max(1, countGroups(table, index, codec, parts));
             return new Sample(Math.max(1, average), rows(table), KeyRange.all(), entries, content(table));
         }
-        byte[] first = firstKey(table, index, KeyRange.all(), false);
-        byte[] last = firstKey(table, index, KeyRange.all(), true);
+        // NULLs sort far from the values, so nearly all samples between the two would hit them.
+        KeyRange values = KeyRange.prefix(codec.notNullPrefix());
+        values = firstKey(table, index, values, false) == null ? KeyRange.all() : values;
+        byte[] first = firstKey(table, index, values, false);
+        byte[] last = firstKey(table, index, values, true);
         double inverses = 0;
         int samples = 0;
         KeyRange largest = KeyRange.all();
