@@ -364,7 +364,7 @@ public final class RowWriter {
 
     /** Checks that a primary key is unused. If a prepared row has it, waits for that commit's outcome. */
     private void requireAbsent(TableDef table, byte[] key) {
-        while (true) {
+        for (boolean hasWaited = false; ; hasWaited = true) {
             DatabaseVersion tip = statement.tip();
             byte[] row = statement.rowIn(tip, table, key);
             DatabaseVersion confirmedVersion = statement.confirmed();
@@ -376,7 +376,8 @@ public final class RowWriter {
                 }
                 return;
             }
-            if (table.layout().sameVersion(confirmed, row) && statement.recordViolation(table, tip)) {
+            boolean isConfirmed = hasWaited ? confirmed != null : table.layout().sameVersion(confirmed, row);
+            if (isConfirmed && statement.recordViolation(table, tip)) {
                 requireVisible(transaction, view, table, key, row);
                 throw DuplicateKeys.primaryKeyViolation(table, key);
             }

@@ -272,6 +272,7 @@ final class UniqueChecks {
     }
 
     private void checkOthers(AddedKey added, TableWrites own) {
+        byte[] awaited = null;
         while (true) {
             DatabaseVersion tip = statement.tip();
             byte[] holder = findConflict(tip, added, own);
@@ -280,13 +281,19 @@ final class UniqueChecks {
                 return;
             }
             byte[] row = statement.rowIn(tip, added.table, holder);
-            if (row != null && isConfirmed(added, holder, row) && statement.recordViolation(added.table, tip)) {
+            // One wait is enough for a confirmed conflict. Later updates of its row might never end.
+            boolean persists = Arrays.equals(holder, awaited)
+                    && Arrays.equals(holder, findConflict(statement.confirmed(), added, own));
+            if (row != null
+                    && (persists || isConfirmed(added, holder, row))
+                    && statement.recordViolation(added.table, tip)) {
                 RowWriter.requireVisible(transaction, view, added.table, holder, row);
                 byte[] existing = added.index.expectedKey(
                         statement.values().in(tip, added.table).attach(added.index, row));
                 throw DuplicateKeys.violation(added.index, added.key, existing == null ? added.key : existing);
             }
             statement.awaitDecided(tip);
+            awaited = holder;
         }
     }
 

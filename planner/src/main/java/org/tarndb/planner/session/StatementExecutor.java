@@ -544,7 +544,8 @@ final class StatementExecutor {
             Result result = plan instanceof DmlPlan dml
                     ? dml.run(scope, context)
                     : Result.ofRows(lockRows(prepared, scope, context, mode, limit));
-            if (result.rows() != null && !transaction.commitsEachStatement()) {
+            // A count of zero also reveals another commit, which the client expects to read after a rollback.
+            if ((result.rows() != null || result.updateCount() == 0) && !transaction.commitsEachStatement()) {
                 scope.awaitReadsConfirmed(); // A failed wait must still be able to undo the changes.
             }
             return result;

@@ -206,10 +206,13 @@ class DdlAndWritersTest {
             db.scheduler.actor("truncate").call(() -> slow.connect().outcome("TRUNCATE child"));
             writer.run("BEGIN");
             writer.run("DELETE FROM parent WHERE id = 2");
-            assertEquals("0", writer.outcome("INSERT INTO parent SELECT id + 10 FROM child"));
+            Call<String> insert = db.scheduler
+                    .actor("writer")
+                    .call(() -> writer.outcome("INSERT INTO parent SELECT id + 10 FROM child"));
             journal.pendingCsns().forEach(journal::acknowledge);
             journal.setAutomatic(true);
             db.scheduler.runUntilIdle();
+            assertEquals("0", insert.result());
         }
     }
 

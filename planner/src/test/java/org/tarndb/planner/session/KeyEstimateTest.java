@@ -153,6 +153,7 @@ class KeyEstimateTest {
                         + " FROM generate_series(1, 20000) g");
         client.run("CREATE INDEX by_owner ON ticket (owner)");
         String plan = client.text("EXPLAIN SELECT title FROM t JOIN ticket ON owner = t.v WHERE t.id = 4");
-        assertTrue(plan.contains("by_owner"), plan);
+        // Apart from the first, each owner has about 12 tickets.
+        assertTrue(plan.matches("(?s).*by_owner.* rows=\\d\\d?\\b[^=]*"), plan);
     }
 }

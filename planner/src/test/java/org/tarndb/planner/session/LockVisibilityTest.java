@@ -4,7 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import java.util.function.Function;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.storage.journal.ControlledJournal;
 import org.tarndb.storage.testkit.Call;
@@ -17,6 +19,8 @@ import org.tarndb.txn.job.JobOptions;
 class LockVisibilityTest {
     /** The conflicts of PostgreSQL's row lock modes (manual, table 13.3), from FOR KEY SHARE to FOR UPDATE. */
     private static final List<String> CONFLICTS = List.of("...X", "..XX", ".XXX", "XXXX");
+
+    private static final String READ_LEDGER = "SELECT count(*) FROM ledger";
 
     /** A statement that locks the account with the ID {@code #}, and the index of its mode. */
     private record Locker(int mode, String sql) {}
@@ -48,41 +52,16 @@ class LockVisibilityTest {
     }
 
     private static void check(Locker first, Locker second, Scenario scenario) {
-        ControlledJournal journal = new ControlledJournal();
-        journal.setAutomatic(true);
-        try (DeterministicScheduler scheduler = new DeterministicScheduler(1);
-                InMemoryDatabase database = new InMemoryDatabase(
-                        Database.withJournal(
-                                "slow",
-                                InMemoryDatabase.env(scheduler),
-                                DatabaseOptions.defaults(),
-                                JobOptions.DEFAULT,
-                                journal),
-                        SqlEngine.PlanningPath.SIMPLE_FIRST)) {
-            Client holder = database.connect();
-            holder.run("CREATE TABLE account (id int PRIMARY KEY, n int)");
-            holder.run("CREATE TABLE card (account int REFERENCES account)");
-            holder.run("CREATE TABLE ledger (amount int)");
-            holder.run("INSERT INTO account VALUES (1, 0), (2, 0)");
-            holder.run("BEGIN");
-            holder.outcome(first.sql.replace("#", "1"));
-            holder.run("INSERT INTO ledger VALUES (5)");
-            journal.setAutomatic(false);
-            scheduler.actor("first").call(() -> holder.outcome("COMMIT"));
-
-            Client next = database.connect();
-            Call<String> read = scheduler.actor("second").call(() -> {
-                next.run("BEGIN");
+        try (Race race = new Race(first.sql.replace("#", "1"))) {
+            Call<String> read = race.start(next -> {
                 String locked = next.outcome(second.sql.replace("#", scenario == Scenario.OTHER_ROW ? "2" : "1"));
-                return locked.startsWith("error") ? locked : next.outcome("SELECT count(*) FROM ledger");
+                return locked.startsWith("error") ? locked : next.outcome(READ_LEDGER);
             });
             boolean waited = !read.isDone();
             if (scenario == Scenario.REJECTED_COMMIT) {
-                journal.reject(journal.pendingCsns().get(0));
+                race.journal.reject(race.journal.pendingCsns().get(0));
             }
-            journal.acknowledgeAll();
-            journal.setAutomatic(true);
-            scheduler.runUntilIdle();
+            race.finish();
 
             boolean conflicts =
                     scenario != Scenario.OTHER_ROW && CONFLICTS.get(first.mode).charAt(second.mode) == 'X';
@@ -93,6 +72,92 @@ class LockVisibilityTest {
             } else if (conflicts) {
                 assertTrue(read.result().startsWith("error 40"), context);
             }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "UPDATE account SET n = 2 WHERE id = 1 AND n = 0",
+                "DELETE FROM account WHERE id = 1 AND n = 0",
+                "INSERT INTO account VALUES (3, 0) ON CONFLICT DO NOTHING"
+            })
+    void retryAfterRollbackReadsCommitThatLeftNoRowToChange(String sql) {
+        try (Race race = new Race("UPDATE account SET n = 1 WHERE id = 1", "INSERT INTO account VALUES (3, 0)")) {
+            Call<String> retry = race.start(next -> {
+                assertEquals("0", next.outcome(sql));
+                next.run("ROLLBACK");
+                return next.outcome(READ_LEDGER);
+            });
+            race.finish();
+            assertEquals("[[1]]", retry.result());
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'INSERT INTO card VALUES (1, 7)', 23505", "DELETE FROM account WHERE id = 2, 23503"})
+    void violationDoesNotWaitForEveryUpdateOfConflictingRow(String sql, String state) {
+        String update = "UPDATE card SET uses = uses + 1";
+        try (Race race = new Race(update)) {
+            Call<String> violation = race.start(next -> next.outcome(sql));
+            race.start(next -> next.outcome(update) + next.outcome("COMMIT"));
+            assertEquals(2, race.journal.pendingCsns().size());
+            race.journal.acknowledge(race.journal.pendingCsns().get(0));
+            race.scheduler.runUntilIdle();
+            boolean isDone = violation.isDone();
+            race.finish();
+            assertTrue(isDone);
+            assertEquals("error " + state, violation.result());
+        }
+    }
+
+    /** A database in which a transaction has added a row to the ledger, and waits for its confirmation. */
+    private static final class Race implements AutoCloseable {
+        final ControlledJournal journal = new ControlledJournal();
+        final DeterministicScheduler scheduler = new DeterministicScheduler(1);
+        private final InMemoryDatabase database;
+        private int started;
+
+        Race(String... statements) {
+            journal.setAutomatic(true);
+            database = new InMemoryDatabase(
+                    Database.withJournal(
+                            "slow",
+                            InMemoryDatabase.env(scheduler),
+                            DatabaseOptions.defaults(),
+                            JobOptions.DEFAULT,
+                            journal),
+                    SqlEngine.PlanningPath.SIMPLE_FIRST);
+            Client holder = database.connect();
+            holder.run("CREATE TABLE account (id int PRIMARY KEY, n int)");
+            holder.run("CREATE TABLE card (account int REFERENCES account, number int UNIQUE, uses int)");
+            holder.run("CREATE TABLE ledger (amount int)");
+            holder.run("INSERT INTO account VALUES (1, 0), (2, 0)");
+            holder.run("INSERT INTO card VALUES (2, 7, 0)");
+            holder.run("BEGIN");
+            List.of(statements).forEach(holder::outcome);
+            holder.run("INSERT INTO ledger VALUES (5)");
+            journal.setAutomatic(false);
+            scheduler.actor("first").call(() -> holder.outcome("COMMIT"));
+        }
+
+        /** Starts another transaction, which runs until it has to wait. */
+        Call<String> start(Function<Client, String> work) {
+            Client next = database.connect();
+            next.run("BEGIN");
+            return scheduler.actor("transaction " + ++started).call(() -> work.apply(next));
+        }
+
+        void finish() {
+            journal.acknowledgeAll();
+            journal.setAutomatic(true);
+            scheduler.runUntilIdle();
+        }
+
+        @Override
+        public void close() {
+            database.close();
+            scheduler.close();
         }
     }
 }
