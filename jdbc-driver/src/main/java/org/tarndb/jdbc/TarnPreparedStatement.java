@@ -450,7 +450,7 @@ class TarnPreparedStatement extends TarnStatement implements PreparedStatement {
         if (value instanceof java.util.Date date && (kind.isDateTime() || kind == TypeKind.TIME)) {
             setLegacy(index, kind, date, null);
         } else if (value instanceof String text && kind == TypeKind.TIMESTAMP) {
-            setLegacy(index, kind, JavaValues.parseTimestamp(text), null); // Keeps the instant of text with an offset.
+            setLegacy(index, kind, JavaValues.parseTimestamp(text), null); // As in pgjdbc, an offset counts.
         } else {
             set(index, JavaValues.convert(value, sqlType, scaleOrLength));
         }

@@ -14,22 +14,18 @@ final class MigrationConnection extends Connection<TarnDatabase> {
     /** The first half of the advisory lock's key. The second half identifies the history table. */
     private static final int LOCK_NAMESPACE = "flyway".hashCode();
 
-    private final String originalRole;
+    /** The role that took the migration lock, which a callback may have chosen, or null outside the lock. */
+    private @Nullable String lockingRole;
 
     MigrationConnection(TarnDatabase database, java.sql.Connection connection) {
         super(database, connection);
-        try {
-            originalRole = jdbcTemplate.queryForString("SHOW role");
-        } catch (SQLException e) {
-            throw new FlywaySqlException("Unable to determine the current role", e);
-        }
     }
 
     /** Undoes a migration's SET ROLE, because that role may lack the privileges on the history table. */
     @Override
     protected void doRestoreOriginalState() throws SQLException {
-        if (!originalRole.equals(jdbcTemplate.queryForString("SHOW role"))) {
-            execute("SELECT pg_catalog.set_config('role', ?, false)", originalRole);
+        if (lockingRole != null && !lockingRole.equals(jdbcTemplate.queryForString("SHOW role"))) {
+            execute("SELECT pg_catalog.set_config('role', ?, false)", lockingRole);
         }
     }
 
@@ -65,13 +61,17 @@ final class MigrationConnection extends Connection<TarnDatabase> {
     @SuppressWarnings("rawtypes")
     public <T> T lock(Table table, Callable<T> action) {
         int key = table.toString().hashCode();
+        String outerRole = lockingRole;
         execute("SELECT pg_catalog.pg_advisory_lock(?, ?)", LOCK_NAMESPACE, key);
         try (AutoCloseable unlock = () -> execute("SELECT pg_catalog.pg_advisory_unlock(?, ?)", LOCK_NAMESPACE, key)) {
+            lockingRole = outerRole != null ? outerRole : jdbcTemplate.queryForString("SHOW role");
             return action.call();
         } catch (RuntimeException e) {
             throw e;
         } catch (Exception e) {
             throw new FlywayException(e);
+        } finally {
+            lockingRole = outerRole;
         }
     }
 

@@ -105,6 +105,15 @@ class FlywayTest {
     }
 
     @Test
+    void keepsRoleOfCallback() throws Exception {
+        execute("CREATE ROLE app");
+        execute("GRANT CREATE ON SCHEMA public TO app");
+        Files.writeString(directory.resolve("afterConnect.sql"), "SET ROLE app");
+        configure(CUSTOMER, "CREATE TABLE t (id int)").load().migrate();
+        assertEquals("app", execute("SELECT tableowner FROM pg_tables WHERE tablename = 't'"));
+    }
+
+    @Test
     void undoesFailedMigration() throws Exception {
         assertUniqueViolation(
                 configure(CUSTOMER + "INSERT INTO customer VALUES (1), (1)").load());

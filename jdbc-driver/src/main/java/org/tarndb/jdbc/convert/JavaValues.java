@@ -466,6 +466,12 @@ public final class JavaValues {
                     ? new SqlValue(target, value.toString())
                     : source;
         }
+        TypeKind kind = source.type().kind();
+        if (value instanceof Temporal
+                && ((target.kind() == TypeKind.TIMESTAMP && kind == TypeKind.TIMESTAMP_WITH_TIME_ZONE)
+                        || (target.kind() == TypeKind.TIME && kind == TypeKind.TIME_WITH_TIME_ZONE))) {
+            return source; // ResultSetMetaData reports these codes for the types with a time zone too.
+        }
         if (target.kind() == TypeKind.DECIMAL && source.value() instanceof Double real && !Double.isFinite(real)) {
             return new SqlValue(target, NonFinite.of(real));
         }

@@ -97,6 +97,11 @@ class JavaValuesTest {
             assertEquals(Types.TIME, row.getMetaData().getColumnType(1));
             assertEquals("08:00:00.000001+05:30", row.getString(1));
             assertEquals(150 * 60_000, row.getTime(1).getTime());
+            query.setObject(
+                    1, row.getObject(1, OffsetTime.class), row.getMetaData().getColumnType(1));
+            ResultSet copy = query.executeQuery();
+            copy.next();
+            assertEquals("08:00:00.000001+05:30", copy.getString(1));
         }
     }
 

@@ -25,15 +25,15 @@ import org.tarndb.storage.type.TypeKind;
  * @param before the committed catalog at the start of the statement, or that of the transaction's read snapshot
  * @param after the newest committed catalog
  * @param readsBefore whether queries still use {@code before}
- * @param changesTypes whether any type can be outdated
+ * @param mayChangeTypes whether any type can be outdated
  */
-public record ConcurrentDdl(Catalog before, Catalog after, boolean readsBefore, boolean changesTypes) {
+public record ConcurrentDdl(Catalog before, Catalog after, boolean readsBefore, boolean mayChangeTypes) {
     /** Compares two catalogs. */
     public static ConcurrentDdl between(Catalog before, Catalog after, boolean readsBefore) {
-        boolean changesTypes = Stream.concat(
+        boolean mayChangeTypes = Stream.concat(
                         after.idsNotSharedWith(before).stream(), before.idsNotSharedWith(after).stream())
                 .anyMatch(id -> !Objects.equals(declaredBy(before.object(id)), declaredBy(after.object(id))));
-        return new ConcurrentDdl(before, after, readsBefore, changesTypes);
+        return new ConcurrentDdl(before, after, readsBefore, mayChangeTypes);
     }
 
     /** Returns the part of an object that the declarations of other sessions can depend on, or null. */

@@ -289,7 +289,8 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
         if (prepared != null && prepared.isStale()) {
             PlannedStatement earlier = prepared.planned();
             prepared.replan(start(prepared.sql(), session.newCancellation()));
-            DefaultPreparedSql.requireSameEncoding(earlier, prepared.planned()); // The client's retry passes.
+            // The check follows the change, so that the client's retry uses the new plan.
+            DefaultPreparedSql.requireSameEncoding(earlier, prepared.planned());
         }
         return statement;
     }

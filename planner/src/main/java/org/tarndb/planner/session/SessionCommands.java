@@ -93,6 +93,7 @@ final class SessionCommands {
     void begin(StartTransaction node) {
         session.executor().requireNotNested();
         if (!session.transaction().canBegin()) {
+            session.transaction().requireNotFailed();
             session.warn(ErrorCode.ACTIVE_TRANSACTION, "there is already a transaction in progress");
             setModes(session, node.modes());
             return;

@@ -551,7 +551,7 @@ final class SessionTransaction {
             ddl = ConcurrentDdl.between(before, after, snapshot != null);
             lastConcurrentDdl = ddl;
         }
-        return ddl.changesTypes() ? ddl : null;
+        return ddl.mayChangeTypes() ? ddl : null;
     }
 
     /** Runs an action that sees the uncommitted definitions of a job, which a function adds to each catalog. */

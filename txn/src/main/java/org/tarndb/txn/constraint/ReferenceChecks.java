@@ -177,7 +177,7 @@ final class ReferenceChecks {
         rows.count(statement, 0);
         rows.addToReadSet(statement, true);
         byte[] waitedFor = null;
-        byte[] confirmedRow = null;
+        byte[] confirmedKey = null;
         while (true) {
             DatabaseVersion tip = statement.tip();
             FoundRow own = rows.firstInWriteSet(statement);
@@ -194,9 +194,9 @@ final class ReferenceChecks {
             }
             // Another transaction may be deleting the referencing row, so wait for it once.
             FoundRow found = Objects.requireNonNullElse(own, other);
-            if (own == null && !Arrays.equals(confirmedRow, found.key()) && !isConfirmed(rows, found)) {
+            if (own == null && !Arrays.equals(confirmedKey, found.key()) && !isConfirmed(rows, found)) {
                 statement.awaitConfirmed(tip);
-                confirmedRow = found.key();
+                confirmedKey = found.key();
                 waitedFor = found.key();
             } else if (own == null && !Arrays.equals(waitedFor, found.key())) {
                 waitedFor = lockRow(rows, found.key());
