@@ -148,9 +148,7 @@ final class TarnResultSet implements ResultSet, JdbcWrapper {
             }
             return onRow;
         } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
-            onRow = false;
-            failure = connection.onFetchError(report(SqlErrors.of(e)));
-            throw failure;
+            throw failFetch(e);
         } finally {
             connection.unlockSession();
         }
@@ -233,6 +231,13 @@ final class TarnResultSet implements ResultSet, JdbcWrapper {
         }
     }
 
+    /** Ends the result with an error, which later fetches repeat. */
+    private SQLException failFetch(Throwable cause) {
+        onRow = false;
+        failure = connection.onFetchError(report(SqlErrors.of(cause)));
+        return failure;
+    }
+
     private SQLException report(SQLException error) {
         return tookEffect ? TarnStatement.lostResult(error) : error;
     }
@@ -273,8 +278,7 @@ final class TarnResultSet implements ResultSet, JdbcWrapper {
             }
             return peek();
         } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
-            failure = connection.onFetchError(report(SqlErrors.of(e)));
-            throw failure;
+            throw failFetch(e);
         } finally {
             connection.unlockSession();
         }
@@ -314,9 +318,7 @@ final class TarnResultSet implements ResultSet, JdbcWrapper {
             }
             return onRow && position == rowCount;
         } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
-            onRow = false;
-            failure = connection.onFetchError(report(SqlErrors.of(e)));
-            throw failure;
+            throw failFetch(e);
         } finally {
             connection.unlockSession();
         }

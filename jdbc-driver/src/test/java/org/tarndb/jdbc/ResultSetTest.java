@@ -60,6 +60,17 @@ class ResultSetTest {
     }
 
     @Test
+    void cursorIsReadableAsResultSet() throws Exception {
+        connection.setAutoCommit(false);
+        run(connection, "DECLARE c CURSOR FOR SELECT 7");
+        ResultSet name = statement.executeQuery("SELECT 'c'::refcursor");
+        assertTrue(name.next());
+        ResultSet rows = name.getObject(1, ResultSet.class);
+        assertTrue(rows.next());
+        assertEquals(7, rows.getInt(1));
+    }
+
+    @Test
     void gettersRequireCurrentRow() throws Exception {
         ResultSet rows = statement.executeQuery("SELECT id FROM t");
         assertState("24000", () -> rows.getInt(1));

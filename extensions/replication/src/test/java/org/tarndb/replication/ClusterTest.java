@@ -29,6 +29,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftGroup;
@@ -912,6 +915,37 @@ class ClusterTest {
                 name, name + "=" + cluster.address(name), "", "", Duration.ofSeconds(1), "", "", "", "");
         return new NodeConfig(FileSystem.local(), directory, options)
                 .startServer(directory.resolve("peer"), group, machine);
+    }
+
+    /** Invariant I12: the previous holder of the lock is usually still waiting for its quorum. */
+    @Test
+    @Tag("slow")
+    void rowLockProtectsOtherRows() throws Exception {
+        cluster.start("a", "ab", PATIENT);
+        cluster.start("b", "ab", PATIENT);
+        cluster.write("CREATE TABLE IF NOT EXISTS account AS SELECT 1 AS id");
+        cluster.write("CREATE TABLE IF NOT EXISTS invoice (number int)");
+        String url = cluster.url(cluster.leader());
+        Callable<Void> writer = () -> {
+            try (Connection connection = DriverManager.getConnection(url)) {
+                connection.setAutoCommit(false);
+                for (int i = 0; i < 25; i++) {
+                    TestCluster.run(connection, "SELECT id FROM account FOR UPDATE");
+                    TestCluster.run(connection, "INSERT INTO invoice SELECT coalesce(max(number), 0) + 1 FROM invoice");
+                    connection.commit();
+                }
+            }
+            return null;
+        };
+        ExecutorService threads = Executors.newFixedThreadPool(4);
+        try {
+            for (Future<Void> done : threads.invokeAll(Collections.nCopies(4, writer))) {
+                done.get();
+            }
+        } finally {
+            threads.shutdown();
+        }
+        assertEquals("100", once(url, "SELECT count(DISTINCT number) FROM invoice"));
     }
 
     @Test

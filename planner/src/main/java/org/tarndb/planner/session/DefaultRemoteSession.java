@@ -289,7 +289,7 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
         if (prepared != null && prepared.isStale()) {
             PlannedStatement earlier = prepared.planned();
             prepared.replan(start(prepared.sql(), session.newCancellation()));
-            // The check follows the change, so that the client's retry uses the new plan.
+            // The new plan is already stored, so the client's retry does not fail again.
             DefaultPreparedSql.requireSameEncoding(earlier, prepared.planned());
         }
         return statement;

@@ -196,7 +196,7 @@ final class StatementPreparer {
         if (!planned.isValidFor(view, context) || prepared.parsed().statement() instanceof SessionStatement) {
             ParsedStatement parsed = prepared.parsedForReplanning(view.catalog(), context.cancellation());
             planned = engine.plan(session, parsed, view, context);
-            // The check precedes the change, so that an automatic retry cannot hide the error from the client.
+            // The old plan stays if this fails, so that an automatic retry cannot hide the error from the client.
             DefaultPreparedSql.requireSameEncoding(prepared.planned(), planned);
             prepared.setPlanned(parsed, planned);
         }
