@@ -1046,7 +1046,9 @@ class ClusterTest {
         cluster.assertReads("0", behind, "SELECT count(*) FROM t");
         String id = cluster.local(ahead, "cluster_id");
         cluster.stop(behind);
-        cluster.write("INSERT INTO t VALUES (1)");
+        cluster.write("INSERT INTO t VALUES (0)");
+        // A commit returns just before applied_index advances, so the index is only certain to cover the previous one.
+        cluster.write("UPDATE t SET x = 1");
         String applied = cluster.local(cluster.leader(), "applied_index");
         cluster.stop(lost);
         cluster.stop(ahead);
@@ -1058,7 +1060,7 @@ class ClusterTest {
         cluster.awaitLocal(ahead, "log_term >= 1 AND log_index >= " + applied);
         cluster.stop(ahead);
         cluster.start(ahead, "abc", ";recover_cluster=" + id);
-        assertEquals("1", cluster.run(cluster.leader(), "TABLE t"));
+        assertEquals("1", cluster.run(cluster.leader(), "SELECT DISTINCT x FROM t"));
     }
 
     @Test
