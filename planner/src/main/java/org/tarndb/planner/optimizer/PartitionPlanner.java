@@ -2,7 +2,10 @@ package org.tarndb.planner.optimizer;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.IntUnaryOperator;
 import org.apache.calcite.util.ImmutableBitSet;
@@ -21,11 +24,14 @@ import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.PartitionValue;
+import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.optimizer.ScanPlanner.Request;
 import org.tarndb.planner.optimizer.predicate.KeyAccess;
 import org.tarndb.planner.optimizer.predicate.ScanConditions;
 import org.tarndb.planner.optimizer.predicate.TableTerms;
 import org.tarndb.planner.optimizer.statistics.PartitionPruning;
+import org.tarndb.planner.optimizer.statistics.PlanGuards;
+import org.tarndb.planner.optimizer.statistics.PlanVariants;
 import org.tarndb.planner.optimizer.statistics.RowEstimator;
 import org.tarndb.planner.optimizer.statistics.TableStatistics;
 import org.tarndb.storage.catalog.IndexColumn;
@@ -34,10 +40,17 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.view.ReadView;
 
-/** The planner of a {@link PartitionScan}, which repeats the request for the whole table for each partition. */
+/**
+ * The planner of a {@link PartitionScan}, which repeats the request for the whole table for each partition. The plans of
+ * a partition have their own guards, so an execution checks only those of the partitions that it reads. Thread-safe.
+ */
 final class PartitionPlanner implements PartitionScan.Inputs {
+    private record Input(Plan plan, List<PlanGuards.Guard> guards, long tableRows, PlanVariants<Input> variants)
+            implements PlanVariants.Variant {}
+
+    private final Map<Long, Input> latest = new ConcurrentHashMap<>();
     private final Request request;
-    private final Function<ReadView, TableStatistics> statistics;
+    private final BiFunction<ReadView, EvaluationContext, TableStatistics> statistics;
     private final AccessPaths allowedPaths;
 
     /** An expression over the fields that each plan appends to its output and is nearly sorted by, or null. */
@@ -45,7 +58,7 @@ final class PartitionPlanner implements PartitionScan.Inputs {
 
     private PartitionPlanner(
             Request request,
-            Function<ReadView, TableStatistics> statistics,
+            BiFunction<ReadView, EvaluationContext, TableStatistics> statistics,
             AccessPaths allowedPaths,
             @Nullable Expr distance) {
         this.distance = distance;
@@ -78,23 +91,23 @@ final class PartitionPlanner implements PartitionScan.Inputs {
                         request.fields(),
                         request.used().union(ImmutableBitSet.of(Lists.map(required.order(), SortKey::column))),
                         required),
-                statistics.withoutValues(),
+                statistics.forPartitions(),
                 allowedPaths,
                 distance);
         if (distance != null) {
             PartitionPlanner planner = planners.apply(request.required().withOrder(List.of()));
-            Candidate one = sample == null ? null : planner.search(sample, view);
+            Candidate one = sample == null ? null : planner.search(sample, statistics.withoutValues(view));
             List<Integer> columns =
                     Lists.concat(Lists.map(request.fields(), request.source()::column), List.of(TableColumns.DISTANCE));
             PartitionScan scan = new PartitionScan(
                     pruning.selection(), columns, planner.distanceOrder(), false, null, rows, planner);
-            scan.planAll(view);
+            scan.planAll(view, statistics.guards().execution());
             return new Candidate(
                     request.source().applyAsOf(scan), one == null ? 0 : one.cost() * pruning.scale(), true);
         }
         boolean mayOrder = request.outputOrder() != null;
         PartitionPlanner planner = planners.apply(mayOrder ? request.required() : RequiredProperties.NONE);
-        Candidate one = sample == null ? null : planner.search(sample, view);
+        Candidate one = sample == null ? null : planner.search(sample, statistics.withoutValues(view));
         boolean ordered = mayOrder && (one == null || one.ordered());
         planner = ordered ? planner : planners.apply(RequiredProperties.NONE);
         boolean followsKey = ordered && followsKey(table, request.required().order());
@@ -107,7 +120,7 @@ final class PartitionPlanner implements PartitionScan.Inputs {
                 rows,
                 planner);
         if (scan.lookup() == null || pruning.selection().bounds() == null) {
-            scan.planAll(view);
+            scan.planAll(view, statistics.guards().execution());
         }
         boolean stopsEarly = one != null
                 && ordered
@@ -150,12 +163,20 @@ final class PartitionPlanner implements PartitionScan.Inputs {
         return List.of(new SortKey(request.fields().size(), false, false));
     }
 
-    private Candidate search(TableDef partition, ReadView view) {
+    private Candidate search(TableDef partition, TableStatistics current) {
         IntUnaryOperator field = own -> PartitionPruning.fieldIn(partition, request.table(), own);
-        TableStatistics current = statistics.apply(view);
-        ScanPlanner scans = new ScanPlanner(current, new RowEstimator(current), allowedPaths);
+        RowEstimator estimator = new RowEstimator(current);
+        ScanPlanner scans = new ScanPlanner(current, estimator, allowedPaths);
         Request own = new Request(
-                request.selectivity(),
+                conditions -> {
+                    // A count in this partition is better than the estimate from the largest one.
+                    KeyAccess best = partition.isPartitioned()
+                            ? null
+                            : current.searches(partition, conditions).get(0);
+                    return best != null && best.unused().isEmpty()
+                            ? Math.min(1, estimator.keys().rows(best) / Math.max(1, current.rows(partition)))
+                            : request.selectivity().applyAsDouble(conditions);
+                },
                 new CatalogTable(partition, request.source().catalog(), null),
                 Lists.map(
                         request.conjuncts(),
@@ -186,8 +207,43 @@ final class PartitionPlanner implements PartitionScan.Inputs {
     }
 
     @Override
-    public Plan plan(TableDef partition, ReadView view) {
-        Candidate found = search(partition, view);
+    public @Nullable Plan latest(long partitionId) {
+        Input input = latest.get(partitionId);
+        return input == null ? null : input.plan;
+    }
+
+    @Override
+    public Plan plan(TableDef partition, ReadView view, EvaluationContext values) {
+        long rows = view.estimateRows(partition);
+        Input last = latest.get(partition.id());
+        Input input;
+        if (last == null || Plan.isOutgrown(last.tableRows, rows)) {
+            input = planVariant(partition, view, values, new PlanVariants<>());
+        } else if (!last.guards.isEmpty()) {
+            input = last.variants.choose(
+                    last,
+                    view,
+                    values,
+                    known -> Plan.isOutgrown(known.tableRows, rows) ? null : known,
+                    () -> planVariant(partition, view, values, last.variants));
+        } else {
+            return last.plan;
+        }
+        if (input != last) {
+            latest.put(partition.id(), input);
+        }
+        return input.plan;
+    }
+
+    private Input planVariant(
+            TableDef partition, ReadView view, EvaluationContext values, PlanVariants<Input> variants) {
+        TableStatistics current = statistics.apply(view, values);
+        Plan plan = complete(partition, search(partition, current));
+        return new Input(plan, current.guards().neededBy(plan), view.estimateRows(partition), variants);
+    }
+
+    /** Adds the order and the output of the whole scan to an access path. */
+    private Plan complete(TableDef partition, Candidate found) {
         Plan plan = found.ordered() || distance != null
                 ? found.plan()
                 : new Sort(found.plan(), Objects.requireNonNull(request.outputOrder()));

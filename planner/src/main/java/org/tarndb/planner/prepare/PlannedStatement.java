@@ -28,6 +28,7 @@ import org.tarndb.planner.exec.statement.RowsPlan;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.exec.statement.StatementPlan;
 import org.tarndb.planner.optimizer.statistics.PlanGuards;
+import org.tarndb.planner.optimizer.statistics.PlanVariants;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ObjectName;
@@ -67,8 +68,9 @@ public record PlannedStatement(
         List<SnapshotScan> snapshotScans,
         List<SnapshotSource> snapshotSources,
         List<PlanGuards.Guard> guards,
-        PlanVariants variants,
-        boolean isPortable) {
+        PlanVariants<PlannedStatement> variants,
+        boolean isPortable)
+        implements PlanVariants.Variant {
 
     public static PlannedStatement of(
             StatementPlan plan,
@@ -77,7 +79,7 @@ public record PlannedStatement(
             List<SnapshotSource> snapshotSources,
             RequiredPrivileges privileges,
             List<PlanGuards.Guard> guards,
-            PlanVariants variants) {
+            PlanVariants<PlannedStatement> variants) {
         PlannedStatement planned = new PlannedStatement(
                 view.catalog(),
                 plan,

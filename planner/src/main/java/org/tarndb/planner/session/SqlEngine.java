@@ -26,10 +26,10 @@ import org.tarndb.planner.exec.statement.StatementPlan;
 import org.tarndb.planner.function.ClientConnection;
 import org.tarndb.planner.function.Variables;
 import org.tarndb.planner.optimizer.statistics.PlanGuards;
+import org.tarndb.planner.optimizer.statistics.PlanVariants;
 import org.tarndb.planner.prepare.ParameterTyping;
 import org.tarndb.planner.prepare.ParsedStatement;
 import org.tarndb.planner.prepare.PlanCache;
-import org.tarndb.planner.prepare.PlanVariants;
 import org.tarndb.planner.prepare.PlannedStatement;
 import org.tarndb.planner.prepare.QueryPlanners;
 import org.tarndb.planner.system.InformationSchema;
@@ -256,7 +256,7 @@ public final class SqlEngine implements AutoCloseable {
             return planned;
         }
         try {
-            planned = planVariant(session, parsed, view, context, new PlanVariants());
+            planned = planVariant(session, parsed, view, context, new PlanVariants<>());
         } catch (TarnException e) {
             ReadView newest = e.code().sqlState().matches("(22|42)...")
                     ? session.transaction().newerDefinitions(view)
@@ -300,7 +300,7 @@ public final class SqlEngine implements AutoCloseable {
             StatementContext context,
             TarnException error) {
         try {
-            planVariant(session, parsed, view, context, new PlanVariants());
+            planVariant(session, parsed, view, context, new PlanVariants<>());
             return true;
         } catch (TarnException e) {
             // The values of parameters can still resolve a type error.
@@ -314,7 +314,7 @@ public final class SqlEngine implements AutoCloseable {
             ParsedStatement parsed,
             ReadView view,
             StatementContext context,
-            PlanVariants variants) {
+            PlanVariants<PlannedStatement> variants) {
         if (!(parsed.statement() instanceof SessionStatement)) {
             planMisses.increment();
         }

@@ -33,8 +33,8 @@ import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.optimizer.statistics.PartitionPruning;
 import org.tarndb.planner.optimizer.statistics.PlanGuards;
+import org.tarndb.planner.optimizer.statistics.PlanVariants;
 import org.tarndb.planner.prepare.BackfillPlanner;
-import org.tarndb.planner.prepare.PlanVariants;
 import org.tarndb.planner.prepare.PlannedStatement;
 import org.tarndb.planner.prepare.QueryPlanners;
 import org.tarndb.planner.session.DefaultSessionCatalog.Draw;
@@ -214,7 +214,7 @@ final class StagePlanner {
             compilation.breakTies();
             TableModify plan = statement.plan(compilation);
             PlannedStatement planned = PlannedStatement.of(
-                    plan, Map.of(), view, List.of(), privileges.result(), List.of(), new PlanVariants());
+                    plan, Map.of(), view, List.of(), privileges.result(), List.of(), new PlanVariants<>());
             session.identity().authorize(planned.privileges(), view.catalog());
             if (guards.hidesRows()) { // A repair would evaluate its conditions for all changed rows.
                 throw new BlockingRequiredException("Row-level security or a security barrier hides rows from it.");

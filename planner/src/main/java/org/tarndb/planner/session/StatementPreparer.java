@@ -19,8 +19,8 @@ import org.tarndb.planner.api.PreparedSql;
 import org.tarndb.planner.command.ddl.CreateTableAsPlan;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.exec.statement.StatementPlan;
+import org.tarndb.planner.optimizer.statistics.PlanVariants;
 import org.tarndb.planner.prepare.ParsedStatement;
-import org.tarndb.planner.prepare.PlanVariants;
 import org.tarndb.planner.prepare.PlannedStatement;
 import org.tarndb.planner.prepare.UntypedPlan;
 import org.tarndb.storage.catalog.TableDef;
@@ -77,7 +77,7 @@ final class StatementPreparer {
 
     private static PlannedStatement placeholder(UntypedPlan plan, ReadView view) {
         return PlannedStatement.of(
-                plan, Map.of(), view, List.of(), RequiredPrivileges.NONE, List.of(), new PlanVariants());
+                plan, Map.of(), view, List.of(), RequiredPrivileges.NONE, List.of(), new PlanVariants<>());
     }
 
     private PlannedStatement planOrPlaceholder(ParsedStatement parsed, ReadView view, StatementContext context) {
@@ -169,6 +169,7 @@ final class StatementPreparer {
                                 planned,
                                 view,
                                 context,
+                                known -> known.reuseFor(view, context),
                                 () -> engine.planVariant(session, parsed, view, context, planned.variants()));
     }
 

@@ -38,6 +38,7 @@ class AccessPathsTest {
     private final InMemoryDatabase database = new InMemoryDatabase();
     private final Client client = database.connect();
     private final Client plain = database.connect();
+    private final List<String> setup = new ArrayList<>();
     private final List<Case> cases = new ArrayList<>();
 
     private record Case(int maxRows, String sql) {}
@@ -52,6 +53,7 @@ class AccessPathsTest {
             if (matcher.matches()) {
                 cases.add(new Case(Integer.parseInt(matcher.group(1)), matcher.group(2)));
             } else {
+                setup.add(sql);
                 client.run(sql);
                 if (!sql.contains(" INDEX ")) {
                     plain.run(sql.replaceAll(",\\s+PRIMARY KEY \\(.*?\\)", ""));
@@ -69,7 +71,7 @@ class AccessPathsTest {
     Stream<DynamicTest> readsFewRows() {
         return Stream.iterate(0, i -> i < cases.size(), i -> i + FIRST_TIER_STRIDE)
                 .map(cases::get)
-                .map(test -> DynamicTest.dynamicTest(test.sql, () -> check(test, "BEGIN", List.of())));
+                .map(test -> DynamicTest.dynamicTest(test.sql, () -> check(client, test, "BEGIN", List.of())));
     }
 
     @TestFactory
@@ -82,9 +84,34 @@ class AccessPathsTest {
                 "INSERT INTO orders (id, customer, status, created) VALUES (7000, 7, 'new', '2024-01-02')");
         return cases.stream()
                 .map(test -> DynamicTest.dynamicTest(test.sql, () -> {
-                    check(test, "BEGIN", List.of());
-                    check(test, "BEGIN ISOLATION LEVEL SERIALIZABLE", writes);
+                    check(client, test, "BEGIN", List.of());
+                    check(client, test, "BEGIN ISOLATION LEVEL SERIALIZABLE", writes);
                 }));
+    }
+
+    @TestFactory
+    @Tag("slow")
+    Stream<DynamicTest> readsFewRowsOfPartitions() {
+        Client partitioned = database.connect();
+        partitioned.run("CREATE SCHEMA partitioned");
+        partitioned.run("SET search_path = partitioned");
+        for (String sql : setup) {
+            Matcher table = Pattern.compile("CREATE TABLE (orders|item) ").matcher(sql);
+            if (table.lookingAt()) {
+                boolean isOrders = table.group(1).equals("orders");
+                partitioned.run(sql + " PARTITION BY RANGE (" + (isOrders ? "id" : "number") + ")");
+                String partition = "CREATE TABLE %s_%s PARTITION OF %1$s %s";
+                partitioned.run(partition.formatted(table.group(1), "low", "FOR VALUES FROM (MINVALUE) TO (2000)"));
+                partitioned.run(partition.formatted(table.group(1), "high", "FOR VALUES FROM (2000) TO (MAXVALUE)"));
+            } else {
+                partitioned.run(sql.replace("UNIQUE INDEX", "INDEX"));
+            }
+        }
+        // A partitioned table lacks some shortcuts for orders and groups, so only their results are compared.
+        Pattern orders = Pattern.compile("ORDER BY|GROUP BY|DISTINCT |m(in|ax)\\(");
+        return cases.stream()
+                .map(test -> new Case(orders.matcher(test.sql).find() ? Integer.MAX_VALUE : 2 * test.maxRows, test.sql))
+                .map(test -> DynamicTest.dynamicTest(test.sql, () -> check(partitioned, test, "BEGIN", List.of())));
     }
 
     @Test
@@ -115,7 +142,7 @@ class AccessPathsTest {
         }
     }
 
-    private void check(Case test, String begin, List<String> writes) {
+    private void check(Client client, Case test, String begin, List<String> writes) {
         int runs = VALUES.matcher(test.sql)
                 .results()
                 .mapToInt(values -> values.group(1).split("\\|").length)

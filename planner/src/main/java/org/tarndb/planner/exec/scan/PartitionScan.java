@@ -1,9 +1,7 @@
 package org.tarndb.planner.exec.scan;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.ExecutionContext;
@@ -13,6 +11,7 @@ import org.tarndb.planner.exec.setop.UnionAll;
 import org.tarndb.planner.exec.sort.SortKey;
 import org.tarndb.planner.exec.sort.SortedMerge;
 import org.tarndb.planner.expr.Lists;
+import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.Partitions;
 import org.tarndb.storage.catalog.TableDef;
@@ -30,8 +29,12 @@ public final class PartitionScan implements Plan {
 
     /** The planner for single partitions. Cached plans retain it, so it must not refer to a read snapshot. */
     public interface Inputs {
-        /** Returns a plan with the output of the whole scan, based on the statistics in a view. */
-        Plan plan(TableDef partition, ReadView view);
+        /** Returns a plan that has the output of the whole scan, and suits a view and the values of an execution. */
+        Plan plan(TableDef partition, ReadView view, EvaluationContext values);
+
+        /** Returns the plan that was last chosen for a partition, or null. */
+        @Nullable
+        Plan latest(long partitionId);
     }
 
     /**
@@ -50,8 +53,6 @@ public final class PartitionScan implements Plan {
         }
     }
 
-    private record Input(Plan plan, long tableRows) {}
-
     private final Selection selection;
     private final List<Integer> columns;
     private final List<SortKey> order;
@@ -59,7 +60,6 @@ public final class PartitionScan implements Plan {
     private final @Nullable KeyLookup lookup;
     private final double estimatedRows;
     private final Inputs planner;
-    private final Map<Long, Input> planned = new ConcurrentHashMap<>();
 
     /**
      * Creates a scan.
@@ -95,17 +95,16 @@ public final class PartitionScan implements Plan {
     }
 
     /** Plans the first partitions, so that EXPLAIN can show them. */
-    public void planAll(ReadView view) {
-        selection.ids.stream().limit(MAX_PLANNED_AHEAD).forEach(id -> input(id, view));
+    public void planAll(ReadView view, EvaluationContext values) {
+        selection.ids.stream().limit(MAX_PLANNED_AHEAD).forEach(id -> input(id, view, values));
     }
 
     /** Returns the plans that have been made so far. */
     @Override
     public List<Plan> inputs() {
         return selection.ids.stream()
-                .map(planned::get)
+                .map(planner::latest)
                 .filter(Objects::nonNull)
-                .map(Input::plan)
                 .toList();
     }
 
@@ -133,15 +132,8 @@ public final class PartitionScan implements Plan {
                 || (followsKey && selection.partitions().areSorted(ids));
     }
 
-    private Plan input(long id, ReadView view) {
-        TableDef partition = selection.catalog.requireTable(id);
-        long rows = view.estimateRows(partition);
-        Input input = planned.get(id);
-        if (input == null || Plan.isOutgrown(input.tableRows, rows)) {
-            input = new Input(planner.plan(partition, view), rows);
-            planned.put(id, input);
-        }
-        return input.plan;
+    private Plan input(long id, ReadView view, EvaluationContext values) {
+        return planner.plan(selection.catalog.requireTable(id), view, values);
     }
 
     @Override
@@ -153,15 +145,16 @@ public final class PartitionScan implements Plan {
                         KeyRanges.of(selection.bounds, partitions.key().codec(), context));
         context.openPartitions(table(), ids);
         if (ids.size() == 1) {
-            return input(ids.get(0), context.view()).open(context);
+            return input(ids.get(0), context.view(), context).open(context);
         }
         if (!isConcatenated(ids)) {
-            return new SortedMerge(Lists.map(ids, id -> input(id, context.view())), order).createOperator(context);
+            return new SortedMerge(Lists.map(ids, id -> input(id, context.view(), context)), order)
+                    .createOperator(context);
         }
         boolean backward = !order.isEmpty() && order.get(0).descending();
         return UnionAll.concatenate(
                 IntStream.range(0, ids.size())
-                        .mapToObj(i -> input(ids.get(backward ? ids.size() - 1 - i : i), context.view()))
+                        .mapToObj(i -> input(ids.get(backward ? ids.size() - 1 - i : i), context.view(), context))
                         .iterator(),
                 context);
     }

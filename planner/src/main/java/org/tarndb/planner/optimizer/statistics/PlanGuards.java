@@ -111,6 +111,11 @@ public final class PlanGuards {
         return new PlanGuards(view, ConstantContext.INSTANCE);
     }
 
+    /** Returns the values, for a part of the plan that observes them with guards of its own. */
+    public EvaluationContext execution() {
+        return execution;
+    }
+
     /** Stops counting the rows for particular values, because the plan would reveal those that the user cannot see. */
     public void hideRows() {
         hidesRows = true;

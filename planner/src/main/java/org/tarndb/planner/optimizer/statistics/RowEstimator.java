@@ -73,8 +73,7 @@ public final class RowEstimator {
 
     /** Returns an estimator for the partitions in a view. See {@link TableStatistics#withoutValues}. */
     public RowEstimator withoutValues(ReadView view) {
-        return partitionEstimators.computeIfAbsent(
-                view, statistics.withoutValues().andThen(RowEstimator::new));
+        return partitionEstimators.computeIfAbsent(view, same -> new RowEstimator(statistics.withoutValues(view)));
     }
 
     public KeyRangeEstimator keys() {

@@ -33,6 +33,7 @@ import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.Logical;
 import org.tarndb.planner.expr.NormalForm;
 import org.tarndb.planner.expr.ParameterRef;
+import org.tarndb.planner.function.ConstantContext;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.planner.optimizer.predicate.ImplicationProver;
@@ -147,19 +148,27 @@ public final class TableStatistics {
     }
 
     /**
-     * Returns a factory of statistics that observe no values. A partition is planned with them, because its plan serves
-     * executions whose values belong to other partitions. The factory retains no read snapshot.
+     * Returns a factory of statistics for single partitions, whose guards are separate from the statement's. The factory
+     * retains no read snapshot.
      */
-    public Function<ReadView, TableStatistics> withoutValues() {
+    public BiFunction<ReadView, EvaluationContext, TableStatistics> forPartitions() {
         Function<TableDef, TableTerms> known = terms;
         boolean hidesRows = guards.hidesRows();
-        return view -> {
-            PlanGuards own = PlanGuards.withoutValues(view);
+        return (view, values) -> {
+            PlanGuards own = new PlanGuards(view, values);
             if (hidesRows) {
                 own.hideRows();
             }
             return new TableStatistics(view, List.of(), known, own);
         };
+    }
+
+    /**
+     * Returns statistics that observe no values. A partition that stands for the whole table is estimated with them,
+     * because the values may belong to other partitions.
+     */
+    public TableStatistics withoutValues(ReadView view) {
+        return forPartitions().apply(view, ConstantContext.INSTANCE);
     }
 
     /** Returns the read snapshot that contains a table's definition. */
