@@ -172,6 +172,40 @@ class ShellScriptTest {
     }
 
     @Test
+    void doesNotReadCopyDataFromCommandOption() {
+        assertEquals("a\nx\n", csv("x\n", "-c", "CREATE TABLE t (a text);\nCOPY t FROM STDIN;\nTABLE t;"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "TO STDOUT (FORMAT binary)",
+                "TO STDOUT BINARY",
+                "TO STDOUT (ENCODING 'LATIN1')",
+                "FROM STDIN (ENCODING 'WIN1252')"
+            })
+    void copiesOnlyUtf8Text(String rest) {
+        ShellRun run = ShellRun.of(
+                "x\n", "-c", "CREATE TABLE t AS SELECT 'é' a; COPY t TO STDOUT (ENCODING 'utf-8'); COPY t " + rest);
+        assertEquals("é\n", run.out());
+        assertTrue(run.err().contains("only UTF-8 text"), run.err());
+    }
+
+    @Test
+    void quitEndsOnlyItsScript() throws IOException {
+        Path file = Files.writeString(directory.resolve("quit.sql"), "\\echo 1\n\\q\n\\echo 2\n");
+        assertEquals("1\n3\n", output("", "-f", file.toString(), "-c", "\\echo 3"));
+    }
+
+    @Test
+    void scriptChoosesWhetherErrorsStopIt() {
+        ShellRun run = ShellRun.of("\\set ON_ERROR_STOP off\nnope;\n\\set ON_ERROR_STOP on\n\\echo 1\nnope;\n\\echo 2");
+        assertEquals("1\n", run.out());
+        assertEquals(1, run.exitCode());
+        assertTrue(ShellRun.of("\\set AUTOCOMMIT off").err().contains("usage"));
+    }
+
+    @Test
     void rejectsTruncatedCopyBlock() {
         ShellRun run = ShellRun.of("CREATE TABLE t (a int); COPY t FROM stdin;\n1\n2", directory.toString());
         assertTrue(run.err().contains("end-of-data marker"), run.err());

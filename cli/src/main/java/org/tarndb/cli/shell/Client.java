@@ -19,11 +19,15 @@ import org.tarndb.cli.shell.input.ScriptReader;
 import org.tarndb.cli.shell.output.Output;
 import org.tarndb.cli.shell.output.Progress;
 import org.tarndb.cli.shell.output.ResultRows;
+import org.tarndb.parser.SqlParser;
+import org.tarndb.parser.ast.statement.Copy;
+import org.tarndb.parser.error.ParseException;
 import org.tarndb.planner.api.Notification;
 
 /** The shell's connection. It runs one statement at a time, which any thread may cancel. */
 final class Client implements AutoCloseable {
     private static final String SUCCESSFUL_COMPLETION = "00000";
+    private static final String FEATURE_NOT_SUPPORTED = "0A000";
     private static final String QUERY_CANCELED = "57014";
     private static final String PUBLISH_PROGRESS = """
             SELECT pg_catalog.lower(phase) || ' ' || table_name, rows_done, rows_total, rows_per_second
@@ -97,8 +101,10 @@ final class Client implements AutoCloseable {
 
     /** Runs a statement of a script and prints its outcome. */
     void execute(ScriptEntry entry, ScriptReader script) throws SQLException, IOException {
-
         try (Reader data = entry.isCopyFromStdin() ? script.copyData() : null) {
+            if (data != null || entry.isCopyToStdout()) {
+                requireUtf8Text(entry.text());
+            }
             run(statement -> {
                 if (entry.isCopyToStdout()) {
                     output.write((out, screen) -> driver.copyOut(statement, entry.text(), out));
@@ -111,6 +117,23 @@ final class Client implements AutoCloseable {
                     executeAndPrint(statement, entry);
                 }
             });
+        }
+    }
+
+    /** Rejects a COPY whose data the shell's streams would corrupt. */
+    private static void requireUtf8Text(String sql) throws SQLException {
+        List<Copy.CopyOption> options;
+        try {
+            options = new SqlParser().parse(sql) instanceof Copy copy ? copy.options() : List.of();
+        } catch (ParseException e) {
+            return; // Executing the statement reports the error.
+        }
+        for (Copy.CopyOption option : options) {
+            String text = option.name().text() + " " + option.value();
+            if (text.matches("(?i)format binary|encoding (?!(utf.?8|unicode)$).*")) {
+                throw new SQLException(
+                        "the shell copies only UTF-8 text, and does not support " + text, FEATURE_NOT_SUPPORTED);
+            }
         }
     }
 

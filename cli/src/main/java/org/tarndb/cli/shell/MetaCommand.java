@@ -28,6 +28,7 @@ enum MetaCommand {
     TIMING("[on|off]", "Toggle the display of execution times"),
     PAGER("[on|off]", "Toggle the pager"),
     ECHO("[TEXT...]", "Print text"),
+    SET("ON_ERROR_STOP [on|off]", "Stop or continue a script after an error"),
     RESTRICT("KEY", "Reject backslash commands, as pg_dump scripts request"),
     UNRESTRICT("KEY", "Accept backslash commands again");
 

@@ -2,6 +2,7 @@ package org.tarndb.cli.shell;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InterruptedIOException;
 import java.nio.file.Files;
 import java.sql.SQLException;
 import java.time.LocalTime;
@@ -26,6 +27,9 @@ final class Shell {
 
     private static final int MAX_SCRIPT_DEPTH = 32;
 
+    /** The time that the JVM may need to deliver SIGINT to its handler. */
+    private static final int SIGNAL_DELAY_MILLIS = 50;
+
     private interface Action {
         void run() throws SQLException, IOException;
     }
@@ -34,11 +38,15 @@ final class Shell {
     private final Output output;
     private final CatalogCommands catalog;
     private final LineSource standardInput;
-    private final boolean continueOnError;
 
+    private boolean continueOnError;
     private boolean timing;
     private boolean failed;
+    private boolean stoppedByError;
+    /** Whether {@code \q} has ended the current script or the interactive session. */
     private boolean quit;
+
+    private boolean outputClosed;
     private int scriptDepth;
     private @Nullable ScriptEntry previous;
     private @Nullable String restrictKey;
@@ -47,7 +55,14 @@ final class Shell {
         this.client = client;
         this.output = output;
         this.catalog = new CatalogCommands(client, output);
-        this.standardInput = standardInput;
+        this.standardInput = () -> {
+            String line = standardInput.readLine();
+            // Ctrl-C also kills the previous program in a pipeline. Its partial output must not count as complete.
+            if (line == null && client.awaitCancel(SIGNAL_DELAY_MILLIS)) {
+                throw new InterruptedIOException("canceling statement due to user request");
+            }
+            return line;
+        };
         this.continueOnError = continueOnError;
     }
 
@@ -70,7 +85,7 @@ final class Shell {
                 Arrays.stream(MetaCommand.values()).map(MetaCommand::spelling).toList());
         output.status(client.driver().describe(client.connection()) + ". Type \\? for help, \\q to quit.");
         ScriptEntry unfinished = null;
-        while (!quit && client.isOpen()) {
+        while (!quit && !outputClosed && client.isOpen()) {
             String text = editor.read(
                     client.inTransaction() ? "tarn=*> " : "tarn=> ",
                     unfinished == null ? "" : unfinished.text() + "\n");
@@ -78,7 +93,7 @@ final class Shell {
                 return;
             }
             client.resume();
-            failed = false;
+            stoppedByError = false;
             ScriptReader script = new ScriptReader(LineSource.of(text), editor::readData);
             runEntries(script, null);
             // A statement that was interrupted by a command returns to the editor.
@@ -88,7 +103,7 @@ final class Shell {
 
     /** Runs the text of a {@code -c} option. */
     void runText(String text) {
-        runScript(new ScriptReader(LineSource.of(text), standardInput), null);
+        runScript(ScriptReader.withSeparateData(LineSource.of(text), standardInput), null);
     }
 
     /** Runs a file, or standard input if the name is {@code -}. */
@@ -119,6 +134,7 @@ final class Shell {
         if (last != null) {
             runEntry(last, script, name);
         }
+        quit = false;
     }
 
     private void runEntries(ScriptReader script, @Nullable String name) {
@@ -131,14 +147,19 @@ final class Shell {
                 runEntry(entry, script, name);
             }
         } catch (IOException e) {
-            failed = true;
+            fail();
             output.error(e, name, script.line(), null);
             script.takeStatement(); // A partly read statement must not run.
         }
     }
 
+    private void fail() {
+        failed = true;
+        stoppedByError = !continueOnError;
+    }
+
     private boolean isStopped() {
-        return quit || client.isCanceled() || (failed && !continueOnError);
+        return quit || outputClosed || client.isCanceled() || stoppedByError;
     }
 
     /** Runs a statement or command, and returns whether it succeeded. */
@@ -158,9 +179,9 @@ final class Shell {
             action.run();
             return true;
         } catch (SQLException | IOException | IllegalArgumentException e) {
-            failed = true;
+            fail();
             if (Commands.isBrokenPipe(e)) {
-                quit = true;
+                outputClosed = true;
             } else {
                 output.error(
                         e instanceof SQLException error ? client.driver().translate(error, sql == null ? "" : sql) : e,
@@ -213,9 +234,18 @@ final class Shell {
             case TIMING -> timing = toggle("Timing", call, timing);
             case PAGER -> output.setPaging(toggle("Pager", call, output.isPaging()));
             case ECHO -> output.echo(String.join(" ", call.arguments()));
+            case SET -> continueOnError = !stopsOnError(call);
             case RESTRICT -> restrictKey = first;
             case UNRESTRICT -> unrestrict(first);
         }
+    }
+
+    private static boolean stopsOnError(MetaCommand.Call call) {
+        String value = call.argument(1, "on").toLowerCase(Locale.ROOT);
+        if (!call.argument(0, "").equals("ON_ERROR_STOP") || !value.matches("on|true|1|off|false|0")) {
+            throw MetaCommand.SET.usageError();
+        }
+        return value.matches("on|true|1");
     }
 
     private static Format format(String name) {

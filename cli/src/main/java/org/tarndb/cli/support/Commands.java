@@ -90,7 +90,10 @@ public final class Commands {
 
     /** Returns whether a write failed because the next program in a pipeline, such as {@code head}, has exited. */
     public static boolean isBrokenPipe(@Nullable Throwable error) {
+        boolean isConnectionError = error instanceof SQLException sql
+                && String.valueOf(sql.getSQLState()).startsWith("08");
         return error != null
+                && !isConnectionError
                 && ((error instanceof IOException && BROKEN_PIPE_MESSAGES.contains(String.valueOf(error.getMessage())))
                         || isBrokenPipe(error.getCause()));
     }

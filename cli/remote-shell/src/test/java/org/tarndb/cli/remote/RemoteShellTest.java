@@ -110,7 +110,7 @@ class RemoteShellTest {
                 CREATE INDEX ON same_a (v) ONLINE;
                 TABLE same_a;
                 \\format json
-                SELECT *, j ? 'a' AS has, ARRAY[1, 2] AS list FROM same_a;
+                SELECT *, j ? 'a' AS has, ARRAY[1, 2] AS list, B'101' AS bits, B'1' AS flag FROM same_a;
                 """.formatted(csv);
         ShellRun local = ShellRun.of(script, "--continue-on-error");
         ShellRun remote = ShellRun.of(script, "--continue-on-error", address);

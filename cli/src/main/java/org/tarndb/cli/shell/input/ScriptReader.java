@@ -28,6 +28,7 @@ public final class ScriptReader {
 
     private final LineSource source;
     private final @Nullable LineSource externalData;
+    private boolean hasInlineData = true;
     private final Deque<Token> tokens = new ArrayDeque<>();
     /** A string, quoted identifier or comment that continues on the next line. */
     private @Nullable Token unclosed;
@@ -47,6 +48,13 @@ public final class ScriptReader {
     public ScriptReader(LineSource source, @Nullable LineSource externalData) {
         this.source = source;
         this.externalData = externalData;
+    }
+
+    /** Creates a reader for a script that contains no COPY data. */
+    public static ScriptReader withSeparateData(LineSource source, LineSource data) {
+        ScriptReader reader = new ScriptReader(source, data);
+        reader.hasInlineData = false;
+        return reader;
     }
 
     /** Returns the number of the line that was read last. */
@@ -157,7 +165,7 @@ public final class ScriptReader {
     }
 
     private final class CopyData extends Reader {
-        private LineSource lines = ScriptReader.this::readLine;
+        private LineSource lines = hasInlineData ? ScriptReader.this::readLine : () -> null;
         private String current = "";
         private int position;
         private boolean ended;
@@ -177,7 +185,7 @@ public final class ScriptReader {
             if (ended) {
                 return false;
             }
-            String next = readLine();
+            String next = hasInlineData ? readLine() : null;
             if (next == null) {
                 if (externalData == null) {
                     throw new EOFException("the script ends before the end-of-data marker \"\\.\"");

@@ -78,9 +78,10 @@ public enum Format {
     private static String jsonValue(ResultSet row, int column) throws SQLException {
         String text = row.getString(column);
         int type = row.getMetaData().getColumnType(column);
+        String typeName = row.getMetaData().getColumnTypeName(column);
         if (text == null) {
             return "null";
-        } else if (type == Types.BOOLEAN || type == Types.BIT) {
+        } else if (type == Types.BOOLEAN || (type == Types.BIT && !typeName.equals("bit"))) {
             return String.valueOf(row.getBoolean(column));
         } else if (type == Types.ARRAY) {
             StringJoiner array = new StringJoiner(", ", "[", "]");
@@ -91,7 +92,6 @@ public enum Format {
             }
             return array.toString();
         }
-        String typeName = row.getMetaData().getColumnTypeName(column);
         boolean isJson = typeName.equalsIgnoreCase("json") || typeName.equalsIgnoreCase("jsonb");
         boolean isFinite = ResultRows.isNumericType(type) && Character.isDigit(text.charAt(text.length() - 1));
         return isJson || isFinite ? text : jsonString(text);
