@@ -1,6 +1,8 @@
 package org.tarndb.snapshots.s3;
 
+import java.io.FilterInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.time.Duration;
 import org.tarndb.snapshots.option.AccessKey;
 import org.tarndb.storage.error.ErrorCode;
@@ -9,7 +11,9 @@ import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
+import software.amazon.awssdk.core.exception.RetryableException;
 import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.http.AbortableInputStream;
 import software.amazon.awssdk.http.ExecutableHttpRequest;
 import software.amazon.awssdk.http.HttpExecuteRequest;
 import software.amazon.awssdk.http.HttpExecuteResponse;
@@ -102,6 +106,28 @@ record S3Clients(
         http.close();
     }
 
+    /** A response body that reports I/O errors as {@link RetryableException}. */
+    private static final class RetryableBody extends FilterInputStream {
+        RetryableBody(InputStream body) {
+            super(body);
+        }
+
+        @Override
+        public int read() {
+            byte[] next = new byte[1];
+            return read(next, 0, 1) < 0 ? -1 : Byte.toUnsignedInt(next[0]);
+        }
+
+        @Override
+        public int read(byte[] target, int offset, int length) {
+            try {
+                return in.read(target, offset, length);
+            } catch (IOException e) {
+                throw RetryableException.create("could not read response: " + e.getMessage(), e);
+            }
+        }
+    }
+
     /** An HTTP client that registers each request for cancellation and records its outcome. */
     record TrackingHttpClient(SdkHttpClient http, CancellableCalls calls, WriteOutcomes writes)
             implements SdkHttpClient {
@@ -112,7 +138,7 @@ record S3Clients(
                 @Override
                 public HttpExecuteResponse call() throws IOException {
                     calls.register(prepared);
-                    return writes.send(prepared);
+                    return withRetryableBody(writes.send(prepared));
                 }
 
                 @Override
@@ -120,6 +146,16 @@ record S3Clients(
                     prepared.abort();
                 }
             };
+        }
+
+        /** The SDK retries a request after an I/O error, but not if its XML parser meets the error in the body. */
+        private static HttpExecuteResponse withRetryableBody(HttpExecuteResponse response) {
+            return HttpExecuteResponse.builder()
+                    .response(response.httpResponse())
+                    .responseBody(response.responseBody()
+                            .map(body -> AbortableInputStream.create(new RetryableBody(body), body))
+                            .orElse(null))
+                    .build();
         }
 
         @Override

@@ -2,7 +2,6 @@ package org.tarndb.snapshots.s3;
 
 import java.io.EOFException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.URI;
 import java.util.Objects;
 import org.tarndb.snapshots.objectstore.ObjectNotFoundException;
@@ -97,23 +96,12 @@ final class S3ObjectReader implements ObjectReader {
                         .message("requested " + length + " bytes but received " + response.contentLength())
                         .build();
             }
-            return read(stream, target, offset, length);
-        };
-    }
-
-    private static int read(InputStream stream, byte[] target, int offset, int length) {
-        try {
             int count = stream.readNBytes(target, offset, length);
             if (count < length) {
-                throw new EOFException("response ended after " + count + " of " + length + " bytes");
+                throw RetryableException.create("response ended after " + count + " of " + length + " bytes");
             }
             return count;
-        } catch (IOException e) {
-            throw RetryableException.builder()
-                    .message("could not read response: " + e.getMessage())
-                    .cause(e)
-                    .build();
-        }
+        };
     }
 
     @Override

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.InetAddress;
@@ -17,7 +18,9 @@ import java.net.ServerSocket;
 import java.net.URI;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.gaul.s3proxy.S3Proxy;
 import org.gaul.s3proxy.auth.AuthenticationType;
 import org.gaul.s3proxy.nio2blob.TransientNio2BlobStore;
@@ -89,6 +92,30 @@ class S3FailureTest {
                 .open(store.location(), S3Server.optionsAt(server.getAddress().getPort()), Env.system())) {
             ObjectInfo info = other.head("k").orElseThrow();
             assertFalse(info.modified().isBefore(before), info::toString);
+        } finally {
+            server.stop(0);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 40})
+    void retriesInterruptedListing(int sentBytes) throws IOException {
+        byte[] listing = "<ListBucketResult><IsTruncated>false</IsTruncated></ListBucketResult>".getBytes(UTF_8);
+        AtomicInteger failures = new AtomicInteger(1);
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext("/", exchange -> {
+            exchange.sendResponseHeaders(200, listing.length);
+            try (OutputStream body = exchange.getResponseBody()) {
+                body.write(listing, 0, failures.getAndDecrement() > 0 ? sentBytes : listing.length);
+                body.flush();
+            }
+        });
+        server.start();
+        try (ObjectStore other = new S3ObjectStoreProvider()
+                .open(store.location(), S3Server.optionsAt(server.getAddress().getPort()), Env.system())) {
+            assertEquals(List.of(), other.list(""));
+            failures.set(1000);
+            assertThrows(IOException.class, () -> other.list(""));
         } finally {
             server.stop(0);
         }
