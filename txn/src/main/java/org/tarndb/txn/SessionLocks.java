@@ -24,7 +24,8 @@ import org.tarndb.txn.statement.TransactionContext;
  * them. Not thread-safe.
  *
  * <p>A transaction releases its row locks when it prepares. These locks are kept until the commit is confirmed, so
- * that the next holder's queries see its changes.
+ * that the next holder's queries see its changes. If the session stops waiting for its commit, as after a timeout, the
+ * next holder of an advisory lock waits instead (invariant I12).
  */
 public final class SessionLocks {
     private static final int MAX_LOCKS_PER_SCOPE = 16_384;
@@ -66,6 +67,9 @@ public final class SessionLocks {
     /** The keys of {@link #transactionLocks} in the order of acquisition. */
     private final List<Request> transactionOrder = new ArrayList<>();
 
+    /** The session's latest commit, which need not be confirmed. */
+    private long lastCsn;
+
     SessionLocks(TransactionContext context, long sessionId) {
         this.context = context;
         this.leader = new Holder(sessionId, 0);
@@ -80,6 +84,10 @@ public final class SessionLocks {
     public void attach(Transaction transaction) {
         transaction.state().owner().join(leader);
         transaction.sessionLocks = this;
+    }
+
+    void afterPrepare(long csn) {
+        lastCsn = csn;
     }
 
     /**
@@ -106,10 +114,16 @@ public final class SessionLocks {
                 transactionOrder.add(request);
             }
             boolean granted = context.locks.acquire(holder, key, mode, wait, context.lockTimeoutNanos, cancellation);
+            if (granted
+                    && context.releasedAdvisoryLocks.requiredCsn(key, mode)
+                            > context.pipeline.confirmed().csn()) {
+                awaitPreparedCommits(wait, cancellation);
+            }
             holder.count += granted ? 1 : 0;
             return granted;
         } finally {
-            if (holder.heldCount() == 0) {
+            if (holder.count == 0) {
+                context.locks.releaseAll(holder);
                 held.remove(request);
                 transactionOrder
                         .subList(transactionLocks.size(), transactionOrder.size())
@@ -153,7 +167,7 @@ public final class SessionLocks {
         Holder holder = sessionLocks.get(request);
         if (holder != null && --holder.count == 0) {
             sessionLocks.remove(request);
-            context.locks.releaseAll(holder);
+            release(request, holder);
         }
         return holder != null;
     }
@@ -192,6 +206,9 @@ public final class SessionLocks {
     private void release(Request request, Holder holder) {
         if (request.key.kind() == LockKey.Kind.TABLE && request.mode.excludesWriters()) {
             context.exclusiveCommits.addConfirmed();
+        }
+        if (request.key.kind() == LockKey.Kind.ADVISORY) {
+            context.releasedAdvisoryLocks.add(holder, lastCsn);
         }
         context.locks.releaseAll(holder);
     }

@@ -69,6 +69,9 @@ import org.tarndb.txn.view.WriteSet;
  * statement.
  */
 public final class Transaction {
+    /** The SQLSTATEs that say nothing about the data: lost connections, conflicts, timeouts and failed resources. */
+    private static final String TRANSIENT_STATES = "(08|25|40|53|57|58|XX)...|55P03|55006";
+
     private final TransactionContext context;
     private final Jobs jobs;
     private final TransactionState state;
@@ -770,8 +773,7 @@ public final class Transaction {
         }
         state.migration().onError(statement, error);
         // An error that only a prepared commit explains would be untrue if that commit rolled back.
-        // Uniqueness checks have already waited for the commits that matter.
-        if (!error.code().isKeyConflict() && error.code().sqlState().matches("(22|23|42)...")) {
+        if (!error.code().sqlState().matches(TRANSIENT_STATES)) {
             scope.awaitReadsConfirmed();
         }
         awaitDefinitions(error, statement);
@@ -926,6 +928,9 @@ public final class Transaction {
                 commit = prepare(cancellation);
                 if (commit != null) {
                     context.releasedLocks.add(state.owner(), commit.csn());
+                    if (sessionLocks != null) {
+                        sessionLocks.afterPrepare(commit.csn());
+                    }
                 }
             } catch (TarnException e) {
                 throw rootCause(e);

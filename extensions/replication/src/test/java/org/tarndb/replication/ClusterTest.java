@@ -330,6 +330,48 @@ class ClusterTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"pg_advisory_xact_lock", "pg_advisory_lock"})
+    @Tag("slow")
+    void nextHolderOfAdvisoryLockWaitsForCommitWithUnknownOutcome(String lock) throws Exception {
+        String leader = cluster.startAll("ab", ";limbo_timeout=2s");
+        String follower = cluster.followers().get(0);
+        cluster.await(() -> cluster.tryRun(leader, "CREATE TABLE IF NOT EXISTS t (i int)") != null);
+        cluster.run(leader, "BEGIN; SELECT " + lock + "(1); INSERT INTO t VALUES (1)");
+        try (TestDisk.Hang hang = TestDisk.hang(directory.resolve(follower));
+                Connection next = DriverManager.getConnection(cluster.url(leader))) {
+            assertFails("08007", "limbo_timeout", () -> cluster.run(leader, "COMMIT"));
+            cluster.run(leader, "SELECT pg_advisory_unlock_all()");
+            TestCluster.run(next, "SET lock_timeout = 100; SELECT " + lock + "(2)");
+            assertFails("55P03", "prepared transaction", () -> TestCluster.run(next, "SELECT " + lock + "(1)"));
+        }
+        cluster.run(leader, "SELECT " + lock + "(1)");
+        assertEquals("1", cluster.run(leader, "TABLE t"));
+    }
+
+    /** The session remembers the IDs of its rolled-back temporary schema and tables. */
+    @Test
+    @Tag("slow")
+    void newLeaderDoesNotReuseObjectIds() throws Exception {
+        String first = cluster.startAll("ab", PATIENT);
+        String second = cluster.followers().get(0);
+        cluster.run(first, "CREATE TABLE t (i int)");
+        cluster.run(first, """
+                BEGIN;
+                CREATE TEMP TABLE dropped (i int) ON COMMIT DROP;
+                CREATE TEMP TABLE emptied (i int) ON COMMIT DELETE ROWS;
+                ROLLBACK""");
+        cluster.run(first, "SELECT tarn_cluster_transfer('" + second + "')");
+        assertEquals(second, cluster.leader());
+        for (String table : List.of("p", "q", "r", "s")) {
+            cluster.run(second, "CREATE TABLE " + table + " AS SELECT 1");
+        }
+        cluster.run(second, "SELECT tarn_cluster_transfer('" + first + "')");
+        assertEquals(first, cluster.leader());
+        cluster.run(first, "INSERT INTO t VALUES (1)");
+        assertEquals("1,1,1,1", cluster.run(first, "TABLE p UNION ALL TABLE q UNION ALL TABLE r UNION ALL TABLE s"));
+    }
+
     @Test
     @Tag("slow")
     void dataMigrationsSurviveHandover() throws Exception {

@@ -111,6 +111,24 @@ class LockVisibilityTest {
         }
     }
 
+    /** The statement fails only because of the first transaction's change. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "DO $$ DECLARE x int; BEGIN UPDATE account SET n = n WHERE id = 1 RETURNING n INTO x; ASSERT x = 0; END $$",
+                "UPDATE account SET n = n + 100 WHERE id = 1",
+                "UPDATE small_account SET n = n + 8 WHERE id = 1",
+                "UPDATE account SET id = id + n / 2 WHERE id = 1"
+            })
+    void errorDoesNotRevealCommitThatRollsBack(String sql) {
+        try (Race race = new Race("UPDATE account SET n = 2 WHERE id = 1")) {
+            Call<String> failing = race.start(next -> next.outcome(sql));
+            race.journal.reject(race.journal.pendingCsns().get(0));
+            race.finish();
+            assertTrue(failing.result().startsWith("error 40"), failing.result());
+        }
+    }
+
     /** A database in which a transaction has added a row to the ledger, and waits for its confirmation. */
     private static final class Race implements AutoCloseable {
         final ControlledJournal journal = new ControlledJournal();
@@ -132,6 +150,11 @@ class LockVisibilityTest {
             holder.run("CREATE TABLE account (id int PRIMARY KEY, n int)");
             holder.run("CREATE TABLE card (account int REFERENCES account, number int UNIQUE, uses int)");
             holder.run("CREATE TABLE ledger (amount int)");
+            holder.run("CREATE VIEW small_account AS SELECT * FROM account WHERE n < 10 WITH CHECK OPTION");
+            holder.run(
+                    "CREATE FUNCTION reject() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN RAISE 'too much'; END $$");
+            holder.run(
+                    "CREATE TRIGGER reject BEFORE UPDATE ON account FOR EACH ROW WHEN (new.n > 100) EXECUTE FUNCTION reject()");
             holder.run("INSERT INTO account VALUES (1, 0), (2, 0)");
             holder.run("INSERT INTO card VALUES (2, 7, 0)");
             holder.run("BEGIN");

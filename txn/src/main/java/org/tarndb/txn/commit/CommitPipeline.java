@@ -181,6 +181,11 @@ public final class CommitPipeline implements Journal.Listener {
         latch.lock();
     }
 
+    /** Returns whether the current thread holds the latch. */
+    public boolean holdsLatch() {
+        return latch.holdCount() > 0;
+    }
+
     public void releaseLatch() {
         latch.unlock();
     }

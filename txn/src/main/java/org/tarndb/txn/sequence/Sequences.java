@@ -249,6 +249,13 @@ public final class Sequences {
         }
     }
 
+    /** Starts a commit that stores the position of a counter. The caller must hold the commit latch. */
+    PendingCommit store(long counterId, SequencePosition position) {
+        Set<Long> liveCounterIds = hasStalePositions ? counters.keySet() : null;
+        hasStalePositions = false;
+        return pipeline.prepare(new PositionCommit(counterId, position, liveCounterIds), null);
+    }
+
     /** The state of one sequence. Mutable fields are guarded by the counter's lock. */
     private final class Counter {
         private final ReentrantLock lock = new ReentrantLock();
@@ -396,9 +403,7 @@ public final class Sequences {
                     throw new TarnException(ErrorCode.SCHEMA_CHANGED, "sequence was changed concurrently")
                             .withHint("Retry the transaction.");
                 }
-                Set<Long> liveCounterIds = hasStalePositions ? counters.keySet() : null;
-                hasStalePositions = false;
-                return pipeline.prepare(new PositionCommit(id, stored, liveCounterIds), null);
+                return store(id, stored);
             } finally {
                 pipeline.releaseLatch();
             }
@@ -420,8 +425,9 @@ public final class Sequences {
             // Followers keep the discarded positions, so an ID that a new counter could receive must stay reserved.
             positions
                     .keySet()
-                    .removeIf(id ->
-                            !liveCounterIds.contains(id) && id <= tip.catalog().lastObjectId());
+                    .removeIf(id -> !liveCounterIds.contains(id)
+                            && id != ObjectIdGenerator.COUNTER_ID
+                            && id <= tip.catalog().lastObjectId());
             return version.withSequencePositions(positions);
         }
 

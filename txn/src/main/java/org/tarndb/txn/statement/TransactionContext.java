@@ -39,6 +39,7 @@ import org.tarndb.txn.memory.MemoryAccount;
 import org.tarndb.txn.notify.NotificationQueue;
 import org.tarndb.txn.recovery.Checkpointer;
 import org.tarndb.txn.recovery.MaintenanceScheduler;
+import org.tarndb.txn.sequence.ObjectIdGenerator;
 import org.tarndb.txn.sequence.Sequences;
 import org.tarndb.txn.status.TransactionId;
 import org.tarndb.txn.status.TransactionStatus;
@@ -57,6 +58,9 @@ public final class TransactionContext {
     public final VersionHistory history;
     public final ExclusiveCommits exclusiveCommits;
     public final ReleasedLocks releasedLocks;
+    /** Separate, so that an advisory lock cannot share a slot with a busy table and wait after each of its commits. */
+    public final ReleasedLocks releasedAdvisoryLocks;
+
     public final AbandonedShadows abandonedShadows = new AbandonedShadows(this);
     public final NotificationQueue notifications = new NotificationQueue();
     /** The read snapshots that open transactions have exported, by ID. */
@@ -85,7 +89,7 @@ public final class TransactionContext {
     public volatile @Nullable BiFunction<@Nullable LockOwner, List<Cancellation>, IndexEvaluator> indexEvaluators;
 
     private final AtomicLong lastTransactionNumber = new AtomicLong();
-    private final AtomicLong lastObjectId = new AtomicLong();
+    private final ObjectIdGenerator objectIds;
     private final Map<Long, AtomicLong> lastRowIds = new ConcurrentHashMap<>();
 
     /** Drawn on first use, because that loads the security providers. */
@@ -113,20 +117,17 @@ public final class TransactionContext {
         this.locks = locks;
         this.exclusiveCommits = new ExclusiveCommits(pipeline);
         this.releasedLocks = new ReleasedLocks(() -> pipeline.confirmed().csn());
+        this.releasedAdvisoryLocks =
+                new ReleasedLocks(() -> pipeline.confirmed().csn());
         this.lockTimeoutNanos = lockTimeoutNanos;
         this.sequences = new Sequences(pipeline, env, lockTimeoutNanos);
+        this.objectIds = new ObjectIdGenerator(pipeline, sequences, env.waits());
         reseed();
     }
 
-    /** Makes all generators continue after the values in the tip. A new leader calls this before it accepts writes. */
+    /** Makes sequences and row IDs continue after the values in the tip. A new leader calls this before it accepts writes. */
     public void reseed() {
         sequences.reload();
-        // A sequence whose creation never committed can have a stored position, which a new one must not inherit.
-        long lastId = pipeline.tip().catalog().lastObjectId();
-        for (long id : pipeline.tip().sequencePositions().keySet()) {
-            lastId = Math.max(lastId, id);
-        }
-        lastObjectId.accumulateAndGet(lastId, Math::max);
         // Initialized before any transaction runs: a later tip may lack rows that a rollback restores.
         for (TableDef table : pipeline.tip().catalog().tables()) {
             if (!table.hasPrimaryKey()) {
@@ -303,9 +304,9 @@ public final class TransactionContext {
         return micros * 1000L;
     }
 
-    /** Returns a new catalog object ID. IDs are not reused after a rollback. */
+    /** Returns a new catalog object ID. See {@link ObjectIdGenerator#next}. */
     public long nextObjectId() {
-        return lastObjectId.incrementAndGet();
+        return objectIds.next();
     }
 
     /** Returns a new hidden row ID, greater than every existing one in the table. */
