@@ -66,7 +66,8 @@ final class InliningLimit {
         locals.add(Opcodes.INTEGER);
         method.visitLabel(new Label());
         method.visitFrame(Opcodes.F_FULL, locals.size(), locals.toArray(), 1, new Object[] {Opcodes.NULL});
-        for (int added = 0; added < bytes; added += WIDE_IINC_BYTES) {
+        // At least one instruction must use the slot, or the frame exceeds the computed number of locals.
+        for (int added = 0; added < Math.max(1, bytes); added += WIDE_IINC_BYTES) {
             method.visitIincInsn(slot, Short.MAX_VALUE);
         }
         method.visitInsn(Opcodes.ATHROW);
