@@ -773,7 +773,8 @@ public final class Transaction {
         }
         state.migration().onError(statement, error);
         // An error that only a prepared commit explains would be untrue if that commit rolled back.
-        if (!error.code().sqlState().matches(TRANSIENT_STATES)) {
+        // Uniqueness checks have already waited for the commits that matter.
+        if (!error.code().isKeyConflict() && !error.code().sqlState().matches(TRANSIENT_STATES)) {
             scope.awaitReadsConfirmed();
         }
         awaitDefinitions(error, statement);

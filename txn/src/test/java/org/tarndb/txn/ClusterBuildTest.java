@@ -170,9 +170,10 @@ class ClusterBuildTest {
             cluster.crash(0, winner);
         }
         cluster.elect(winner);
+        Call<?> repeated = register();
+        cluster.replicate(); // The new leader first reserves object IDs.
         assertEquals(
-                ErrorCode.DUPLICATE_TABLE,
-                register().failure(TarnException.class).code());
+                ErrorCode.DUPLICATE_TABLE, repeated.failure(TarnException.class).code());
         Commit update = cluster.leader().prepare((db, transaction) -> db.update(transaction, 1, 10L));
         finish(true);
         update.call().result();

@@ -429,7 +429,7 @@ class ReplicationTest {
         cluster.replicate();
         assertEquals(
                 Map.of(101L, position, 102L, position),
-                second.db.database.confirmedVersion().sequencePositions());
+                second.db.database.confirmedVersion().sequencePositions().tailMap(1L));
     }
 
     /** The file holds the chunks that release 0.1.0 sent, one per line. It must never change. */

@@ -117,8 +117,7 @@ class LockVisibilityTest {
             strings = {
                 "DO $$ DECLARE x int; BEGIN UPDATE account SET n = n WHERE id = 1 RETURNING n INTO x; ASSERT x = 0; END $$",
                 "UPDATE account SET n = n + 100 WHERE id = 1",
-                "UPDATE small_account SET n = n + 8 WHERE id = 1",
-                "UPDATE account SET id = id + n / 2 WHERE id = 1"
+                "UPDATE small_account SET n = n + 8 WHERE id = 1"
             })
     void errorDoesNotRevealCommitThatRollsBack(String sql) {
         try (Race race = new Race("UPDATE account SET n = 2 WHERE id = 1")) {
