@@ -22,6 +22,7 @@ import org.tarndb.planner.command.ddl.WriterWaits;
 import org.tarndb.planner.exec.Explainer;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.Profile;
+import org.tarndb.planner.exec.scan.PartitionScan;
 import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.DmlPlan;
 import org.tarndb.planner.exec.statement.ExportPlan;
@@ -81,6 +82,7 @@ public record ExplainPlan(Explain options, StatementPlan explained, String name,
     }
 
     private List<String> describe(SessionControl session) {
+        PartitionScan.choosePlans(explained.operators(), session::view, session.context());
         List<String> lines = new ArrayList<>();
         if (explained instanceof DdlCommand ddl) {
             lines.addAll(ddl.explain(session, options.costs()));

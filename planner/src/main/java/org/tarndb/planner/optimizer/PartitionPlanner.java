@@ -41,8 +41,8 @@ import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.view.ReadView;
 
 /**
- * The planner of a {@link PartitionScan}, which repeats the request for the whole table for each partition. The plans of
- * a partition have their own guards, so an execution checks only those of the partitions that it reads. Thread-safe.
+ * The planner of a {@link PartitionScan}, which repeats the request for the whole table for each partition. The plans
+ * of a partition have their own guards, so an execution checks only those of the partitions that it reads. Thread-safe.
  */
 final class PartitionPlanner implements PartitionScan.Inputs {
     private record Input(Plan plan, List<PlanGuards.Guard> guards, long tableRows, PlanVariants<Input> variants)

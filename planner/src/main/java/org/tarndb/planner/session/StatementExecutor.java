@@ -34,6 +34,7 @@ import org.tarndb.planner.command.ddl.OnlineDmlPlan;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.PlanRows;
 import org.tarndb.planner.exec.modify.TableModify;
+import org.tarndb.planner.exec.scan.PartitionScan;
 import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.DmlPlan;
 import org.tarndb.planner.exec.statement.EagerQueryPlan;
@@ -444,6 +445,7 @@ final class StatementExecutor {
         if (rules.appliesTo(prepared)) {
             try (Pin pin = engine.database().stores().pin()) {
                 preparer.revalidate(prepared, transaction.view(), context);
+                PartitionScan.choosePlans(prepared.planned().plan().operators(), transaction::view, context);
                 rules.openTables(prepared.planned(), context.cancellation());
             }
         }

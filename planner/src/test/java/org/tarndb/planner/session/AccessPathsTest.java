@@ -115,6 +115,23 @@ class AccessPathsTest {
     }
 
     @Test
+    void explainsAndChecksPlanOfPartitionForValues() {
+        try (Client own = database.connect()) {
+            own.run("CREATE TABLE event (id int, at int) PARTITION BY RANGE (id)");
+            own.run("CREATE TABLE event_rest PARTITION OF event DEFAULT");
+            own.run("INSERT INTO event SELECT n, n FROM generate_series(1, 3000) n");
+            own.run("CREATE INDEX ON event (at)");
+            String query = "SELECT id FROM event WHERE at > ?";
+            assertTrue(own.text("EXPLAIN " + query, 2999L).contains("IndexScan"));
+            assertTrue(own.text("EXPLAIN " + query, 0L).contains("TableScan"));
+            own.run("SET online_ddl = require");
+            own.run("BEGIN");
+            own.run("ALTER TABLE event ADD note text");
+            assertEquals("[[3000]]", own.text(query, 2999L));
+        }
+    }
+
+    @Test
     @Tag("slow")
     void returnsSameRowsFromEarlierVersion() {
         try (Client past = database.connect()) {

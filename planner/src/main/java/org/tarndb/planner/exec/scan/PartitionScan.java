@@ -1,7 +1,10 @@
 package org.tarndb.planner.exec.scan;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.ExecutionContext;
@@ -53,6 +56,8 @@ public final class PartitionScan implements Plan {
         }
     }
 
+    private record Chosen(Map<Long, Plan> plans) {}
+
     private final Selection selection;
     private final List<Integer> columns;
     private final List<SortKey> order;
@@ -99,6 +104,18 @@ public final class PartitionScan implements Plan {
         selection.ids.stream().limit(MAX_PLANNED_AHEAD).forEach(id -> input(id, view, values));
     }
 
+    /** Makes {@link #inputs} return the plans for an execution's values, in all scans below a node. */
+    public static void choosePlans(@Nullable Plan node, Supplier<ReadView> view, EvaluationContext values) {
+        if (node instanceof PartitionScan scan) {
+            scan.selection.ids.stream()
+                    .filter(id -> scan.planner.latest(id) != null)
+                    .forEach(id -> scan.input(id, view.get(), values));
+        }
+        if (node != null && !(node instanceof AsOf)) {
+            node.inputs().forEach(input -> choosePlans(input, view, values));
+        }
+    }
+
     /** Returns the plans that have been made so far. */
     @Override
     public List<Plan> inputs() {
@@ -136,6 +153,13 @@ public final class PartitionScan implements Plan {
         return planner.plan(selection.catalog.requireTable(id), view, values);
     }
 
+    /** Chooses a plan once for each execution, although a nested loop opens the scan for each row. */
+    private Plan input(long id, ExecutionContext context) {
+        return context.shared(this, Chosen.class, () -> new Chosen(new HashMap<>(2)))
+                .plans
+                .computeIfAbsent(id, same -> input(id, context.view(), context));
+    }
+
     @Override
     public Operator createOperator(ExecutionContext context) {
         Partitions partitions = selection.partitions();
@@ -145,16 +169,15 @@ public final class PartitionScan implements Plan {
                         KeyRanges.of(selection.bounds, partitions.key().codec(), context));
         context.openPartitions(table(), ids);
         if (ids.size() == 1) {
-            return input(ids.get(0), context.view(), context).open(context);
+            return input(ids.get(0), context).open(context);
         }
         if (!isConcatenated(ids)) {
-            return new SortedMerge(Lists.map(ids, id -> input(id, context.view(), context)), order)
-                    .createOperator(context);
+            return new SortedMerge(Lists.map(ids, id -> input(id, context)), order).createOperator(context);
         }
         boolean backward = !order.isEmpty() && order.get(0).descending();
         return UnionAll.concatenate(
                 IntStream.range(0, ids.size())
-                        .mapToObj(i -> input(ids.get(backward ? ids.size() - 1 - i : i), context.view(), context))
+                        .mapToObj(i -> input(ids.get(backward ? ids.size() - 1 - i : i), context))
                         .iterator(),
                 context);
     }

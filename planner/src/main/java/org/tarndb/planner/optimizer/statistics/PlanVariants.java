@@ -11,8 +11,8 @@ import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.txn.view.ReadView;
 
 /**
- * The plans that one statement, or its scan of one partition, has for different values. Thread-safe; a race may lose a plan, which is then created
- * again.
+ * The plans that one statement, or its scan of one partition, has for different values. Thread-safe; a race may
+ * lose a plan, which is then created again.
  */
 public final class PlanVariants<T extends PlanVariants.Variant> {
     /** A plan with the conditions under which it suits an execution. */

@@ -148,8 +148,8 @@ public final class TableStatistics {
     }
 
     /**
-     * Returns a factory of statistics for single partitions, whose guards are separate from the statement's. The factory
-     * retains no read snapshot.
+     * Returns a factory of statistics for single partitions, whose guards are separate from the statement's. The
+     * factory retains no read snapshot.
      */
     public BiFunction<ReadView, EvaluationContext, TableStatistics> forPartitions() {
         Function<TableDef, TableTerms> known = terms;
