@@ -79,6 +79,13 @@ public final class StoreManager {
         }
     }
 
+    /** Removes a holder that {@link #addRoots} has registered, and deletes the runs that only it has kept. */
+    public void removeRoots(Supplier<Collection<SortedStore>> stores) {
+        if (directory != null && roots.remove(stores)) {
+            directory.requestSweep();
+        }
+    }
+
     List<Supplier<Collection<SortedStore>>> roots() {
         return roots;
     }

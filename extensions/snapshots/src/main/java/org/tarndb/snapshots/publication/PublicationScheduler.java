@@ -170,6 +170,7 @@ public final class PublicationScheduler implements PublicationService {
             dropping.forEach(worker -> worker.stop("database \"" + database + "\" was closed"));
             dropping.clear();
         }
+        publisher.close();
         changed.set();
     }
 

@@ -37,6 +37,9 @@ public final class PublishedVersionCache implements Evictable {
     @GuardedBy("this")
     private final Map<String, TableVersion> publishedRows = new LinkedHashMap<>();
 
+    @GuardedBy("this")
+    private boolean closed;
+
     private PublishedVersionCache(@Nullable PublicationStateFile file) {
         this.file = file;
     }
@@ -97,7 +100,7 @@ public final class PublishedVersionCache implements Evictable {
 
     private synchronized void record(String location, long snapshotId, long tableId, DatabaseVersion version) {
         TableVersion rows = version.table(tableId);
-        if (rows != null) {
+        if (rows != null && !closed) {
             publishedRows.put(location, rows);
         }
         if (!isUnchanged(location, snapshotId, tableId, version)) {
@@ -122,6 +125,12 @@ public final class PublishedVersionCache implements Evictable {
         if (file != null) {
             file.write(List.copyOf(entries.values()));
         }
+    }
+
+    /** Evicts all rows, and keeps no more. */
+    synchronized void close() {
+        closed = true;
+        publishedRows.clear();
     }
 
     /** Evicts the rows of all entries, because measuring a single entry would require a full scan. */

@@ -3,6 +3,7 @@ package org.tarndb.snapshots.publication;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -16,6 +17,7 @@ import org.tarndb.storage.env.Clock;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.run.Pin;
+import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.snapshot.PublicationService.Source;
 import org.tarndb.txn.snapshot.PublishedTable;
@@ -31,6 +33,7 @@ final class Publisher {
     private final Source source;
     private final PublicationBackend backend;
     private final PublishedVersionCache cache;
+    private final Supplier<Collection<SortedStore>> roots;
     private final RunHistory runs;
     private final RunOrder order = new RunOrder();
 
@@ -44,7 +47,14 @@ final class Publisher {
                 : PublishedVersionCache.open(
                         new PublicationStateFile(source.env().files(), stateFile), source.recoveredCsn());
         source.memory().setCache(cache);
-        source.stores().addRoots(cache::stores);
+        this.roots = cache::stores;
+        source.stores().addRoots(roots);
+    }
+
+    /** Releases the published rows. A node of a cluster creates a new publisher for each period of leadership. */
+    void close() {
+        cache.close();
+        source.stores().removeRoots(roots);
     }
 
     /** The published database version and the result for each table. */

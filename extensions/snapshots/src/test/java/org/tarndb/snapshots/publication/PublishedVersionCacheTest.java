@@ -86,6 +86,15 @@ class PublishedVersionCacheTest {
     }
 
     @Test
+    void keepsNoRowsAfterClose() {
+        PublishedVersionCache cache = open(10);
+        cache.put("location", 77, 1, version);
+        cache.close();
+        cache.put("late", 78, 1, version);
+        assertTrue(cache.stores().isEmpty());
+    }
+
+    @Test
     void evictsRowsUnderMemoryPressure() {
         MemoryAccount account = new MemoryAccount(1 << 20);
         PublishedVersionCache cache = open(10);
