@@ -186,7 +186,8 @@ final class DatabaseRuntime {
                         replicated,
                         Objects.requireNonNull(checkpointer),
                         Objects.requireNonNull(archiver),
-                        Objects.requireNonNull(files))
+                        Objects.requireNonNull(files),
+                        running::beforeInstall)
                 : null;
         if (publications instanceof LeaderPublications onLeader) {
             pipeline.addRoleListener(() -> onLeader.onRoleChange(pipeline));

@@ -117,6 +117,9 @@ public final class SessionLocks {
             if (granted
                     && context.releasedAdvisoryLocks.requiredCsn(key, mode)
                             > context.pipeline.confirmed().csn()) {
+                if (wait.rule() == LockWait.SKIP_LOCKED.rule()) {
+                    return false;
+                }
                 awaitPreparedCommits(wait, cancellation);
             }
             holder.count += granted ? 1 : 0;

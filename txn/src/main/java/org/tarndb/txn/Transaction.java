@@ -69,8 +69,9 @@ import org.tarndb.txn.view.WriteSet;
  * statement.
  */
 public final class Transaction {
-    /** The SQLSTATEs that say nothing about the data: lost connections, conflicts, timeouts and failed resources. */
-    private static final String TRANSIENT_STATES = "(08|25|40|53|57|58|XX)...|55P03|55006";
+    /** The SQLSTATEs and classes of connections, transaction states, conflicts, locks, cancellations and resources. */
+    private static final List<String> UNRELATED_TO_DATA =
+            List.of("08", "25", "40", "55P03", "55006", "57", "53", "58", "XX");
 
     private final TransactionContext context;
     private final Jobs jobs;
@@ -726,7 +727,13 @@ public final class Transaction {
         running = scope;
         boolean done = false;
         try {
-            R result = action.get();
+            R result;
+            try {
+                result = action.get();
+            } catch (TarnException e) {
+                awaitReadsBefore(e, scope);
+                throw e;
+            }
             requireActive();
             scope.awaitReadsConfirmed();
             done = true;
@@ -772,13 +779,18 @@ public final class Transaction {
             return state.versionForAttempt(true);
         }
         state.migration().onError(statement, error);
-        // An error that only a prepared commit explains would be untrue if that commit rolled back.
-        // Uniqueness checks have already waited for the commits that matter.
-        if (!error.code().isKeyConflict() && !error.code().sqlState().matches(TRANSIENT_STATES)) {
-            scope.awaitReadsConfirmed();
-        }
+        awaitReadsBefore(error, scope);
         awaitDefinitions(error, statement);
         throw error;
+    }
+
+    /** Delays an error that a prepared commit may explain, because it would be untrue if that commit rolled back. */
+    private static void awaitReadsBefore(TarnException error, StatementScope scope) {
+        // Uniqueness checks have already waited for the commits that matter.
+        if (!error.code().isKeyConflict()
+                && UNRELATED_TO_DATA.stream().noneMatch(error.code().sqlState()::startsWith)) {
+            scope.awaitReadsConfirmed();
+        }
     }
 
     /** Undoes an attempt, and returns the version for the next one. */

@@ -25,6 +25,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.storage.catalog.ForeignKeyState;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.ObjectAddress;
@@ -307,6 +309,35 @@ class ClusterJobTest {
                 assertEquals(JobPhase.DONE, statuses(node).get(0).phase(), () -> change + ": " + describeJobs(node));
             }
         }
+    }
+
+    /** The copy shows only the latest job that has succeeded. An earlier one may have failed. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void copyOfDatabaseDoesNotProveSuccessOfEarlierJob(boolean hasLaterJob) {
+        load(List.of(Alteration.DIVIDE_B), false);
+        Node slow = cluster.nodes.get(2);
+        migrate(false);
+        round();
+        cutOverWithoutLastNode();
+        if (hasLaterJob) {
+            long first = table(cluster.leader()).completedJobId();
+            migrate(false);
+            for (int i = 0; i < 100; i++) {
+                cluster.append();
+                cluster.commit();
+                cluster.nodes.subList(0, 2).forEach(Node::catchUp);
+                cluster.nodes.subList(0, 2).forEach(ClusterJobTest::tick);
+            }
+            assertTrue(table(cluster.leader()).completedJobId() > first);
+        }
+        slow.copyFrom(cluster.leader(), chunk -> chunk);
+        cluster.settle();
+        assertEquals(
+                hasLaterJob ? JobPhase.FAILED : JobPhase.DONE,
+                statuses(slow).get(0).phase(),
+                describeJobs(slow));
+        assertEquals(hasLaterJob, describeJobs(slow).contains("is unknown"));
     }
 
     @Test

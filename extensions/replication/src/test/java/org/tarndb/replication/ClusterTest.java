@@ -343,33 +343,47 @@ class ClusterTest {
             assertFails("08007", "limbo_timeout", () -> cluster.run(leader, "COMMIT"));
             cluster.run(leader, "SELECT pg_advisory_unlock_all()");
             TestCluster.run(next, "SET lock_timeout = 100; SELECT " + lock + "(2)");
+            assertEquals("0", TestCluster.run(next, "SELECT pg_try_advisory_lock(1)::int"));
             assertFails("55P03", "prepared transaction", () -> TestCluster.run(next, "SELECT " + lock + "(1)"));
         }
         cluster.run(leader, "SELECT " + lock + "(1)");
         assertEquals("1", cluster.run(leader, "TABLE t"));
     }
 
-    /** The session remembers the IDs of its rolled-back temporary schema and tables. */
+    /** A former leader remembers such IDs, and would drop the table that has one, as for ON COMMIT DROP. */
     @Test
     @Tag("slow")
-    void newLeaderDoesNotReuseObjectIds() throws Exception {
+    void newLeaderDoesNotReuseIdOfUncommittedObject() throws Exception {
         String first = cluster.startAll("ab", PATIENT);
         String second = cluster.followers().get(0);
         cluster.run(first, "CREATE TABLE t (i int)");
-        cluster.run(first, """
-                BEGIN;
-                CREATE TEMP TABLE dropped (i int) ON COMMIT DROP;
-                CREATE TEMP TABLE emptied (i int) ON COMMIT DELETE ROWS;
-                ROLLBACK""");
+        cluster.run(first, "BEGIN; CREATE TABLE lost (i int)");
+        String oid = cluster.run(first, "SELECT 'lost'::regclass::oid");
+        cluster.run(first, "ROLLBACK");
         cluster.run(first, "SELECT tarn_cluster_transfer('" + second + "')");
         assertEquals(second, cluster.leader());
-        for (String table : List.of("p", "q", "r", "s")) {
-            cluster.run(second, "CREATE TABLE " + table + " AS SELECT 1");
+        cluster.run(second, "CREATE TABLE kept (i int)");
+        assertNotEquals(oid, cluster.run(second, "SELECT 'kept'::regclass::oid"));
+        // A follower cannot reserve IDs.
+        assertTrue(cluster.run(first, "EXPLAIN ALTER TABLE t ADD UNIQUE (i), ADD n serial")
+                .contains("Writers"));
+    }
+
+    @Test
+    @Tag("slow")
+    void sessionDoesNotOutliveItsTemporaryTables() throws Exception {
+        String first = cluster.startAll("ab", PATIENT);
+        String second = cluster.followers().get(0);
+        cluster.run(first, "CREATE TABLE t AS SELECT 1");
+        try (Connection embedded = DriverManager.getConnection(cluster.url(first))) {
+            TestCluster.run(embedded, "CREATE TEMP TABLE t AS SELECT 2");
+            cluster.run(first, "SELECT tarn_cluster_transfer('" + second + "')");
+            assertEquals(second, cluster.leader());
+            cluster.run(second, "SELECT tarn_cluster_transfer('" + first + "')");
+            assertEquals(first, cluster.leader());
+            assertFails("57P01", "no longer the leader", () -> TestCluster.run(embedded, "DELETE FROM t"));
         }
-        cluster.run(second, "SELECT tarn_cluster_transfer('" + first + "')");
-        assertEquals(first, cluster.leader());
-        cluster.run(first, "INSERT INTO t VALUES (1)");
-        assertEquals("1,1,1,1", cluster.run(first, "TABLE p UNION ALL TABLE q UNION ALL TABLE r UNION ALL TABLE s"));
+        assertEquals("1", cluster.run(first, "TABLE t"));
     }
 
     @Test

@@ -177,6 +177,8 @@ final class SessionSettings {
     private long reservedBytes;
     private SessionInfo info;
 
+    private volatile boolean hasTemporarySchema;
+
     /** The role that RESET restores, or null. */
     private @Nullable UserDef defaultRole;
     /** The name of a time zone that was set as an offset. */
@@ -937,8 +939,14 @@ final class SessionSettings {
         if (name == null) {
             name = session.engine().database().newTemporarySchemaName();
             info = info.withSearchPath(info.searchPath().withTemporarySchema(name));
+            hasTemporarySchema = true;
         }
         return name;
+    }
+
+    /** Returns whether the session may have temporary objects. Thread-safe. */
+    boolean hasTemporarySchema() {
+        return hasTemporarySchema;
     }
 
     /** Drops all temporary objects of the session. */
@@ -948,6 +956,7 @@ final class SessionSettings {
             session.engine().database().dropTemporarySchema(name);
             // The drop is confirmed later, but the objects must disappear now.
             info = info.withSearchPath(info.searchPath().withTemporarySchema(null));
+            hasTemporarySchema = false;
         }
     }
 

@@ -166,14 +166,18 @@ public final class SqlEngine implements AutoCloseable {
         return started.startupWarnings();
     }
 
-    /** Closes the network connections, so that their pools look for the new leader, and the listening
-     * sessions, which would miss its notifications. Non-blocking. */
+    /**
+     * Closes the network connections, so that their pools look for the new leader. Also stops the sessions that would
+     * miss its notifications, or whose names for temporary objects would then denote permanent ones. Non-blocking.
+     */
     private void onStepDown() {
         TarnException reason = new TarnException(
                 ErrorCode.ADMIN_SHUTDOWN, "terminating connection because this node is no longer the leader");
         for (DefaultSession session : sessions) {
             ClientConnection connection = shared.connections.get(session.processId());
-            if (session.notifications().isListening() || (connection != null && !session.isClusterConsole())) {
+            if (session.notifications().isListening()
+                    || session.settings().hasTemporarySchema()
+                    || (connection != null && !session.isClusterConsole())) {
                 session.stop(reason);
             }
         }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.function.Function;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -125,6 +126,20 @@ class LockVisibilityTest {
             race.journal.reject(race.journal.pendingCsns().get(0));
             race.finish();
             assertTrue(failing.result().startsWith("error 40"), failing.result());
+        }
+    }
+
+    @Test
+    void errorOfCursorDoesNotRevealCommitThatRollsBack() {
+        try (Race race = new Race("UPDATE account SET n = 2 WHERE id = 2")) {
+            Call<String> fetch = race.start(next -> {
+                next.run("DECLARE c CURSOR FOR SELECT 1 / (n - 2) FROM account ORDER BY id FOR UPDATE");
+                next.run("FETCH c");
+                return next.outcome("FETCH c");
+            });
+            race.journal.reject(race.journal.pendingCsns().get(0));
+            race.finish();
+            assertTrue(fetch.result().startsWith("error 40"), fetch.result());
         }
     }
 

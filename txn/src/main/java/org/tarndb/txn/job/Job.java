@@ -73,7 +73,10 @@ public final class Job {
 
     private volatile boolean resumed;
     private volatile boolean replaced;
-    private volatile long affectedRows;
+    /** Whether this node has skipped the commit that ended the job, and cannot tell whether the job succeeded. */
+    private volatile boolean outcomeUnknown;
+
+    private volatile long affectedRows = -1;
     private volatile @Nullable TarnException error;
     private volatile @Nullable FinalMetrics finalMetrics;
 
@@ -151,7 +154,7 @@ public final class Job {
         return kind().describe(target.nameIn(table));
     }
 
-    /** Returns the update count of an UPDATE or DELETE that this node has computed, and otherwise 0. */
+    /** Returns the update count of an UPDATE or DELETE that this node has computed, and otherwise -1. */
     public long affectedRows() {
         return affectedRows;
     }
@@ -527,6 +530,12 @@ public final class Job {
         return replacement != null && tableDef != null && tableDef.index(replacement.replaces()) != null;
     }
 
+    /** Handles a copy of the database that is about to replace this node's versions. Requires the commit latch. */
+    void beforeInstall(DatabaseVersion copy) {
+        TableDef current = copy.catalog().table(table.id());
+        outcomeUnknown |= !replaced && current != null && target.isSupersededIn(current);
+    }
+
     /** Handles a confirmed change of the catalog. Requires the commit latch. */
     void onCatalogChanged(DatabaseVersion before, DatabaseVersion after) {
         BuildState copy = replacement != null && !existsIn(after) ? BuildState.find(before, replacement) : null;
@@ -622,12 +631,22 @@ public final class Job {
 
     boolean isDoneIn(DatabaseVersion version) {
         TableDef current = version.catalog().table(table.id());
-        return current != null && target.isDoneIn(current);
+        return current != null && !outcomeUnknown && target.isDoneIn(current);
     }
 
     TarnException droppedError() {
-        return new TarnException(ErrorCode.INDEX_BUILD_CANCELED, "job for " + describe() + " was canceled")
-                .withDetail("The object being built, or an object that it depends on, was dropped.");
+        String hint = "See information_schema.tarn_jobs on the node that was the leader.";
+        if (outcomeUnknown) {
+            return new TarnException(ErrorCode.OUTCOME_UNKNOWN, "outcome of the job for " + describe() + " is unknown")
+                    .withDetail("The job ended while this node was disconnected.")
+                    .withHint(hint);
+        }
+        TarnException error =
+                new TarnException(ErrorCode.INDEX_BUILD_CANCELED, "job for " + describe() + " was canceled");
+        return pipeline.isLeader()
+                ? error.withDetail("The object being built, or an object that it depends on, was dropped.")
+                : error.withDetail("The job failed or was canceled on another node, or its object was dropped.")
+                        .withHint(hint);
     }
 
     /** Returns whether {@code version} contains the object being built, or its registration is still pending. */

@@ -35,6 +35,11 @@ sealed interface JobTarget {
     /** Returns whether the job has taken effect. The table need not contain the entry. */
     boolean isDoneIn(TableDef table);
 
+    /** Returns whether {@link #isDoneIn} relies on the completion of a later job, which would also hide a failure. */
+    default boolean isSupersededIn(TableDef table) {
+        return false;
+    }
+
     /** Returns the indexes to build, in order. */
     List<IndexDef> indexesIn(TableDef table);
 
@@ -235,6 +240,11 @@ sealed interface JobTarget {
         }
 
         @Override
+        public boolean isSupersededIn(TableDef table) {
+            return table.completedStatementId() > id();
+        }
+
+        @Override
         public List<IndexDef> indexesIn(TableDef table) {
             return List.of();
         }
@@ -289,6 +299,11 @@ sealed interface JobTarget {
         @Override
         public boolean isDoneIn(TableDef table) {
             return table.completedJobId() >= id();
+        }
+
+        @Override
+        public boolean isSupersededIn(TableDef table) {
+            return table.completedJobId() > id();
         }
 
         @Override

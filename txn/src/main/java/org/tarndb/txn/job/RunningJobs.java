@@ -41,6 +41,11 @@ public final class RunningJobs {
         signalChange();
     }
 
+    /** Announces a copy of the database, which skips versions. Requires the commit latch. */
+    public void beforeInstall(DatabaseVersion copy) {
+        jobs.forEach(job -> job.beforeInstall(copy));
+    }
+
     /** Cancels the jobs whose index is missing from a newly confirmed version. Requires the commit latch. */
     public void onConfirmed(DatabaseVersion version) {
         DatabaseVersion before = previous;

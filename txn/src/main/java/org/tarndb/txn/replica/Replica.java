@@ -50,6 +50,7 @@ public final class Replica {
     private final ReplicatedJournal journal;
     private final Checkpointer checkpointer;
     private final Archiver archiver;
+    private final Consumer<DatabaseVersion> beforeInstall;
     private final DatabaseFiles files;
     private final @Nullable Encryption encryption;
     private final Replay replay;
@@ -72,7 +73,9 @@ public final class Replica {
             ReplicatedJournal journal,
             Checkpointer checkpointer,
             Archiver archiver,
-            DatabaseFiles files) {
+            DatabaseFiles files,
+            Consumer<DatabaseVersion> beforeInstall) {
+        this.beforeInstall = beforeInstall;
         this.archiver = archiver;
         this.context = context;
         this.pipeline = context.pipeline;
@@ -443,6 +446,7 @@ public final class Replica {
                 fragments.close();
                 pipeline.underLatch(() -> {
                     context.history.restartAt(state.version());
+                    beforeInstall.accept(state.version());
                     pipeline.install(state);
                 });
                 applied = position;

@@ -64,6 +64,7 @@ import org.tarndb.txn.statement.KeyMoves;
 import org.tarndb.txn.statement.MigrationGuard;
 import org.tarndb.txn.statement.RunningStatement;
 import org.tarndb.txn.statement.StatementRestart;
+import org.tarndb.txn.statement.TransactionContext;
 import org.tarndb.txn.statement.TransactionState;
 import org.tarndb.txn.trigger.DeferredTriggers;
 
@@ -132,7 +133,10 @@ public final class SchemaEditor {
 
     /** Returns a new object ID. */
     public long nextId() {
-        return transaction.context().nextObjectId();
+        TransactionContext context = transaction.context();
+        return explains() && !context.pipeline.isLeader()
+                ? context.objectIds.nextPlaceholder()
+                : context.objectIds.next(statement.cancellation());
     }
 
     public void createSchema(String name) {

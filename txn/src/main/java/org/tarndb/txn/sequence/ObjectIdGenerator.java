@@ -1,8 +1,9 @@
 package org.tarndb.txn.sequence;
 
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
-import org.tarndb.storage.env.Waits;
-import org.tarndb.storage.error.ErrorCode;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.SequencePosition;
@@ -12,9 +13,9 @@ import org.tarndb.txn.commit.PendingCommit;
 /**
  * The generator of catalog object IDs. Thread-safe.
  *
- * <p>An ID never denotes two objects while a node is running, so sessions and background tasks may remember the ID of an
- * object whose creation has rolled back. In a cluster, the leader therefore issues only IDs that a confirmed commit has
- * reserved for it.
+ * <p>An ID never denotes two objects while a node is running, so sessions and background tasks may remember the ID of
+ * an object whose creation has rolled back. In a cluster, the leader therefore issues only IDs that a confirmed commit
+ * has reserved for it.
  */
 public final class ObjectIdGenerator {
     /** The counter under which the end of the reserved IDs is stored. No sequence has this ID. */
@@ -24,16 +25,17 @@ public final class ObjectIdGenerator {
 
     private final CommitPipeline pipeline;
     private final Sequences sequences;
-    private final Waits waits;
     private final ReentrantLock lock = new ReentrantLock();
+    private final AtomicLong lastPlaceholder = new AtomicLong(1L << 40);
 
     // Guarded by the lock.
     private long last;
     private long blockEnd;
     private long blockEpoch;
+    /** The commit of the block, until its outcome has been seen. */
+    private @Nullable PendingCommit reservation;
 
-    public ObjectIdGenerator(CommitPipeline pipeline, Sequences sequences, Waits waits) {
-        this.waits = waits;
+    public ObjectIdGenerator(CommitPipeline pipeline, Sequences sequences) {
         this.pipeline = pipeline;
         this.sequences = sequences;
         this.last = highestUsed(pipeline.tip());
@@ -42,44 +44,51 @@ public final class ObjectIdGenerator {
     /**
      * Returns a new ID. In a cluster, this may wait for a commit, so the caller must not hold the commit latch.
      *
-     * @throws TarnException COMMIT_ROLLED_BACK if that commit fails or times out, or the reason why the node cannot write
+     * @throws TarnException LOCK_TIMEOUT, the cancellation's reason, or an error from committing a new block
      */
-    public long next() {
+    public long next(Cancellation cancellation) {
         if (pipeline.holdsLatch()) {
             throw TarnException.internal("object ID requested under the commit latch");
         }
-        lock.lock();
-        try {
-            if (pipeline.isReplicated() && (last >= blockEnd || blockEpoch != pipeline.epoch())) {
-                reserveBlock();
+        while (true) {
+            PendingCommit pending;
+            lock.lock();
+            try {
+                pending = pipeline.isReplicated() ? reserve() : null;
+                if (pending == null) {
+                    return ++last;
+                }
+            } finally {
+                lock.unlock();
             }
-            return ++last;
-        } finally {
-            lock.unlock();
+            sequences.await(pending, "a block of object IDs", cancellation);
         }
     }
 
-    private void reserveBlock() {
-        long start;
-        long epoch;
-        PendingCommit commit;
-        pipeline.holdLatch();
-        try {
-            start = Math.max(last, highestUsed(pipeline.tip()));
-            epoch = pipeline.epoch();
-            commit = sequences.store(COUNTER_ID, new SequencePosition(start + BLOCK_SIZE, true));
-        } finally {
-            pipeline.releaseLatch();
+    /** Returns an ID that no real object has, for a definition that cannot be committed. */
+    public long nextPlaceholder() {
+        return lastPlaceholder.incrementAndGet();
+    }
+
+    /** Returns null if the next ID is in a confirmed block, and otherwise the commit to wait for. */
+    private @Nullable PendingCommit reserve() {
+        if (reservation != null && reservation.isDecided()) {
+            blockEnd = reservation.isConfirmed() ? blockEnd : last;
+            reservation = null;
         }
-        if (!commit.awaitWithinTimeout(waits) || !commit.isConfirmed()) {
-            throw new TarnException(
-                    ErrorCode.COMMIT_ROLLED_BACK,
-                    "transaction was rolled back: no quorum has confirmed a block of object IDs",
-                    commit.rollbackCause());
+        if (last >= blockEnd || blockEpoch != pipeline.epoch()) {
+            pipeline.holdLatch();
+            try {
+                long start = Math.max(last, highestUsed(pipeline.tip()));
+                reservation = sequences.store(COUNTER_ID, new SequencePosition(start + BLOCK_SIZE, true));
+                last = start;
+                blockEnd = start + BLOCK_SIZE;
+                blockEpoch = pipeline.epoch();
+            } finally {
+                pipeline.releaseLatch();
+            }
         }
-        last = start;
-        blockEnd = start + BLOCK_SIZE;
-        blockEpoch = epoch;
+        return reservation;
     }
 
     private static long highestUsed(DatabaseVersion version) {

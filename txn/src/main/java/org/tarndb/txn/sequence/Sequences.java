@@ -238,14 +238,18 @@ public final class Sequences {
     }
 
     private void await(PendingCommit commit, Cancellation cancellation) {
+        await(commit, "a sequence position", cancellation);
+    }
+
+    void await(PendingCommit commit, String subject, Cancellation cancellation) {
         if (!commit.awaitDecided(env.waits(), env.clock().deadlineAfter(timeoutNanos), cancellation)) {
             throw new TarnException(ErrorCode.LOCK_TIMEOUT, "canceling statement due to lock timeout")
-                    .withDetail("The statement was waiting for a sequence position to be confirmed.");
+                    .withDetail("The statement was waiting for " + subject + " to be confirmed.");
         }
         TarnException cause = commit.rollbackCause();
         if (cause != null) {
             // Only the statement fails, so the error must not claim that the caller's transaction was rolled back.
-            throw cause.wrap(cause.code(), "could not store sequence position: " + cause.primaryMessage());
+            throw cause.wrap(cause.code(), "could not store " + subject + ": " + cause.primaryMessage());
         }
     }
 

@@ -55,6 +55,7 @@ public final class TransactionContext {
     public final SortSpace sorts;
     public final StoreManager stores;
     public final Sequences sequences;
+    public final ObjectIdGenerator objectIds;
     public final VersionHistory history;
     public final ExclusiveCommits exclusiveCommits;
     public final ReleasedLocks releasedLocks;
@@ -89,7 +90,6 @@ public final class TransactionContext {
     public volatile @Nullable BiFunction<@Nullable LockOwner, List<Cancellation>, IndexEvaluator> indexEvaluators;
 
     private final AtomicLong lastTransactionNumber = new AtomicLong();
-    private final ObjectIdGenerator objectIds;
     private final Map<Long, AtomicLong> lastRowIds = new ConcurrentHashMap<>();
 
     /** Drawn on first use, because that loads the security providers. */
@@ -121,11 +121,11 @@ public final class TransactionContext {
                 new ReleasedLocks(() -> pipeline.confirmed().csn());
         this.lockTimeoutNanos = lockTimeoutNanos;
         this.sequences = new Sequences(pipeline, env, lockTimeoutNanos);
-        this.objectIds = new ObjectIdGenerator(pipeline, sequences, env.waits());
+        this.objectIds = new ObjectIdGenerator(pipeline, sequences);
         reseed();
     }
 
-    /** Makes sequences and row IDs continue after the values in the tip. A new leader calls this before it accepts writes. */
+    /** Makes sequences and row IDs continue from the tip. A new leader calls this before it accepts writes. */
     public void reseed() {
         sequences.reload();
         // Initialized before any transaction runs: a later tip may lack rows that a rollback restores.
@@ -306,7 +306,7 @@ public final class TransactionContext {
 
     /** Returns a new catalog object ID. See {@link ObjectIdGenerator#next}. */
     public long nextObjectId() {
-        return objectIds.next();
+        return objectIds.next(Cancellation.never());
     }
 
     /** Returns a new hidden row ID, greater than every existing one in the table. */

@@ -79,6 +79,9 @@ public record OnlineDmlPlan(OnlineDml node, DmlPlan dml) implements CommandPlan 
             return Result.ofCount(0);
         }
         OnlineJobs.await(List.of(job), tag(node), session);
-        return Result.ofCount(job.affectedRows());
+        if (job.affectedRows() < 0) {
+            session.services().warn("the update count is unknown, because another node has completed the statement");
+        }
+        return Result.ofCount(Math.max(0, job.affectedRows()));
     }
 }
