@@ -376,7 +376,7 @@ public final class Database implements AutoCloseable {
         return SearchPath.TEMPORARY_ALIAS + "_" + runtime.context.nextObjectId();
     }
 
-    /** Drops the temporary schema of a session that has ended. If writes are rejected, the next open drops it. */
+    /** Drops the temporary schema of a session that has ended. If that fails, a later write repeats it. */
     public void dropTemporarySchema(String name) {
         try {
             TransientObjects.dropSchemas(runtime.pipeline, name::equals);
@@ -384,6 +384,9 @@ public final class Database implements AutoCloseable {
             if (writeError() == null) {
                 throw e;
             }
+        } finally {
+            runtime.context.abandonedObjects.add(
+                    version -> TransientObjects.removalOf(version.catalog(), name::equals));
         }
     }
 

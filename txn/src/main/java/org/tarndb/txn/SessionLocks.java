@@ -114,9 +114,8 @@ public final class SessionLocks {
                 transactionOrder.add(request);
             }
             boolean granted = context.locks.acquire(holder, key, mode, wait, context.lockTimeoutNanos, cancellation);
-            if (granted
-                    && context.releasedAdvisoryLocks.requiredCsn(key, mode)
-                            > context.pipeline.confirmed().csn()) {
+            long requiredCsn = granted ? context.releasedAdvisoryLocks.requiredCsn(key, mode) : 0;
+            if (requiredCsn > 0 && context.pipeline.lastPendingUpTo(requiredCsn) != null) {
                 if (wait.rule() == LockWait.SKIP_LOCKED.rule()) {
                     return false;
                 }

@@ -69,7 +69,7 @@ import org.tarndb.txn.view.WriteSet;
  * statement.
  */
 public final class Transaction {
-    /** The SQLSTATEs and classes of connections, transaction states, conflicts, locks, cancellations and resources. */
+    /** The prefixes of the SQLSTATEs that say nothing about the data. */
     private static final List<String> UNRELATED_TO_DATA =
             List.of("08", "25", "40", "55P03", "55006", "57", "53", "58", "XX");
 
@@ -601,7 +601,7 @@ public final class Transaction {
             }
         }
         if (writing && !active) {
-            context.abandonedShadows.drop();
+            context.abandonedObjects.drop();
         }
     }
 
@@ -731,7 +731,7 @@ public final class Transaction {
             try {
                 result = action.get();
             } catch (TarnException e) {
-                awaitReadsBefore(e, scope);
+                awaitReadsBeforeError(e, scope);
                 throw e;
             }
             requireActive();
@@ -779,16 +779,17 @@ public final class Transaction {
             return state.versionForAttempt(true);
         }
         state.migration().onError(statement, error);
-        awaitReadsBefore(error, scope);
+        awaitReadsBeforeError(error, scope);
         awaitDefinitions(error, statement);
         throw error;
     }
 
     /** Delays an error that a prepared commit may explain, because it would be untrue if that commit rolled back. */
-    private static void awaitReadsBefore(TarnException error, StatementScope scope) {
-        // Uniqueness checks have already waited for the commits that matter.
-        if (!error.code().isKeyConflict()
-                && UNRELATED_TO_DATA.stream().noneMatch(error.code().sqlState()::startsWith)) {
+    private void awaitReadsBeforeError(TarnException error, StatementScope scope) {
+        if (error.code().isKeyConflict()) {
+            // Uniqueness checks have already waited for the commits that matter, which may have rolled back.
+            state.abortSignal().throwIfCancelled();
+        } else if (UNRELATED_TO_DATA.stream().noneMatch(error.code().sqlState()::startsWith)) {
             scope.awaitReadsConfirmed();
         }
     }

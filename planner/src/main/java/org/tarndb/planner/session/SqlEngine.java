@@ -167,8 +167,8 @@ public final class SqlEngine implements AutoCloseable {
     }
 
     /**
-     * Closes the network connections, so that their pools look for the new leader. Also stops the sessions that would
-     * miss its notifications, or whose names for temporary objects would then denote permanent ones. Non-blocking.
+     * Closes the network connections, so that their pools look for the new leader. Also stops the sessions that listen
+     * or have temporary objects, because a failover loses both. Non-blocking.
      */
     private void onStepDown() {
         TarnException reason = new TarnException(

@@ -143,6 +143,34 @@ class LockVisibilityTest {
         }
     }
 
+    @Test
+    void advisoryLockIsAvailableAfterItsHoldersCommitRollsBack() {
+        try (Race race = new Race("SELECT pg_advisory_xact_lock(1)")) {
+            race.journal.reject(race.journal.pendingCsns().get(0));
+            race.finish();
+            assertEquals(
+                    "[[true]]",
+                    race.start(next -> next.outcome("SELECT pg_try_advisory_lock(1)"))
+                            .result());
+        }
+    }
+
+    @Test
+    void temporaryViewIsDroppedAgainAfterItsDropRollsBack() {
+        try (Race race = new Race()) {
+            race.finish();
+            Client owner = race.database.connect();
+            owner.run("CREATE TEMP VIEW amounts AS TABLE ledger");
+            race.journal.setAutomatic(false);
+            owner.close();
+            race.journal.reject(race.journal.pendingCsns().get(0));
+            race.finish();
+            race.start(next -> next.outcome("DELETE FROM card") + next.outcome("COMMIT")).result();
+            assertEquals(
+                    "0", race.start(next -> next.outcome("DROP TABLE ledger")).result());
+        }
+    }
+
     /** A database in which a transaction has added a row to the ledger, and waits for its confirmation. */
     private static final class Race implements AutoCloseable {
         final ControlledJournal journal = new ControlledJournal();

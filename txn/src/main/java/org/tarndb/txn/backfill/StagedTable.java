@@ -223,6 +223,6 @@ final class StagedTable {
 
     /** Gives up the shadow tables, including those whose creation or filling has failed. */
     void close() {
-        shadowIds.forEach(context.abandonedShadows::add);
+        shadowIds.forEach(context.abandonedObjects::addShadow);
     }
 }

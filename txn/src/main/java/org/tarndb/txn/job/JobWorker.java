@@ -25,7 +25,7 @@ import org.tarndb.txn.commit.PendingCommit;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.recovery.Checkpointer;
 import org.tarndb.txn.recovery.MaintenanceScheduler;
-import org.tarndb.txn.statement.AbandonedShadows;
+import org.tarndb.txn.statement.AbandonedObjects;
 
 /**
  * The body of a job's background thread. It runs the job's steps, waits for commits, retries work that was rolled
@@ -332,8 +332,8 @@ final class JobWorker implements Runnable {
     private void dropSavedProgress() {
         DatabaseVersion confirmed = pipeline.confirmed();
         if (job.kind().runsStatement() && !job.existsIn(confirmed)) {
-            AbandonedShadows abandoned = context.transactions().abandonedShadows;
-            SavedProgress.shadowsOf(confirmed.catalog(), job.id()).forEach(shadow -> abandoned.add(shadow.id()));
+            AbandonedObjects abandoned = context.transactions().abandonedObjects;
+            SavedProgress.shadowsOf(confirmed.catalog(), job.id()).forEach(shadow -> abandoned.addShadow(shadow.id()));
             abandoned.drop();
         }
     }

@@ -54,7 +54,11 @@ public final class TransientObjects {
      * sessions cannot use these objects and permanent objects cannot depend on them.
      */
     public static void dropSchemas(CommitPipeline pipeline, Predicate<String> schemas) {
-        Catalog catalog = pipeline.tip().catalog();
+        prepare(pipeline, removalOf(pipeline.tip().catalog(), schemas));
+    }
+
+    /** Returns the changes that drop the matching schemas and their objects. */
+    public static List<CatalogChange> removalOf(Catalog catalog, Predicate<String> schemas) {
         List<CatalogChange> changes = new ArrayList<>();
         for (String schema : catalog.schemas()) {
             if (schemas.test(schema)) {
@@ -63,7 +67,7 @@ public final class TransientObjects {
                 changes.add(new CatalogChange.DropSchema(schema));
             }
         }
-        prepare(pipeline, changes);
+        return changes;
     }
 
     private static void prepare(CommitPipeline pipeline, List<CatalogChange> changes) {

@@ -1,4 +1,4 @@
-/** The non-transactional counters behind sequences. */
+/** The non-transactional counters behind sequences and object IDs. */
 @NullMarked
 package org.tarndb.txn.sequence;
 

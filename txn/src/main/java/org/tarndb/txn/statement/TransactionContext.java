@@ -62,7 +62,7 @@ public final class TransactionContext {
     /** Separate, so that an advisory lock cannot share a slot with a busy table and wait after each of its commits. */
     public final ReleasedLocks releasedAdvisoryLocks;
 
-    public final AbandonedShadows abandonedShadows = new AbandonedShadows(this);
+    public final AbandonedObjects abandonedObjects = new AbandonedObjects(this);
     public final NotificationQueue notifications = new NotificationQueue();
     /** The read snapshots that open transactions have exported, by ID. */
     public final Map<String, ExportedSnapshot> exportedSnapshots = new ConcurrentHashMap<>();
