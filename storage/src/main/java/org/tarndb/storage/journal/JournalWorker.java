@@ -24,6 +24,7 @@ final class JournalWorker {
     private final Env env;
     private final SyncPolicy policy;
     private final SegmentSequence segments;
+    private final Signal never = new Signal();
 
     /** The last CSN that was reported durable. */
     private long reportedCsn;
@@ -147,10 +148,21 @@ final class JournalWorker {
         }
         failure = cause;
         long rejectedFrom = Math.min(firstRejectedCsn(batch), queue.discard());
+        boolean done = false;
         do {
-            listener.failed(rejectedFrom, true, cause);
-            rejectedFrom = queue.discardOrTerminate(cause);
-        } while (rejectedFrom != Long.MAX_VALUE);
+            try {
+                listener.failed(rejectedFrom, true, cause);
+                rejectedFrom = queue.discardOrTerminate(cause);
+                done = rejectedFrom == Long.MAX_VALUE;
+            } catch (OutOfMemoryError e) {
+                pause(); // Nothing else would wake the committers.
+            }
+        } while (!done);
+    }
+
+    /** Waits before a retry. This works even if the application has exhausted the heap. */
+    private void pause() {
+        env.waits().awaitUninterruptibly(never, env.clock().deadlineAfter(RETRY_DELAY_NANOS));
     }
 
     private TarnException terminationCause(Throwable thrown) {
@@ -176,6 +188,8 @@ final class JournalWorker {
                 return queue.await(env.waits());
             } catch (InterruptedException e) {
                 continue;
+            } catch (OutOfMemoryError e) {
+                pause();
             }
         }
     }
@@ -324,7 +338,7 @@ final class JournalWorker {
         segments.releaseUpTo(batch.releasedCsn());
         listener.failed(fromCsn, false, reported);
         if (lastWriteFailed) {
-            env.waits().awaitUninterruptibly(new Signal(), env.clock().deadlineAfter(RETRY_DELAY_NANOS));
+            pause();
         }
         lastWriteFailed = true;
     }

@@ -105,7 +105,7 @@ class JournalThreadFailureTest {
 
     @Test
     void errorWhileWaitingRejectsQueuedAndLaterRecords() throws InterruptedException {
-        for (Error error : errors()) {
+        for (Error error : List.of(new StackOverflowError(INJECTED), new AssertionError(INJECTED))) {
             SimulatedFileSystem files = JournalFixture.newFiles();
             FailingWaits waits = new FailingWaits();
             Env env = new Env(files, Clock.system(), waits, Threads.daemon(), new Random(1)::nextLong);
@@ -127,9 +127,26 @@ class JournalThreadFailureTest {
         }
     }
 
-    /** The listener throws once or always. In both cases later appends must fail instead of waiting. */
+    @Test
+    void survivesExhaustedHeapWhileWaiting() throws InterruptedException {
+        SimulatedFileSystem files = JournalFixture.newFiles();
+        FailingWaits waits = new FailingWaits();
+        Env env = new Env(files, Clock.system(), waits, Threads.daemon(), new Random(1)::nextLong);
+        RecordingListener recorder = new RecordingListener();
+        try (FileJournal journal = open(files, env, recorder)) {
+            waits.next.set(new OutOfMemoryError(INJECTED));
+            // The thread can pick up a record without waiting, so keep appending until it hits the error.
+            for (long csn = 1; waits.next.get() != null; csn++) {
+                JournalFixture.enqueue(journal, csn, new byte[10]);
+                assertTrue(recorder.awaitDurable(csn));
+            }
+        }
+        assertEquals(List.of(), recorder.failures());
+    }
+
+    /** Later appends must fail instead of waiting. After an exhausted heap, the listener must still be notified. */
     @ParameterizedTest
-    @ValueSource(ints = {1, 1000})
+    @ValueSource(ints = {1, 5})
     void errorInFailureCallbackTerminatesJournal(int throwCount) throws InterruptedException {
         for (Error error : errors()) {
             SimulatedFileSystem files = JournalFixture.newFiles();
@@ -139,7 +156,7 @@ class JournalThreadFailureTest {
             assertTrue(listener.recorder.awaitDurable(1));
             files.fail(Operation.FORCE, "**/journal/*", 0, 1, Fault.IO_ERROR);
             JournalFixture.enqueue(journal, 2, new byte[10]);
-            if (throwCount == 1) {
+            if (throwCount == 1 || error instanceof OutOfMemoryError) {
                 RecordingListener.Failure failure = listener.recorder.awaitFailure(0);
                 assertEquals(2, failure.fromCsn());
                 assertEquals(ErrorCode.IO_ERROR, failure.cause().code());
