@@ -32,6 +32,14 @@ import org.tarndb.txn.cluster.ClusterOptions;
 
 /** A node's validated options and their translation to Ratis settings. Immutable. */
 final class NodeConfig {
+    static {
+        // Ratis would otherwise terminate the application's JVM if the port is in use. The first call also replaces the
+        // application's handler of uncaught exceptions.
+        Thread.UncaughtExceptionHandler handler = Thread.getDefaultUncaughtExceptionHandler();
+        ExitUtils.disableSystemExit();
+        Thread.setDefaultUncaughtExceptionHandler(handler);
+    }
+
     /** A bound on the size of an entry, including the engine's framing. */
     static final SizeInBytes MAX_ENTRY_SIZE = SizeInBytes.valueOf("3MB");
 
@@ -128,8 +136,6 @@ final class NodeConfig {
         if (stateMachine.data() instanceof ServerInterceptor interceptor) {
             GrpcConfigKeys.Server.setServicesCustomizer(parameters, (builder, types) -> builder.intercept(interceptor));
         }
-        // Ratis would otherwise terminate the application's JVM if the port is in use.
-        ExitUtils.disableSystemExit();
         RaftServer server = null;
         try {
             server = RaftServer.newBuilder()

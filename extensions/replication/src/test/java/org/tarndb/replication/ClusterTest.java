@@ -949,6 +949,7 @@ class ClusterTest {
         }
         cluster.stop("z");
         cluster.await(() -> threads.call() == 0);
+        assertFalse(String.valueOf(Thread.getDefaultUncaughtExceptionHandler()).contains("ratis"));
         assertFalse(timers.contains(nextTimerThread()), "Ratis must forget its timers, so that their threads can end");
     }
 

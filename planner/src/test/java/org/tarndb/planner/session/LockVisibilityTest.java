@@ -165,7 +165,8 @@ class LockVisibilityTest {
             owner.close();
             race.journal.reject(race.journal.pendingCsns().get(0));
             race.finish();
-            race.start(next -> next.outcome("DELETE FROM card") + next.outcome("COMMIT")).result();
+            race.start(next -> next.outcome("DELETE FROM card") + next.outcome("COMMIT"))
+                    .result();
             assertEquals(
                     "0", race.start(next -> next.outcome("DROP TABLE ledger")).result());
         }

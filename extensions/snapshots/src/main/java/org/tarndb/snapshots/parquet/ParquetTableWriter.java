@@ -2,6 +2,7 @@ package org.tarndb.snapshots.parquet;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -187,6 +188,9 @@ public final class ParquetTableWriter implements AutoCloseable {
     }
 
     private static TarnException failed(Path path, IOException cause) {
+        if (cause instanceof ClosedByInterruptException) {
+            return new TarnException(ErrorCode.INTERRUPTED, "interrupted while writing a data file", cause);
+        }
         return new TarnException(
                 ErrorCode.IO_ERROR, "could not write data file \"" + path + "\": " + cause.getMessage(), cause);
     }

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -141,6 +142,13 @@ final class Publisher {
         } catch (TarnException e) {
             run.fail(e, call.cancellation().isCancelled());
             throw e;
+        } catch (LinkageError | RejectedExecutionException e) {
+            TarnException error = new TarnException(
+                            ErrorCode.IO_ERROR, "could not start a library for publishing: " + e, e)
+                    .withHint(
+                            "Publishing needs a writable java.io.tmpdir, and does not work while the JVM shuts down.");
+            run.fail(error, false);
+            throw error;
         } catch (RuntimeException | Error e) {
             run.fail(new TarnException(ErrorCode.INTERNAL_ERROR, "publishing failed: " + e, e), false);
             throw e;
