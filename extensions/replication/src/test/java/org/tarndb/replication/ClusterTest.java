@@ -505,9 +505,8 @@ class ClusterTest {
                 "CREATE TABLE t (id serial, txn text DEFAULT ''); INSERT INTO t (txn) VALUES (tarn_transaction_id())");
         String leader = cluster.startAll("abc", PATIENT + ";allowed_locations=*");
         String follower = cluster.followers().get(0);
-        cluster.run(
-                leader,
-                "CREATE USER ann; CREATE TEMPORARY TABLE scratch AS SELECT 1 AS x; CREATE TABLE m (x int) WITH (engine = memory); INSERT INTO m VALUES (0)");
+        cluster.runInSecondSession(leader, "CREATE TEMPORARY TABLE scratch AS SELECT 1 AS x");
+        cluster.run(leader, "CREATE USER ann; CREATE TABLE m (x int) WITH (engine = memory); INSERT INTO m VALUES (0)");
         for (int i = 1; i <= 20; i++) {
             cluster.run(leader, "UPDATE m SET x = x + 1");
             assertEquals("" + i, cluster.run(follower, "SELECT x FROM m"));
@@ -1013,11 +1012,11 @@ class ClusterTest {
         for (int round = 0; round < 3; round++) {
             String leader = cluster.leader();
             String follower = cluster.followers().get(0);
-            assertFails("42P01", "scratch", () -> cluster.run(leader, "TABLE scratch"));
-            cluster.run(
-                    leader,
-                    "CREATE TEMPORARY TABLE scratch (id serial PRIMARY KEY, u int UNIQUE); INSERT INTO scratch (u) VALUES (1)");
-            cluster.run(leader, "CREATE TABLE IF NOT EXISTS on_" + leader + " AS TABLE scratch");
+            cluster.await(() -> "".equals(cluster.tryRun(leader, "SELECT 1 FROM pg_class WHERE relname = 'scratch'")));
+            cluster.runInSecondSession(leader, """
+                    CREATE TEMPORARY TABLE scratch (id serial PRIMARY KEY, u int UNIQUE);
+                    INSERT INTO scratch (u) VALUES (1);
+                    CREATE TABLE IF NOT EXISTS on_%s AS TABLE scratch""".formatted(leader));
             cluster.run(leader, "CREATE USER user" + round + "; GRANT SELECT ON on_" + leader + " TO user" + round);
             String update = "UPDATE on_" + leader + " SET u = u WHERE ctid = '"
                     + cluster.run(leader, "SELECT ctid FROM on_" + leader) + "' RETURNING u";

@@ -398,7 +398,15 @@ class DiskFaultTest {
         });
         try {
             // A promotion queues the record that drops the temporary table.
-            String leader = cluster.write("CREATE TEMPORARY TABLE IF NOT EXISTS scratch (v int)");
+            cluster.await(() -> {
+                try {
+                    cluster.runInSecondSession(cluster.leader(), "CREATE TEMPORARY TABLE scratch (v int)");
+                    return true;
+                } catch (SQLException e) {
+                    return false; // An election has interrupted the statement.
+                }
+            });
+            String leader = cluster.leader();
             cluster.await(() -> {
                 cluster.tryRun(leader, "SELECT tarn_cluster_transfer('" + hung + "')");
                 return reached.isDone();

@@ -36,6 +36,8 @@ final class TestCluster {
     private final Map<String, String> addresses = new HashMap<>();
     private final Map<String, Connection> running = new TreeMap<>();
 
+    private final Map<String, Connection> secondConnections = new HashMap<>();
+
     /** The last result of {@link #leader}, with its term. Null once that node has been stopped. */
     private @Nullable String knownLeader;
 
@@ -90,7 +92,23 @@ final class TestCluster {
 
     void stop(String node) throws SQLException {
         knownLeader = node.equals(knownLeader) ? null : knownLeader;
+        closeSecondConnection(node);
         Objects.requireNonNull(running.remove(node)).close();
+    }
+
+    /** Runs a statement in a new session that stays open. A failover ends a session that has temporary tables. */
+    void runInSecondSession(String node, String sql) throws SQLException {
+        closeSecondConnection(node);
+        Connection connection = DriverManager.getConnection(url(node));
+        secondConnections.put(node, connection);
+        run(connection, sql);
+    }
+
+    private void closeSecondConnection(String node) throws SQLException {
+        Connection connection = secondConnections.remove(node);
+        if (connection != null) {
+            connection.close();
+        }
     }
 
     /** Runs an idempotent statement on the leader, and repeats it if an election interrupts it. Returns the leader. */
@@ -222,6 +240,9 @@ final class TestCluster {
 
     /** Stops all nodes at once, because each takes up to a second. */
     void close() throws Exception {
+        for (String node : running.keySet()) {
+            closeSecondConnection(node);
+        }
         List<FutureTask<Boolean>> stops = new ArrayList<>();
         running.forEach((node, connection) -> stops.add(new FutureTask<>(() -> {
             connection.close();
