@@ -354,9 +354,11 @@ final class JournalWorker {
      * may belong to a confirmed commit that needed no record.
      */
     private long firstRejectedCsn(Batch batch) {
-        for (Entry entry : batch.entries()) {
-            if (entry.csn() > reportedCsn) {
-                return entry.csn();
+        // An iterator could fail to be allocated, and the committers would then wait forever.
+        for (int i = 0; i < batch.entries().size(); i++) {
+            long csn = batch.entries().get(i).csn();
+            if (csn > reportedCsn) {
+                return csn;
             }
         }
         return Long.MAX_VALUE;

@@ -211,6 +211,7 @@ final class CommitOrder {
                     .withHint("Close the database, fix the cause, and reopen it.");
         }
         rollBackFrom(fromCsn, cause);
+        confirmEligible(); // The failure may have interrupted the confirmation of durable commits.
     }
 
     /** Rolls back the prepared commits from a CSN onward, newest first, and aborts the transactions that read them. */

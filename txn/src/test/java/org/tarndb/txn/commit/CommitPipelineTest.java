@@ -7,8 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.tarndb.storage.env.Clock;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.journal.Durability;
@@ -96,6 +99,25 @@ class CommitPipelineTest {
         assertEquals(List.of(pipeline.confirmed(), earlier.version()), pipeline.openVersions());
         journal.acknowledge();
         assertTrue(earlier.isConfirmed());
+    }
+
+    @Test
+    void journalFailureConfirmsDurableCommitsThatAnErrorHasSkipped() {
+        AtomicBoolean failing = new AtomicBoolean(true);
+        CommitPipeline interrupted =
+                new CommitPipeline(pipeline.confirmedState(), journal, Clock.system(), pipeline.epoch(), 0, version -> {
+                    if (failing.getAndSet(false)) {
+                        throw new OutOfMemoryError("injected");
+                    }
+                });
+        journal.start(interrupted);
+        List<PendingCommit> commits = Stream.of("a", "b")
+                .map(name -> Changes.ofCatalog(new CatalogChange.CreateSchema(name, 1)))
+                .map(changes -> interrupted.prepare(changes, Durability.DEFAULT, null))
+                .toList();
+        assertThrows(OutOfMemoryError.class, journal::acknowledge);
+        interrupted.failed(Long.MAX_VALUE, true, TarnException.internal("journal thread failed"));
+        assertTrue(commits.get(1).isConfirmed());
     }
 
     @Test
