@@ -342,8 +342,19 @@ final class TarnConnection
 
     @Override
     public void rollback() throws SQLException {
-        requireTransaction("roll back");
-        runLocked(session::rollback);
+        // Not through callLocked, which allocates: a pool would pass on a transaction that it could not roll back.
+        lockSession();
+        try {
+            requireOpen();
+            if (isAutoCommitting()) {
+                throw autoCommitError("roll back");
+            }
+            session.rollback();
+        } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
+            throw SqlErrors.of(e);
+        } finally {
+            finishAndUnlockSession();
+        }
     }
 
     @Override

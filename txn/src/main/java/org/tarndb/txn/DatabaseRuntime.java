@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.checkpoint.DatabaseFiles;
 import org.tarndb.storage.env.Env;
+import org.tarndb.storage.env.HeapReserve;
 import org.tarndb.storage.env.Waits;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -102,6 +103,7 @@ final class DatabaseRuntime {
                 : stored.recovered().state();
 
         DatabaseVersion version = initial.version();
+        HeapReserve.restore();
         this.name = name;
         this.env = env;
         this.options = options;

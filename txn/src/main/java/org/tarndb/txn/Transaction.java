@@ -17,6 +17,7 @@ import org.tarndb.storage.catalog.RowConversion;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.env.HeapReserve;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -93,6 +94,7 @@ public final class Transaction {
     private @Nullable TarnException fatalError;
 
     private boolean conflictPending;
+    private boolean committed;
 
     /** The locks of the transaction's session, if it has one. */
     @Nullable
@@ -619,6 +621,7 @@ public final class Transaction {
                 try {
                     R result = body.run(scope);
                     finishAttempt(scope, frame);
+                    scope.rows().flushCount(); // Nothing may fail once the statement is done.
                     done = true;
                     return result;
                 } catch (TarnException e) {
@@ -656,12 +659,23 @@ public final class Transaction {
     private void endStatement(
             StatementFrame frame, @Nullable StatementScope outer, boolean succeeded, Cancellation cancellation) {
         if (!succeeded && active) {
-            state.restore(frame);
-            removeUndoneJobs();
+            undoStatement(frame);
         }
         running = outer;
         state.endStatement(frame);
         rollBackIfFailed(cancellation);
+    }
+
+    private void undoStatement(StatementFrame frame) {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                state.restore(frame);
+                removeUndoneJobs();
+                return;
+            } catch (OutOfMemoryError e) {
+                HeapReserve.releaseOrThrow(e, attempt);
+            }
+        }
     }
 
     /** Returns the reason for an abort instead of SCHEMA_CHANGED, because a cascading rollback also undoes DDL. */
@@ -910,6 +924,9 @@ public final class Transaction {
             throw new TarnException(ErrorCode.ACTIVE_TRANSACTION, "cannot commit while a statement is running");
         }
         try {
+            if (writing) {
+                HeapReserve.restore();
+            }
             cutOver(cancellation);
         } catch (RuntimeException | Error e) {
             rollback();
@@ -920,6 +937,10 @@ public final class Transaction {
         } catch (TarnException e) {
             awaitConflictingCommits(e, cancellation);
             throw e;
+        } catch (OutOfMemoryError e) {
+            if (!committed) { // Otherwise only statistics or background work are missing, which later commits start.
+                throw e;
+            }
         }
     }
 
@@ -927,7 +948,6 @@ public final class Transaction {
         NotificationQueue.Batch notifications = state.notifications();
         // A quorum must confirm that this node is still the leader, to which all listeners are connected.
         journalsOutcome |= notifications != null && context.pipeline.isReplicated() && notifications.needsLeader();
-        LongAdder outcome = context.aborts;
         boolean own = false;
         Lock groupLock = state.changes().affectsSharedCatalog() ? context.group.beginCommit() : null;
         try {
@@ -941,10 +961,8 @@ public final class Transaction {
                 }
                 commit = prepare(cancellation);
                 if (commit != null) {
-                    context.releasedLocks.add(state.owner(), commit.csn());
-                    if (sessionLocks != null) {
-                        sessionLocks.afterPrepare(commit.csn());
-                    }
+                    own = commit.transactionId() == state.id();
+                    recordReleasedLocks(commit);
                 }
             } catch (TarnException e) {
                 throw rootCause(e);
@@ -952,8 +970,10 @@ public final class Transaction {
                 endAndFlush(!changes.isEmpty() || journalsOutcome);
             }
             if (commit != null) {
-                own = commit.transactionId() == state.id();
                 awaitConfirmed(commit, own);
+            }
+            committed = true;
+            if (commit != null) {
                 pin.close();
                 context.afterCommit(changes, before);
                 if (!changes.catalogChanges().isEmpty()) {
@@ -963,7 +983,6 @@ public final class Transaction {
             if (registered && !own) {
                 context.pipeline.recordEmptyCommit(state.id());
             }
-            outcome = context.commits;
             if (writing && timed) {
                 context.recordWriter(state.startNanos());
             }
@@ -974,22 +993,40 @@ public final class Transaction {
             throw e;
         } finally {
             try {
-                afterCommit(own, outcome);
+                afterCommit(own);
             } finally {
                 if (groupLock != null) {
-                    context.group.endCommit(groupLock, outcome == context.commits);
+                    context.group.endCommit(groupLock, committed);
                 }
             }
         }
     }
 
-    private void afterCommit(boolean own, LongAdder outcome) {
+    /** Makes the next holders of the locks wait for a commit, which an exhausted heap can no longer prevent. */
+    private void recordReleasedLocks(PendingCommit commit) {
+        while (true) {
+            try {
+                if (hasChanges()) {
+                    state.afterPrepare(commit);
+                }
+                context.releasedLocks.add(state.owner(), commit.csn());
+                if (sessionLocks != null) {
+                    sessionLocks.afterPrepare(commit.csn());
+                }
+                return;
+            } catch (OutOfMemoryError e) {
+                HeapReserve.release();
+            }
+        }
+    }
+
+    private void afterCommit(boolean own) {
         if (!own) {
-            state.decideNotifications(outcome == context.commits);
+            state.decideNotifications(committed);
         }
         pin.close();
         state.releaseMemory();
-        count(outcome);
+        count(committed ? context.commits : context.aborts);
         removeUndoneJobs();
     }
 
@@ -1056,10 +1093,8 @@ public final class Transaction {
                 commitTimeWriter().fillLateRows(late, cancellation);
             }
             try {
-                PendingCommit commit = ChangesPreparation.prepare(
+                return ChangesPreparation.prepare(
                         context.pipeline, state.changes(), durability, state, state.reads(), checked, true);
-                state.afterPrepare(commit);
-                return commit;
             } catch (ConcurrentRegistrations.MissedException e) {
                 known = checked;
             } catch (TarnException e) {
@@ -1118,23 +1153,46 @@ public final class Transaction {
 
     /** Rolls back and releases all locks. Does nothing if the transaction has already ended. */
     public void rollback() {
-        if (active) {
-            state.clear();
-            state.decideNotifications(false);
-            removeUndoneJobs(); // Other DDL would otherwise get the locks and still find the jobs.
+        if (!active) {
+            return;
+        }
+        for (int attempt = 1; ; attempt++) {
             try {
-                end();
-                removeUndoneJobs();
-            } finally {
-                pin.close();
-                state.releaseMemory();
+                undo();
+                return;
+            } catch (OutOfMemoryError e) {
+                HeapReserve.releaseOrThrow(e, attempt);
             }
-            count(context.aborts);
-            context.afterRollback();
         }
     }
 
+    private void undo() {
+        state.clear();
+        state.decideNotifications(false);
+        removeUndoneJobs(); // Other DDL would otherwise get the locks and still find the jobs.
+        try {
+            end();
+            removeUndoneJobs();
+        } finally {
+            pin.close();
+            state.releaseMemory();
+        }
+        count(context.aborts);
+        context.afterRollback();
+    }
+
     private void end() {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                release();
+                return;
+            } catch (OutOfMemoryError e) {
+                HeapReserve.releaseOrThrow(e, attempt);
+            }
+        }
+    }
+
+    private void release() {
         active = false;
         if (exportsSnapshots) {
             context.exportedSnapshots.keySet().removeIf(name -> name.startsWith(id() + "-"));

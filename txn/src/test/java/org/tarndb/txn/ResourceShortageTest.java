@@ -20,7 +20,7 @@ import org.tarndb.txn.job.Job;
 import org.tarndb.txn.job.JobOptions;
 import org.tarndb.txn.job.JobPhase;
 
-/** Tests that writing resumes after a lack of disk space or file descriptors, and that recovery agrees. */
+/** Tests that writing resumes after a lack of disk space, file descriptors or memory, and that recovery agrees. */
 class ResourceShortageTest {
     private final SimulatedFileSystem files = new SimulatedFileSystem();
 
@@ -68,7 +68,10 @@ class ResourceShortageTest {
         "RENAME, **, DISK_FULL",
         "CREATE, **, TOO_MANY_OPEN_FILES",
         "SYNC_DIRECTORY, **, TOO_MANY_OPEN_FILES",
-        "OPEN, **, TOO_MANY_OPEN_FILES"
+        "OPEN, **, TOO_MANY_OPEN_FILES",
+        "WRITE, **.journal, OUT_OF_MEMORY",
+        "CREATE, **, OUT_OF_MEMORY",
+        "OPEN, **, OUT_OF_MEMORY"
     })
     void resumesAfterRepeatedFailures(Operation operation, String glob, Fault fault) {
         TestDatabase db = open(files, DatabaseOptions.defaults());

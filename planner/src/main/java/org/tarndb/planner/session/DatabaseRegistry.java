@@ -302,16 +302,16 @@ public final class DatabaseRegistry implements SessionFactory {
                 @Nullable String name,
                 Function<DefaultSession, T> start) {
             List<String> warnings = new ArrayList<>();
-            SqlEngine main = acquire(settings, parsed, access, warnings);
-            if (main == null) {
-                return null;
-            }
             AtomicBoolean released = new AtomicBoolean();
             Runnable releaseOnce = () -> {
                 if (!released.getAndSet(true)) {
                     release();
                 }
             };
+            SqlEngine main = acquire(settings, parsed, access, warnings);
+            if (main == null) {
+                return null;
+            }
             try {
                 // The lock is not held here, because DROP DATABASE makes a login wait for other sessions to close.
                 Function<SqlEngine, T> login =

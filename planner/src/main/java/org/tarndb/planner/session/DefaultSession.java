@@ -49,6 +49,7 @@ import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.UserDef;
+import org.tarndb.storage.env.HeapReserve;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -742,19 +743,30 @@ public final class DefaultSession implements Session {
         if (!closed) {
             closed = true;
             try {
-                stop();
-                engine.removeSession(this);
-                objects.close();
-                settings.releaseMemory();
-                memory.close();
-                transaction.rollback();
-                transaction.activity().endTransaction(false);
-                transaction.locks().releaseSessionLocks();
-
-                settings.dropTemporarySchema();
+                for (int attempt = 1; !tryRelease(attempt); ) {
+                    attempt++;
+                }
             } finally {
                 onClose.run();
             }
+        }
+    }
+
+    private boolean tryRelease(int attempt) {
+        try {
+            stop();
+            engine.removeSession(this);
+            objects.close();
+            settings.releaseMemory();
+            memory.close();
+            transaction.rollback();
+            transaction.activity().endTransaction(false);
+            transaction.locks().releaseSessionLocks();
+            settings.dropTemporarySchema();
+            return true;
+        } catch (OutOfMemoryError e) {
+            HeapReserve.releaseOrThrow(e, attempt);
+            return false;
         }
     }
 

@@ -308,10 +308,10 @@ final class SessionTransaction {
     }
 
     private @Nullable Transaction detach() {
+        keepSavepoints(0); // First, because it can fail if the heap is exhausted.
         Transaction transaction = open;
         open = null;
         startTime = null;
-        keepSavepoints(0);
         return transaction;
     }
 

@@ -40,7 +40,7 @@ public interface Waits {
             } catch (InterruptedException e) {
                 interrupted = true;
             } catch (OutOfMemoryError e) {
-                Thread.yield(); // Retry, because the caller must not miss a result such as a commit outcome.
+                HeapReserve.release(); // Retry, because the caller must not miss a result such as a commit outcome.
             }
         }
         if (interrupted) {

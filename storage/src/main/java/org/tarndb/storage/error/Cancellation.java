@@ -68,11 +68,12 @@ public final class Cancellation {
                 return;
             }
             reason = cause;
-            toRun = List.copyOf(listeners);
-            listeners.clear();
+            toRun = listeners;
+            listeners = Collections.emptyList();
         }
-        for (Runnable action : toRun) {
-            action.run();
+        // If an iterator could not be allocated, no later call would run the listeners.
+        for (int i = 0; i < toRun.size(); i++) {
+            toRun.get(i).run();
         }
     }
 

@@ -267,9 +267,9 @@ public enum ErrorCode {
         return sqlState;
     }
 
-    /** Returns whether a file operation failed only for lack of disk space or file descriptors. */
-    public boolean isFileResourceShortage() {
-        return this == DISK_FULL || this == TOO_MANY_OPEN_FILES;
+    /** Returns whether an operation failed only for lack of disk space, file descriptors or memory. */
+    public boolean isResourceShortage() {
+        return this == DISK_FULL || this == TOO_MANY_OPEN_FILES || this == OUT_OF_MEMORY;
     }
 
     /** Returns whether retrying the whole transaction unchanged can succeed. */

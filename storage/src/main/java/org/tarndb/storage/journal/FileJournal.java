@@ -19,7 +19,7 @@ import org.tarndb.storage.format.FileErrors;
  * <p>One thread at a time writes all queued records as a batch and forces them once (group commit). A committer that
  * finds the journal idle does this itself, which saves two context switches; otherwise the journal thread does. After a
  * failure, the journal truncates and rejects the unacknowledged records. It accepts further records only if the cause
- * was a lack of disk space or file descriptors and no force has failed.
+ * was a lack of disk space, file descriptors or memory, and no force has failed.
  */
 public final class FileJournal implements Journal {
     private final Env env;

@@ -3,6 +3,7 @@ package org.tarndb.storage.journal;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.env.Env;
+import org.tarndb.storage.env.HeapReserve;
 import org.tarndb.storage.env.Signal;
 import org.tarndb.storage.env.Waits;
 import org.tarndb.storage.error.ErrorCode;
@@ -171,14 +172,19 @@ final class JournalWorker {
             return previousFailure;
         }
         try {
-            return undoWrites(threadFailure(thrown));
+            return undoWrites(toError(thrown));
         } catch (OutOfMemoryError e) {
             return outOfMemory;
         }
     }
 
-    private static TarnException threadFailure(Throwable thrown) {
-        return new TarnException(ErrorCode.INTERNAL_ERROR, "journal thread failed: " + thrown, thrown);
+    private static TarnException toError(Throwable thrown) {
+        if (thrown instanceof TarnException error) {
+            return error;
+        }
+        return thrown instanceof OutOfMemoryError
+                ? new TarnException(ErrorCode.OUT_OF_MEMORY, "out of memory while writing the journal", thrown)
+                : new TarnException(ErrorCode.INTERNAL_ERROR, "journal thread failed: " + thrown, thrown);
     }
 
     /** Waits for the next batch. Interrupts are ignored, because the thread is stopped through the queue. */
@@ -206,10 +212,10 @@ final class JournalWorker {
             if (batch.closing()) {
                 writeCloseMarker();
             }
-        } catch (TarnException e) {
-            fail(e, batch, listener);
         } catch (RuntimeException | Error e) {
-            fail(threadFailure(e), batch, listener);
+            while (!tryFail(e, batch, listener)) {
+                HeapReserve.release();
+            }
         }
     }
 
@@ -325,28 +331,36 @@ final class JournalWorker {
         segments.advanceWatermark(true);
     }
 
-    private void fail(TarnException cause, Batch batch, Journal.Listener listener) {
-        TarnException reported = undoWrites(cause);
-        forceDeadlineNanos = Waits.NO_DEADLINE;
-        long fromCsn = firstRejectedCsn(batch);
-        if (batch.closing() || fromCsn == Long.MAX_VALUE || !isTemporary(reported)) {
-            failure = reported;
-            listener.failed(fromCsn, true, reported);
-            return;
+    /** Undoes and rejects the unacknowledged records. Returns false if the heap is exhausted; a retry is then safe. */
+    private boolean tryFail(Throwable thrown, Batch batch, Journal.Listener listener) {
+        try {
+            TarnException cause = failure != null ? failure : undoWrites(toError(thrown));
+            forceDeadlineNanos = Waits.NO_DEADLINE;
+            long fromCsn = firstRejectedCsn(batch);
+            if (failure != null || batch.closing() || !isTemporary(cause)) {
+                failure = cause;
+                listener.failed(fromCsn, true, cause);
+                return true;
+            }
+            segments.abandonCurrent();
+            segments.releaseUpTo(batch.releasedCsn());
+            if (fromCsn != Long.MAX_VALUE) {
+                listener.failed(fromCsn, false, cause);
+            }
+        } catch (OutOfMemoryError e) {
+            return false;
         }
-        segments.abandonCurrent();
-        segments.releaseUpTo(batch.releasedCsn());
-        listener.failed(fromCsn, false, reported);
         if (lastWriteFailed) {
             pause();
         }
         lastWriteFailed = true;
+        return true;
     }
 
     /** Returns whether writing can continue. A failed force may have lost records, which only recovery rewrites. */
     private boolean isTemporary(TarnException error) {
         SegmentWriter segment = segments.current();
-        return error.code().isFileResourceShortage() && (segment == null || !segment.hasFailedForce());
+        return error.code().isResourceShortage() && (segment == null || !segment.hasFailedForce());
     }
 
     /**
@@ -372,6 +386,9 @@ final class JournalWorker {
         }
         try {
             segment.truncateToReported();
+            if (isTemporary(cause)) {
+                segment.force(); // Another segment will follow.
+            }
             return cause;
         } catch (RuntimeException | Error e) {
             cause.addSuppressed(e);

@@ -1,8 +1,8 @@
 package org.tarndb.storage.journal;
 
 import java.nio.file.Path;
-import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.LinkedList;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.env.Env;
@@ -50,6 +50,7 @@ final class SegmentSequence implements AutoCloseable {
      */
     private long nextFirstCsn;
 
+    @SuppressWarnings("JdkObsolete")
     private SegmentSequence(Env env, JournalFiles location, long segmentBytes, JournalEnd end) {
         this.env = env;
         this.files = env.files();
@@ -57,7 +58,7 @@ final class SegmentSequence implements AutoCloseable {
         this.databaseId = location.databaseId();
         this.watermark = new Watermark(files, location.watermark(), databaseId);
         this.segmentBytes = segmentBytes;
-        this.completed = new ArrayDeque<>(end.segments());
+        this.completed = new LinkedList<>(end.segments()); // Unlike an ArrayDeque, it survives a failure to grow.
         for (SegmentInfo segment : completed) {
             completedBytes += segment.sizeBytes();
         }
@@ -149,12 +150,13 @@ final class SegmentSequence implements AutoCloseable {
 
     /** Closes the current segment. All its records must already be forced and acknowledged. */
     void completeCurrent(SegmentWriter segment) {
-        completed.addLast(segment.info());
-        completedBytes += completed.getLast().sizeBytes();
+        SegmentInfo info = segment.info();
+        completed.addLast(info);
+        completedBytes += info.sizeBytes();
         lastSequence = segment.header().sequence();
         nextFirstCsn = 0;
         lastSalt = segment.header().salt();
-        lastEnd = segment.info().sizeBytes();
+        lastEnd = info.sizeBytes();
         lastCsn = segment.lastCsn();
         current = null;
         closeFile(segment);

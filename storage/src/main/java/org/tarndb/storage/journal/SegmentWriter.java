@@ -140,7 +140,7 @@ final class SegmentWriter implements AutoCloseable {
             file.write(writtenOffset, zeros, 0, zeros.length);
         } catch (TarnException e) {
             // The frames are already written, so a full disk is no reason to reject them.
-            if (!e.code().isFileResourceShortage()) {
+            if (!e.code().isResourceShortage()) {
                 throw e;
             }
         }

@@ -36,19 +36,19 @@ final class Watermark implements AutoCloseable {
         this.databaseId = databaseId;
     }
 
-    /** Records that a segment exists and that all records up to {@code csn} have been forced. Ignores I/O errors. */
+    /** Records that a segment exists and that all records up to {@code csn} have been forced. Ignores failures. */
     void advance(long sequence, long csn, boolean force) {
-        ByteBuffer body = ByteBuffer.allocate(BODY_BYTES);
-        body.putLong(databaseId.getMostSignificantBits()).putLong(databaseId.getLeastSignificantBits());
-        byte[] section = FileSection.encode(
-                SECTION_TYPE, body.putLong(sequence).putLong(csn).array());
         try {
+            ByteBuffer body = ByteBuffer.allocate(BODY_BYTES);
+            body.putLong(databaseId.getMostSignificantBits()).putLong(databaseId.getLeastSignificantBits());
+            byte[] section = FileSection.encode(
+                    SECTION_TYPE, body.putLong(sequence).putLong(csn).array());
             FileHandle handle = open();
             handle.write(0, section, 0, section.length);
             if (force) {
                 handle.force();
             }
-        } catch (TarnException e) {
+        } catch (TarnException | OutOfMemoryError e) {
             close(); // The next update reopens the file.
         }
     }
@@ -115,7 +115,7 @@ final class Watermark implements AutoCloseable {
     public void close() {
         try (FileHandle handle = file) {
             file = null;
-        } catch (TarnException e) {
+        } catch (TarnException | OutOfMemoryError e) {
             // No commit depends on this file.
         }
     }

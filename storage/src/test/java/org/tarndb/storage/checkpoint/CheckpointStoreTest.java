@@ -9,6 +9,7 @@ import static org.tarndb.storage.checkpoint.CheckpointFixture.recover;
 
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Tag;
@@ -100,7 +101,7 @@ class CheckpointStoreTest {
     @Tag("both-tiers")
     void remainsUsableAfterIoFailure(Operation operation) {
         for (int skipCount = 0; skipCount < 14; skipCount += Sweep.stride(7)) {
-            for (Fault fault : Fault.values()) {
+            for (Fault fault : EnumSet.complementOf(EnumSet.of(Fault.OUT_OF_MEMORY))) {
                 SimulatedFileSystem files = newFiles();
                 try (CheckpointFixture fixture = open(files)) {
                     fixture.write(1);

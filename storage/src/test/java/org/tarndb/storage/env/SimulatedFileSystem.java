@@ -66,7 +66,9 @@ public final class SimulatedFileSystem implements FileSystem {
     public enum Fault {
         IO_ERROR,
         DISK_FULL,
-        TOO_MANY_OPEN_FILES
+        TOO_MANY_OPEN_FILES,
+        /** Throws an {@link OutOfMemoryError}, like an allocation just before or during the operation. */
+        OUT_OF_MEMORY
     }
 
     /** A count for {@link #fail} that makes the fault permanent. */
@@ -485,6 +487,9 @@ public final class SimulatedFileSystem implements FileSystem {
     }
 
     private static TarnException failure(Fault fault, Operation operation, Path path, String reason) {
+        if (fault == Fault.OUT_OF_MEMORY) {
+            throw new OutOfMemoryError("simulated");
+        }
         ErrorCode code = ErrorCode.valueOf(fault.name());
         return new TarnException(code, "simulated " + fault + ": " + operation + " " + path + ", " + reason);
     }

@@ -168,7 +168,7 @@ class JournalThreadFailureTest {
 
     @Test
     void errorInDurableCallbackFailsJournal() throws InterruptedException {
-        for (Error error : errors()) {
+        for (Error error : List.of(new StackOverflowError(INJECTED), new AssertionError(INJECTED))) {
             SimulatedFileSystem files = JournalFixture.newFiles();
             ThrowingListener listener = new ThrowingListener(error, 1, 0);
             FileJournal journal = open(files, files.env(1), listener);

@@ -122,11 +122,16 @@ public final class Archiver implements AutoCloseable {
     /** Receives each confirmed version under the commit latch, and starts the thread once it has work. */
     public void onConfirmed(DatabaseVersion version) {
         Catalog previous = confirmed.catalog();
+        boolean changed = previous != version.catalog()
+                && !previous.properties().equals(version.catalog().properties());
         confirmed = version;
         if (thread == null && !closed && (isEnabled(version) || !pending.isEmpty())) {
-            thread = env.threads().start("tarn-archive", this::run);
-        } else if (previous != version.catalog()
-                && !previous.properties().equals(version.catalog().properties())) {
+            try {
+                thread = env.threads().start("tarn-archive", this::run);
+            } catch (OutOfMemoryError e) {
+                return; // The process may be out of threads, which must not block commits. The next one retries.
+            }
+        } else if (changed) {
             wake.set();
         }
     }

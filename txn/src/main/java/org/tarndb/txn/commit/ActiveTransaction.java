@@ -54,7 +54,10 @@ public class ActiveTransaction {
         return null;
     }
 
-    /** Runs under the commit latch once the commit is prepared, and before another thread can read its version. */
+    /**
+     * Runs under the commit latch once the commit is prepared, and before another thread can read its version. The call
+     * is repeated if it throws OutOfMemoryError.
+     */
     protected void beforeVisible(PendingCommit commit) {}
 
     /** Returns the signal that is canceled when the transaction can no longer commit. */

@@ -3,6 +3,7 @@ package org.tarndb.txn.commit;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
+import org.tarndb.storage.env.HeapReserve;
 
 /**
  * The reentrant, eventually fair lock that serializes commits.
@@ -11,7 +12,7 @@ import java.util.concurrent.locks.ReentrantLock;
  * section. To prevent starvation, once a thread has waited for {@link #FAIRNESS_THRESHOLD_NANOS}, all arriving threads
  * queue behind it. The idea comes from WebKit's {@code ParkingLot} (F. Pizlo, "Locking in WebKit", 2016).
  *
- * <p>Waiting is uninterruptible and preserves the interrupt status.
+ * <p>Waiting is uninterruptible, preserves the interrupt status, and survives an exhausted heap.
  */
 final class CommitLatch {
     static final long FAIRNESS_THRESHOLD_NANOS = TimeUnit.MICROSECONDS.toNanos(500);
@@ -22,6 +23,17 @@ final class CommitLatch {
     private final AtomicInteger starving = new AtomicInteger();
 
     void lock() {
+        while (true) {
+            try {
+                acquire();
+                return;
+            } catch (OutOfMemoryError e) {
+                HeapReserve.release(); // Joining the queue allocates.
+            }
+        }
+    }
+
+    private void acquire() {
         if (!tryWithoutQueue() && !tryInQueue()) {
             starving.incrementAndGet();
             try {

@@ -8,6 +8,7 @@ import java.util.function.Consumer;
 import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.env.Clock;
+import org.tarndb.storage.env.HeapReserve;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.journal.Durability;
@@ -22,6 +23,9 @@ import org.tarndb.txn.status.TransactionStatus;
 /**
  * The state machine behind {@link CommitPipeline}: the confirmed version, the tip, the limbo between them, and the
  * transitions that add, confirm and roll back commits.
+ *
+ * <p>An exhausted heap can delay the outcome of a prepared commit, but never changes or loses it. Each transition
+ * therefore consists of idempotent steps, and repeats them after an {@link OutOfMemoryError} without releasing the latch.
  *
  * <p>Guarded by the commit latch. The volatile fields may be read without it.
  */
@@ -139,13 +143,24 @@ final class CommitOrder {
         append(commit, record, preparation.durability(), transaction != null);
         try {
             if (transaction != null) {
-                transaction.beforeVisible(commit);
+                beforeVisible(transaction, commit);
             }
         } finally {
             tip = version;
             confirmEligible();
         }
         return commit;
+    }
+
+    private static void beforeVisible(ActiveTransaction transaction, PendingCommit commit) {
+        while (true) {
+            try {
+                transaction.beforeVisible(commit);
+                return;
+            } catch (OutOfMemoryError e) {
+                HeapReserve.release();
+            }
+        }
     }
 
     /** Appends the record. On failure, removes the commit so that a later durable record cannot confirm it. */
@@ -175,12 +190,16 @@ final class CommitOrder {
     }
 
     private void confirmEligible() {
-        for (PendingCommit commit; (commit = limbo.pollConfirmable()) != null; ) {
+        for (PendingCommit commit = limbo.pollConfirmable(); commit != null; ) {
             try {
                 confirm(commit.version(), commit.transactionId());
-            } finally {
-                // Wake the committer even after an OutOfMemoryError: the commit has already left the limbo.
                 commit.confirm();
+                commit = limbo.pollConfirmable();
+            } catch (OutOfMemoryError e) {
+                HeapReserve.release();
+            } catch (RuntimeException | Error e) {
+                commit.confirm(); // It has already left the limbo.
+                throw e;
             }
         }
     }
@@ -218,6 +237,16 @@ final class CommitOrder {
     private void rollBackFrom(long fromCsn, TarnException cause) {
         rollbackSequence++;
         try {
+            while (!tryRollBackFrom(fromCsn, cause)) {
+                HeapReserve.release();
+            }
+        } finally {
+            rollbackSequence++;
+        }
+    }
+
+    private boolean tryRollBackFrom(long fromCsn, TarnException cause) {
+        try {
             for (PendingCommit commit; (commit = limbo.lastFrom(fromCsn)) != null; ) {
                 tip = commit.before();
                 rollBack(commit, cause, commit.isLocal() || commit.csn() != fromCsn);
@@ -226,8 +255,9 @@ final class CommitOrder {
             // Commits without a record may already be confirmed beyond the last durable record.
             long firstLostCsn = Math.max(fromCsn, confirmed.csn() + 1);
             active.forEach(transaction -> transaction.abortIfDependsOn(firstLostCsn, cause));
-        } finally {
-            rollbackSequence++;
+            return true;
+        } catch (OutOfMemoryError e) {
+            return false;
         }
     }
 

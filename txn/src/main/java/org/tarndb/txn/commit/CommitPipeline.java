@@ -72,8 +72,8 @@ public final class CommitPipeline implements Journal.Listener {
      * @param journal the journal, which the caller must start, or null for an in-memory database
      * @param epoch the epoch of new transactions, or {@link TransactionId#FOLLOWER_EPOCH} for a replicated database
      * @param timeoutNanos how long a committer waits for a replicated journal that makes no progress
-     * @param onConfirmed called under the latch with each confirmed version in order; must be fast and must not throw.
-     *     A local change repeats the previous CSN.
+     * @param onConfirmed called under the latch with each confirmed version in order; must be fast. If it throws
+     *     OutOfMemoryError, the call is repeated; it must throw nothing else. A local change repeats the previous CSN.
      */
     public CommitPipeline(
             ConfirmedState initial,

@@ -122,14 +122,11 @@ public final class PendingCommit {
     }
 
     private void decide() {
-        try {
-            preparation.onDecided(confirmed);
-        } finally {
-            decided.set();
-            Queue<Signal> waiters = cancellableWaiters;
-            if (waiters != null) {
-                waiters.forEach(Signal::set);
-            }
+        preparation.onDecided(confirmed);
+        decided.set();
+        Queue<Signal> waiters = cancellableWaiters;
+        if (waiters != null) {
+            waiters.forEach(Signal::set);
         }
         if (abandoned) {
             preparation.release();

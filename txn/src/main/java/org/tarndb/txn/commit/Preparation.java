@@ -45,7 +45,7 @@ public interface Preparation {
         return WriteSet.EMPTY;
     }
 
-    /** Receives the outcome, in CSN order and before the committer does. */
+    /** Receives the outcome, in CSN order and before the committer does. Repeated after OutOfMemoryError. */
     default void onDecided(boolean confirmed) {}
 
     /** Deletes the temporary files of the record, once the outcome is decided. May be called repeatedly. */

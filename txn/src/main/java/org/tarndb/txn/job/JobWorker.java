@@ -13,6 +13,7 @@ import org.tarndb.storage.catalog.JobDef;
 import org.tarndb.storage.catalog.StatementJobDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.env.Env;
+import org.tarndb.storage.env.HeapReserve;
 import org.tarndb.storage.env.Waits;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
@@ -120,15 +121,17 @@ final class JobWorker implements Runnable {
             dropSavedProgress();
             job.end(JobPhase.DONE, null);
         } catch (RuntimeException | Error e) {
-            end(asJobError(e));
+            end(e);
         }
         releaseStores();
     }
 
     private TarnException asJobError(Throwable cause) {
-        return cause instanceof TarnException known
-                ? known
-                : new TarnException(ErrorCode.INTERNAL_ERROR, "job for " + job.describe() + " failed: " + cause, cause);
+        if (cause instanceof TarnException known) {
+            return known;
+        }
+        ErrorCode code = cause instanceof OutOfMemoryError ? ErrorCode.OUT_OF_MEMORY : ErrorCode.INTERNAL_ERROR;
+        return new TarnException(code, "job for " + job.describe() + " failed: " + cause, cause);
     }
 
     /** Runs the job to its end. Returns false to retry after an error that affects only this node. */
@@ -372,7 +375,11 @@ final class JobWorker implements Runnable {
             if (checkpointer != null) {
                 checkpointer.requestCheckpoint();
             }
-            context.transactions().afterCommit(MaintenanceScheduler.UNKNOWN_BYTES);
+            try {
+                context.transactions().afterCommit(MaintenanceScheduler.UNKNOWN_BYTES);
+            } catch (OutOfMemoryError e) {
+                return; // A later commit starts the work.
+            }
         }
     }
 
@@ -584,26 +591,39 @@ final class JobWorker implements Runnable {
      * <p>During shutdown, only a job that was explicitly canceled is removed; other jobs resume at the next open.
      * That removal is not awaited, because closing the database makes prepared commits durable.
      */
-    void end(TarnException cause) {
+    void end(Throwable cause) {
+        while (true) {
+            try {
+                hints.close();
+                removeAndEnd(asJobError(cause));
+                return;
+            } catch (OutOfMemoryError e) {
+                HeapReserve.release();
+            }
+        }
+    }
+
+    private void removeAndEnd(TarnException cause) {
         TarnException canceled = job.cancellation().reason();
         if (shutdown.isCancelled() && canceled == null) {
             job.end(JobPhase.CANCELED, shutdown.reason());
             return;
         }
         TarnException reason = shutdown.isCancelled() && canceled != null ? canceled : cause;
-        boolean tooLate = false;
+        boolean tooLate;
         try {
             tooLate = !remove() || job.isReplaced();
             dropSavedProgress();
+        } catch (OutOfMemoryError e) {
+            throw e;
         } catch (RuntimeException | Error e) {
             reason.addSuppressed(e);
             tooLate = job.isReplaced();
-        } finally {
-            if (tooLate) {
-                job.end(JobPhase.DONE, null);
-            } else {
-                job.end(phaseOf(reason), reason);
-            }
+        }
+        if (tooLate) {
+            job.end(JobPhase.DONE, null);
+        } else {
+            job.end(phaseOf(reason), reason);
         }
     }
 

@@ -25,6 +25,7 @@ import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.StatementJobDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.env.Env;
+import org.tarndb.storage.env.HeapReserve;
 import org.tarndb.storage.env.Signal;
 import org.tarndb.storage.env.ThreadScope;
 import org.tarndb.storage.env.Threads;
@@ -380,17 +381,24 @@ public final class Jobs implements AutoCloseable {
         Job job = null;
         do {
             commit = prepareAttempt(registration, job, cancellation);
-            if (job == null) { // A retry keeps the handle, which other sessions may already have used.
-                job = new Job(
-                        pipeline,
-                        env,
-                        shutdown,
-                        registration.plannedTable(),
-                        registration.target(),
-                        registration.options());
+            while (true) {
+                try {
+                    if (job == null) { // A retry keeps the handle, which other sessions may already have used.
+                        job = new Job(
+                                pipeline,
+                                env,
+                                shutdown,
+                                registration.plannedTable(),
+                                registration.target(),
+                                registration.options());
+                    }
+                    track(job);
+                    awaitDecided(job, commit, cancellation);
+                    break;
+                } catch (OutOfMemoryError e) {
+                    HeapReserve.release(); // The catalog entry would otherwise have no job.
+                }
             }
-            track(job);
-            awaitDecided(job, commit, cancellation);
         } while (commit.isCascadingRollback() && pipeline.writeError() == null);
         try {
             commit.awaitConfirmed(env.waits());
@@ -465,6 +473,17 @@ public final class Jobs implements AutoCloseable {
     }
 
     private void launch(Job job) {
+        while (true) {
+            try {
+                tryLaunch(job);
+                return;
+            } catch (OutOfMemoryError e) {
+                HeapReserve.release();
+            }
+        }
+    }
+
+    private void tryLaunch(Job job) {
         lock.lock();
         try {
             if (closed) { // Unless it was canceled, the job resumes at the next open.
@@ -484,13 +503,10 @@ public final class Jobs implements AutoCloseable {
                 if (!job.isForeign() || threads.size() < BUSY_THREADS) {
                     startThread(job.name().name(), () -> {
                         worker.run();
-                        completeIndexes();
-                        if (!job.isEnded() && park(worker)) {
-                            serveParked();
-                        }
+                        afterRun(worker, false);
                     });
                 } else if (park(worker)) {
-                    startThread(job.name().name(), this::serveParked);
+                    startThread(job.name().name(), () -> afterRun(worker, true));
                 }
             } catch (TarnException e) {
                 parked.remove(worker);
@@ -501,12 +517,31 @@ public final class Jobs implements AutoCloseable {
         }
     }
 
+    /** Parks a job that has not ended, and serves the parked jobs if that is or becomes this thread's duty. */
+    private void afterRun(JobWorker worker, boolean isServer) {
+        boolean serves = isServer;
+        while (true) {
+            try {
+                if (!serves) {
+                    completeIndexes();
+                    serves = !worker.job().isEnded() && park(worker);
+                }
+                if (serves) {
+                    serveParked();
+                }
+                return;
+            } catch (OutOfMemoryError e) {
+                HeapReserve.release();
+            }
+        }
+    }
+
     /** Adds a job to {@link #parked}. Returns true if it is the only one, so that the caller must serve it. */
     private boolean park(JobWorker worker) {
         lock.lock();
         try {
-            parked.add(worker);
             worker.job().cancellation().onCancel(() -> parkedChange.set());
+            parked.add(worker);
             parkedChange.set();
             return parked.size() == 1;
         } finally {

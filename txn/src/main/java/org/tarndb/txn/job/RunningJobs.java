@@ -49,12 +49,12 @@ public final class RunningJobs {
     /** Cancels the jobs whose index is missing from a newly confirmed version. Requires the commit latch. */
     public void onConfirmed(DatabaseVersion version) {
         DatabaseVersion before = previous;
-        previous = version;
         if (version.usableCatalog() != before.usableCatalog()) {
             for (Job job : jobs) {
                 job.onCatalogChanged(before, version);
             }
             signalChange();
         }
+        previous = version;
     }
 }

@@ -1,13 +1,13 @@
 package org.tarndb.txn.notify;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
+import java.util.LinkedList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
@@ -33,6 +33,9 @@ public final class NotificationQueue {
     /** The subscribers that have a channel. */
     @GuardedBy("this")
     private final Set<Subscriber> subscribers = new LinkedHashSet<>();
+
+    @GuardedBy("this")
+    private long publishedCount;
 
     /** A change that takes effect when its transaction commits. */
     public sealed interface Action {}
@@ -69,7 +72,7 @@ public final class NotificationQueue {
         private final Set<Message> messages = new LinkedHashSet<>();
         private long bytes;
         private boolean decided;
-        private int readers;
+        private int readers = 1;
 
         /** Appends an action, unless it repeats a message. Throws LIMIT_EXCEEDED if the queue is full. */
         public void add(Action action) {
@@ -115,17 +118,16 @@ public final class NotificationQueue {
             return actions.stream().anyMatch(action -> !(action instanceof Subscription change) || change.listen);
         }
 
-        /** Applies or discards the actions. Only the first call has an effect. Calls must be made in commit order. */
+        /** Applies or discards the actions. Calls must be made in commit order. Only the first call has an effect, but a second one completes it after an OutOfMemoryError. */
         public void decide(boolean committed) {
             synchronized (NotificationQueue.this) {
                 if (decided) {
                     return;
                 }
-                decided = true;
-                readers = 1;
                 if (committed) {
                     publish();
                 }
+                decided = true;
                 release();
             }
         }
@@ -141,13 +143,15 @@ public final class NotificationQueue {
                 }
             }
             for (Subscriber subscriber : subscribers) {
-                if (!Collections.disjoint(subscriber.channels, channels)) {
-                    readers++;
+                if (subscriber.lastBatch != publishedCount && !Collections.disjoint(subscriber.channels, channels)) {
                     subscriber.deliveries.add(new Delivery(this, messages.iterator(), subscriber.channels));
+                    subscriber.lastBatch = publishedCount;
+                    readers++;
                     subscriber.backlog += messages.size();
                     subscriber.arrival.set();
                 }
             }
+            publishedCount++;
         }
 
         private void release() {
@@ -163,7 +167,13 @@ public final class NotificationQueue {
     /** The channels and unread notifications of one session. Its mutable fields are guarded by the queue. */
     public final class Subscriber {
         private final int sessionId;
-        private final Deque<Delivery> deliveries = new ArrayDeque<>();
+
+        /** A linked list, because an OutOfMemoryError while an ArrayDeque grows would corrupt the queue. */
+        @SuppressWarnings("JdkObsolete")
+        private final Deque<Delivery> deliveries = new LinkedList<>();
+
+        /** The number of the batch that was delivered last. */
+        private long lastBatch = -1;
 
         /** The newest deliveries share this set, so it is copied before it changes while they are unread. */
         private Set<String> channels = new LinkedHashSet<>();

@@ -366,10 +366,10 @@ public final class TransactionState extends ActiveTransaction {
             Runnable body) {
         Mark before = mark();
         Sandbox enclosing = sandbox;
-        sandbox = new Sandbox(targetId, rowKeys, gate, frame, enclosing == null ? before : enclosing.real);
-        changes = new Changes(catalogChanges, bases, Map.of());
-        deferred = DeferredDdl.NONE;
         try {
+            sandbox = new Sandbox(targetId, rowKeys, gate, frame, enclosing == null ? before : enclosing.real);
+            changes = new Changes(catalogChanges, bases, Map.of());
+            deferred = DeferredDdl.NONE;
             body.run();
             return changes().writeSet();
         } finally {

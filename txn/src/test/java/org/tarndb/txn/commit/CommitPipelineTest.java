@@ -11,6 +11,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.storage.env.Clock;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -101,13 +103,14 @@ class CommitPipelineTest {
         assertTrue(earlier.isConfirmed());
     }
 
-    @Test
-    void journalFailureConfirmsDurableCommitsThatAnErrorHasSkipped() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void confirmsDurableCommitsDespiteListenerError(boolean outOfMemory) {
         AtomicBoolean failing = new AtomicBoolean(true);
         CommitPipeline interrupted =
                 new CommitPipeline(pipeline.confirmedState(), journal, Clock.system(), pipeline.epoch(), 0, version -> {
                     if (failing.getAndSet(false)) {
-                        throw new OutOfMemoryError("injected");
+                        throw outOfMemory ? new OutOfMemoryError("injected") : new StackOverflowError("injected");
                     }
                 });
         journal.start(interrupted);
@@ -115,8 +118,12 @@ class CommitPipelineTest {
                 .map(name -> Changes.ofCatalog(new CatalogChange.CreateSchema(name, 1)))
                 .map(changes -> interrupted.prepare(changes, Durability.DEFAULT, null))
                 .toList();
-        assertThrows(OutOfMemoryError.class, journal::acknowledge);
-        interrupted.failed(Long.MAX_VALUE, true, TarnException.internal("journal thread failed"));
+        if (outOfMemory) {
+            journal.acknowledge();
+        } else {
+            assertThrows(StackOverflowError.class, journal::acknowledge);
+            interrupted.failed(Long.MAX_VALUE, true, TarnException.internal("journal thread failed"));
+        }
         assertTrue(commits.get(1).isConfirmed());
     }
 

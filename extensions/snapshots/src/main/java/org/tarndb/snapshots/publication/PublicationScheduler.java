@@ -78,8 +78,8 @@ public final class PublicationScheduler implements PublicationService {
         Catalog catalog = version.catalog();
         boolean relevant = supervised || !catalog.publications().isEmpty();
         if (relevant && catalog != lastCatalog) {
-            lastCatalog = catalog;
             catalogs.add(catalog);
+            lastCatalog = catalog;
             changed.set();
         }
         if (relevant && !supervised) {

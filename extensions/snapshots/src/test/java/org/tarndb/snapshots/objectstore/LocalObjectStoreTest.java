@@ -190,7 +190,7 @@ class LocalObjectStoreTest extends ObjectStoreContract {
 
     /** Once the link has been attempted, an unrecognized error leaves the outcome unknown. */
     @ParameterizedTest
-    @EnumSource(SimulatedFileSystem.Fault.class)
+    @EnumSource(value = SimulatedFileSystem.Fault.class, mode = EnumSource.Mode.EXCLUDE, names = "OUT_OF_MEMORY")
     void failureBeforeLinkIsDefinite(SimulatedFileSystem.Fault fault) {
         for (SimulatedFileSystem.Operation operation : SimulatedFileSystem.Operation.values()) {
             SimulatedFileSystem files = new SimulatedFileSystem();
