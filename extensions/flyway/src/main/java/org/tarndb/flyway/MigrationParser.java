@@ -4,6 +4,9 @@ import java.io.IOException;
 import java.util.List;
 import org.flywaydb.core.api.configuration.Configuration;
 import org.flywaydb.core.api.resource.Resource;
+import org.flywaydb.core.internal.jdbc.JdbcTemplate;
+import org.flywaydb.core.internal.jdbc.JdbcUtils;
+import org.flywaydb.core.internal.jdbc.Results;
 import org.flywaydb.core.internal.parser.Parser;
 import org.flywaydb.core.internal.parser.ParserContext;
 import org.flywaydb.core.internal.parser.ParsingContext;
@@ -13,6 +16,7 @@ import org.flywaydb.core.internal.parser.Recorder;
 import org.flywaydb.core.internal.parser.Token;
 import org.flywaydb.core.internal.parser.TokenType;
 import org.flywaydb.core.internal.sqlscript.ParsedSqlStatement;
+import org.flywaydb.core.internal.sqlscript.SqlScriptExecutor;
 import org.flywaydb.core.internal.sqlscript.SqlStatement;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.OnlineStatements;
@@ -71,6 +75,16 @@ final class MigrationParser extends Parser {
             return next;
         }
         return new ParsedSqlStatement(
-                next.getPos(), next.getLine(), next.getCol(), next.getSql(), context.getDelimiter(), false, false);
+                next.getPos(), next.getLine(), next.getCol(), next.getSql(), context.getDelimiter(), false, false) {
+            @Override
+            public Results execute(JdbcTemplate template, SqlScriptExecutor executor, Configuration configuration) {
+                Results results = super.execute(template, executor, configuration);
+                // A shutdown has ended the wait. As after a crash, the history must not record a failure.
+                if (results.getException() != null && Thread.currentThread().isInterrupted()) {
+                    JdbcUtils.closeConnection(template.getConnection());
+                }
+                return results;
+            }
+        };
     }
 }

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Phaser;
 import java.util.stream.Stream;
@@ -160,6 +161,25 @@ class FlywayTest {
         assertThrows(
                 SQLIntegrityConstraintViolationException.class,
                 () -> execute("INSERT INTO customer (email) VALUES ('a')"));
+    }
+
+    /** Spring Boot interrupts a migration when it receives SIGTERM. */
+    @Test
+    void interruptedOnlineBuildNeedsNoRepair() throws Exception {
+        Flyway flyway = configure(
+                        CUSTOMER + "INSERT INTO customer (email) SELECT i FROM generate_series(1, 100000) i",
+                        "CREATE INDEX IF NOT EXISTS by_email ON customer (email) ONLINE WITH (max_rows_per_second = 1)")
+                .load();
+        FutureTask<?> migration = new FutureTask<>(flyway::migrate);
+        Thread thread = new Thread(migration);
+        thread.start();
+        while (thread.isAlive() && execute("SELECT 1 FROM information_schema.tarn_jobs") == null) {
+            Thread.yield();
+        }
+        thread.interrupt();
+        assertThrows(ExecutionException.class, migration::get);
+        assertEquals(1, flyway.info().pending().length);
+        execute("SHUTDOWN");
     }
 
     @Test

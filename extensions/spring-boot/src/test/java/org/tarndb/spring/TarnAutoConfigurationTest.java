@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import javax.sql.DataSource;
 import org.jooq.DSLContext;
 import org.jooq.SQLDialect;
 import org.junit.jupiter.api.Tag;
@@ -72,6 +73,23 @@ class TarnAutoConfigurationTest {
     void initializesInMemoryDatabaseForEveryModule() throws Exception {
         String url = runEveryModule("embedded");
         assertThrows(SQLException.class, () -> DriverManager.getConnection(url + ";create=false"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"jdbc:tarn:mem:", "jdbc:tarn:mem:;isolation=serializable"})
+    void pooledConnectionsShareUnnamedDatabase(String url) {
+        new ApplicationContextRunner()
+                .withPropertyValues("spring.datasource.url=" + url)
+                .withConfiguration(
+                        AutoConfigurations.of(TarnAutoConfiguration.class, DataSourceAutoConfiguration.class))
+                .run(context -> {
+                    try (Connection first = context.getBean(DataSource.class).getConnection();
+                            Connection second =
+                                    context.getBean(DataSource.class).getConnection()) {
+                        first.createStatement().execute("CREATE TABLE note (id int)");
+                        assertTrue(second.createStatement().execute("TABLE note"));
+                    }
+                });
     }
 
     @Test

@@ -237,7 +237,9 @@ public final class DatabaseRegistry implements SessionFactory {
         try {
             FileSystem.local().createPrivateRoot(path);
             return path.toRealPath();
-        } catch (IOException | TarnException e) {
+        } catch (TarnException e) {
+            throw e.wrap(ErrorCode.CANNOT_CONNECT, e.primaryMessage());
+        } catch (IOException e) {
             throw new TarnException(ErrorCode.CANNOT_CONNECT, "could not create directory \"" + path + "\": " + e, e);
         }
     }

@@ -4,6 +4,7 @@ import java.io.File;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
@@ -19,13 +20,25 @@ public final class UserPath {
     /**
      * Parses a path, expanding a leading {@code ~} to the home directory.
      *
-     * @throws java.nio.file.InvalidPathException if the path is invalid
+     * @throws InvalidPathException if the path is invalid, or is relative to a directory that the JVM
+     *     could not determine
      */
     public static Path of(String text) {
         if (text.equals("~") || text.startsWith("~/") || text.startsWith("~" + File.separator)) {
-            return Path.of(System.getProperty("user.home"), text.substring(1));
+            // Before JDK 19, the property is "?" if the user has no account, as in many containers.
+            String property = System.getProperty("user.home");
+            String home = property.equals("?") ? System.getenv("HOME") : property;
+            if (home == null || !Path.of(home).isAbsolute()) {
+                throw new InvalidPathException(text, "home directory is unknown");
+            }
+            return Path.of(home, text.substring(1));
         }
-        return Path.of(text);
+        Path path = Path.of(text);
+        // The JVM replaces the characters of the working directory that the locale cannot represent.
+        if (!path.isAbsolute() && !Files.isDirectory(Path.of("").toAbsolutePath())) {
+            throw new InvalidPathException(text, "working directory is missing, or its name needs a UTF-8 locale");
+        }
+        return path;
     }
 
     /** Returns whether the text starts with a URI scheme. */
