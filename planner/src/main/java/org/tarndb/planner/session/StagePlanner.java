@@ -14,6 +14,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.expression.CurrentOf;
+import org.tarndb.parser.ast.expression.DefaultValue;
+import org.tarndb.parser.ast.expression.RowConstructor;
 import org.tarndb.parser.ast.statement.Delete;
 import org.tarndb.parser.ast.statement.DmlStatement;
 import org.tarndb.parser.ast.statement.Statement;
@@ -128,15 +130,24 @@ final class StagePlanner {
                         .map(target -> target.column().text())
                         .toList()
                 : List.of();
+        boolean assignsDefault = bodyOf(statement) instanceof Update update
+                && update.assignments().stream()
+                        .flatMap(set -> set.value() instanceof RowConstructor row
+                                ? row.values().stream()
+                                : Stream.of(set.value()))
+                        .anyMatch(DefaultValue.class::isInstance);
         for (TableDef level : catalog.withPartitions(table)) {
             PartitionKey key = level.partitionKey();
             for (String name : assigned) {
                 int ordinal = NameResolver.requireColumn(level, Identifiers.of(name));
                 blockIf(key != null && key.inputs(level).contains(ordinal), "It may move rows between partitions.");
                 blockIf(
-                        !Objects.equals(
-                                level.columns().get(ordinal).defaultSql(),
-                                table.columns().get(table.ordinalOf(name)).defaultSql()),
+                        assignsDefault
+                                && !Objects.equals(
+                                        level.columns().get(ordinal).defaultSql(),
+                                        table.columns()
+                                                .get(table.ordinalOf(name))
+                                                .defaultSql()),
                         "The partitions have different defaults for column \"" + name + "\".");
             }
             blockIf(level != table && prepared.planned().usesTable(level.id()), "It also reads one of the partitions.");

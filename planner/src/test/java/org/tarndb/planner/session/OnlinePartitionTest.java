@@ -7,6 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.SimulatedFileSystem;
@@ -38,6 +39,64 @@ class OnlinePartitionTest {
             MigrationSchedule.assertConsistent(node.client);
             return true;
         });
+    }
+
+    /** The partition has 1,000 rows, and the check reads the smaller side. */
+    @ParameterizedTest
+    @CsvSource({"10, ''", "5000, ''", "10, NOT VALID"})
+    void detachChecksOnlyReferencesToPartition(int rows, String validity) {
+        try (Node node = withPartitions(0)) {
+            node.run(
+                    "CREATE TABLE line (id int PRIMARY KEY, t int)",
+                    "INSERT INTO line SELECT i, i % 1000 FROM generate_series(1, " + rows + ") i",
+                    "INSERT INTO line VALUES (0, 1999), (-1, " + (validity.isEmpty() ? "NULL" : "-1") + ")",
+                    "ALTER TABLE line ADD FOREIGN KEY (t) REFERENCES t " + validity);
+            node.expect("error 23503", "ALTER TABLE t DETACH PARTITION b");
+            node.run("BEGIN", "UPDATE line SET t = 1000 WHERE id = 0");
+            node.expect("error 23503", "ALTER TABLE t DETACH PARTITION b");
+            node.run(
+                    "ROLLBACK", "BEGIN", "DELETE FROM line WHERE id = 0", "ALTER TABLE t DETACH PARTITION b", "COMMIT");
+        }
+    }
+
+    @Test
+    void smallPartitionsShareCheckpoints() {
+        try (Node node = new Node(new SimulatedFileSystem(), DatabaseOptions.defaults())) {
+            node.run("CREATE TABLE t (id int, v int) PARTITION BY LIST (id)");
+            for (int i = 0; i < 30; i++) {
+                node.run("CREATE TABLE t" + i + " PARTITION OF t FOR VALUES IN (" + i + ")");
+            }
+            node.run(
+                    "INSERT INTO t SELECT i % 30, i FROM generate_series(1, 30000) i",
+                    "CHECKPOINT", "CREATE INDEX ON t (v) ONLINE");
+            node.expect(
+                    "[[true]]",
+                    "SELECT value < 10 FROM information_schema.tarn_metrics WHERE name = 'checkpoints.completed'");
+            try (Node recovered = new Node(node.files.crash(0), DatabaseOptions.defaults())) {
+                recovered.expect("[[31]]", INDEXES);
+                assertConsistent(recovered);
+            }
+        }
+    }
+
+    @Test
+    void differentDefaultsMatterOnlyIfAssigned() {
+        try (Node node = withPartitions(0)) {
+            node.run("ALTER TABLE a ALTER v SET DEFAULT 1", "UPDATE t SET v = v + 1 ONLINE");
+            node.expect("error 0A000", "UPDATE t SET v = DEFAULT ONLINE");
+            node.expect("error 0A000", "UPDATE t SET (v) = ROW(DEFAULT) ONLINE");
+        }
+    }
+
+    @Test
+    void migrationReadsTableThatJobIsRewriting() {
+        try (Node node = Node.withRows(3000, 0)) {
+            node.run("ALTER TABLE t ALTER n TYPE text" + SLOWLY, "SET online_ddl = prefer");
+            node.run("BEGIN", "CREATE TABLE copy AS SELECT * FROM t");
+            node.call(() -> new Client(node.engine).run("INSERT INTO t (id, n) VALUES (0, 7)"));
+            node.run("COMMIT");
+            node.expect("[[3001, 7]]", "SELECT count(*), sum(n) FROM copy");
+        }
     }
 
     @Test

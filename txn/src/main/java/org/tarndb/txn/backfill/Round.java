@@ -228,7 +228,7 @@ final class Round {
     /** Returns a table without rows. */
     static TableVersion empty(TableDef table) {
         TableVersion data = TableVersion.empty();
-        for (IndexDef index : table.indexes()) {
+        for (IndexDef index : table.storedIndexes()) {
             data = data.withIndex(IndexVersion.empty(index.id()));
         }
         return data;

@@ -456,6 +456,18 @@ public final class ForeignKeyEnforcer {
     }
 
     /**
+     * Checks that no row references a former partition of the referenced table. The caller must have locked both tables.
+     *
+     * @throws TarnException FOREIGN_KEY_VIOLATION
+     */
+    public static void checkDetached(RunningStatement statement, ForeignKeyReference reference, TableDef detached) {
+        new ReferenceChecks(statement)
+                .requireNoKeyReferenced(
+                        ForeignKeyMapping.of(statement.catalog(), reference),
+                        statement.catalog().leavesOf(detached));
+    }
+
+    /**
      * Checks the listed removals of a foreign key before the encoding of its keys changes.
      *
      * @throws TarnException FOREIGN_KEY_VIOLATION

@@ -1,6 +1,7 @@
 package org.tarndb.txn.constraint;
 
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.TableDef;
@@ -16,7 +17,6 @@ import org.tarndb.txn.statement.RunningStatement;
 import org.tarndb.txn.view.RowCursor;
 import org.tarndb.txn.view.TableView;
 import org.tarndb.txn.view.VersionReadView;
-import org.tarndb.txn.view.WriteSet;
 
 /**
  * Foreign key checks against the tip merged with the write set. Before reporting a violation, a check waits for any
@@ -139,13 +139,7 @@ final class ReferenceChecks {
      */
     void requireAllKeysExist(ForeignKeyMapping mapping) {
         DatabaseVersion tip = statement.tip();
-        WriteSet writeSet = statement.changes().writeSet();
-        TableView rows = new VersionReadView(
-                        tip,
-                        statement.catalog(),
-                        writeSet,
-                        statement.transaction().writeSetIndexes())
-                .table(mapping.referencing());
+        TableView rows = rowsOf(mapping.referencing(), tip);
         RowCursor cursor = rows.scan(KeyRange.all(), false);
         while (cursor.next()) {
             statement.throwIfCancelled();
@@ -155,6 +149,45 @@ final class ReferenceChecks {
                 throw mapping.missingKeyError(key, new FoundRow(cursor.key(), cursor.row()));
             }
         }
+    }
+
+    /** Checks that no row references a key of some former partitions. Reads the smaller of the two sides. */
+    void requireNoKeyReferenced(ForeignKeyMapping mapping, List<TableDef> partitions) {
+        DatabaseVersion tip = statement.tip();
+        long keyCount = partitions.stream()
+                .mapToLong(partition -> rowsOf(partition, tip).estimate())
+                .sum();
+        if (mapping.key().isValidated() && rowsOf(mapping.referencing(), tip).estimate() < keyCount) {
+            requireAllKeysExist(mapping);
+            return;
+        }
+        TableDef referenced = mapping.referenced();
+        for (TableDef partition : partitions) {
+            TableView rows = rowsOf(partition, tip);
+            for (RowCursor cursor = rows.scan(KeyRange.all(), false); cursor.next(); ) {
+                statement.throwIfCancelled();
+                byte[] row = statement.values().attachKeys(partition, cursor.row());
+                byte[] key =
+                        mapping.keyOf(statement.values().convert(partition, row, referenced, referenced::isKeyColumn));
+                RowLookup lookup = key == null ? null : mapping.rowsReferencing(key);
+                if (key != null && lookup != null) {
+                    FoundRow own = lookup.firstInWriteSet(statement);
+                    FoundRow found = own != null ? own : lookup.firstUnchanged(statement, tip);
+                    if (found != null) {
+                        throw mapping.missingKeyError(key, found);
+                    }
+                }
+            }
+        }
+    }
+
+    private TableView rowsOf(TableDef table, DatabaseVersion tip) {
+        return new VersionReadView(
+                        tip,
+                        statement.catalog(),
+                        statement.changes().writeSet(),
+                        statement.transaction().writeSetIndexes())
+                .table(table);
     }
 
     private @Nullable FoundRow findOwnReference(ForeignKeyMapping mapping, byte[] referencedKey) {

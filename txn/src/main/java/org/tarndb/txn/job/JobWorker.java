@@ -59,6 +59,9 @@ final class JobWorker implements Runnable {
             ErrorCode.OUTCOME_UNKNOWN,
             ErrorCode.SCHEMA_CHANGED);
 
+    /** The size below which recovery builds an index faster than a checkpoint stores it. */
+    private static final long SMALL_TABLE_BYTES = 256 << 10;
+
     private final JobContext context;
     private final CommitPipeline pipeline;
     private final Env env;
@@ -512,7 +515,11 @@ final class JobWorker implements Runnable {
      */
     private boolean finalizeEntries(IndexDef index) {
         BuildState state = BuildState.find(pipeline.tip(), index);
-        Checkpointer checkpointer = state != null && state.rows().hasRuns() ? context.checkpointer() : null;
+        // A table can have thousands of small partitions, each with its own job.
+        boolean isCheap = state != null
+                && job.isProvisional()
+                && StoreStatus.of(state.rows()).diskBytes() < SMALL_TABLE_BYTES;
+        Checkpointer checkpointer = state != null && !isCheap && state.rows().hasRuns() ? context.checkpointer() : null;
         if (!progress.isBuilt(index.id()) && (checkpointer != null || isLocalBuild())) {
             awaitDecided(JobWait.Reason.CHECKPOINT, pipeline.tip().csn());
             if (!isCompleteIn(pipeline.confirmed(), index)) {

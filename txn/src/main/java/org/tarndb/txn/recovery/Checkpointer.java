@@ -1,5 +1,6 @@
 package org.tarndb.txn.recovery;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -83,6 +84,10 @@ public final class Checkpointer implements MaintenanceScheduler {
     private final Journal journal;
     private final Consumer<DatabaseVersion> beforeCheckpoint;
     private final CheckpointTrigger trigger;
+
+    @GuardedBy("this")
+    private boolean checkpointQueued;
+
     private final WriteThrottle throttle;
     private final Threads.Handle thread;
     private final AtomicLong bytesUntilMeasure = new AtomicLong();
@@ -231,10 +236,18 @@ public final class Checkpointer implements MaintenanceScheduler {
         checkpoint(Cancellation.never());
     }
 
-    /** Starts a checkpoint without waiting for it. */
+    /** Starts a checkpoint without waiting for it, unless an earlier call's checkpoint is still queued. */
     public synchronized void requestCheckpoint() {
-        if (!closed) {
-            request(this::writeCheckpoint, false);
+        if (!closed && !checkpointQueued) {
+            request(
+                    () -> {
+                        synchronized (this) {
+                            checkpointQueued = false;
+                        }
+                        writeCheckpoint();
+                    },
+                    false);
+            checkpointQueued = true;
         }
     }
 

@@ -252,13 +252,13 @@ public final class ConstraintEditor {
         }
     }
 
-    /** Checks the rows that reference a table which has lost a partition. Throws FOREIGN_KEY_VIOLATION. */
-    public void checkReferencesTo(TableDef table) {
+    /** Checks that no row references a partition that a table has lost. Throws FOREIGN_KEY_VIOLATION. */
+    public void checkReferencesTo(TableDef table, TableDef detached) {
         for (ForeignKeyReference reference : statement.catalog().referencesToRowsOf(table)) {
             schema.requireLocks("A foreign key references " + table.describe() + ".");
             schema.lockToScan(reference.table());
             if (!schema.explains()) {
-                ForeignKeyEnforcer.checkTable(statement, reference);
+                ForeignKeyEnforcer.checkDetached(statement, reference, detached);
             }
         }
     }

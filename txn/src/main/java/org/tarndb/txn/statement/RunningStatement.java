@@ -73,6 +73,10 @@ public final class RunningStatement {
     private LongPredicate tablesInUse = id -> false;
     private @Nullable Set<Long> tablesLockedAgainstWriters;
     private @Nullable DdlRecorder recorder;
+
+    /** The only version that explained DDL sees, because it takes no locks that would keep its objects stable. */
+    private @Nullable DatabaseVersion explainedTip;
+
     private long batchBytes;
 
     // The store that rowIn has last searched. The new keys of a load usually lie above all of its keys.
@@ -112,6 +116,7 @@ public final class RunningStatement {
 
     /** Makes the rest of the statement record its passes over rows and defer its locks. */
     public DdlRecorder record(boolean explains) {
+        explainedTip = explains ? tip() : null;
         recorder = new DdlRecorder(this, explains);
         Objects.requireNonNull(transaction.frame()).recorder = recorder;
         return recorder;
@@ -163,7 +168,9 @@ public final class RunningStatement {
 
     /** Returns the newest prepared version. The transaction is aborted if that version rolls back. */
     public DatabaseVersion tip() {
-        return transaction.context().pipeline.tipFor(transaction);
+        return explainedTip != null
+                ? explainedTip
+                : transaction.context().pipeline.tipFor(transaction);
     }
 
     /**
@@ -891,7 +898,8 @@ public final class RunningStatement {
         while (true) {
             DatabaseVersion tip = tip();
             Catalog newest = transaction.withOwnChanges(tip.catalog());
-            boolean violatedByPrepared = !precondition.test(tip.catalog())
+            boolean violatedByPrepared = explainedTip == null
+                    && !precondition.test(tip.catalog())
                     && precondition.test(confirmed().catalog());
             if (!violatedByPrepared || precondition.test(newest)) {
                 return newest;

@@ -290,7 +290,7 @@ final class PartitionCommands {
             levels.forEach(level -> PartitionParts.setIdentity(
                     ddl, level, column.withGeneration(ColumnDef.Generation.NONE).withDefault(null)));
         }
-        ddl.schema().constraints().checkReferencesTo(ddl.current(parent));
+        ddl.schema().constraints().checkReferencesTo(ddl.current(parent), ddl.current(table));
     }
 
     /** Evaluates a bound, and checks it against the key and the other partitions. */
