@@ -252,9 +252,9 @@ class CsvImportTest {
     @Test
     void joinsTransactionAfterMistypedCommit() throws IOException {
         ShellRun run = ShellRun.of(
-                "BEGIN; COMMIT now;\n" + importOf("a\n1") + "TABLE t; ROLLBACK; SHOW TABLES",
+                "BEGIN; COMMIT now;\n" + importOf("a\n1") + "\\dt\nROLLBACK; SHOW TABLES",
                 "--continue-on-error",
                 "--format=csv");
-        assertEquals("a\n1\nschema,name,type\n", run.out());
+        assertEquals("schema,name,type\npublic,t,table\nschema,name,type\n", run.out());
     }
 }

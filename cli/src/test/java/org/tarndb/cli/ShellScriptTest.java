@@ -205,6 +205,19 @@ class ShellScriptTest {
         assertTrue(ShellRun.of("\\set AUTOCOMMIT off").err().contains("usage"));
     }
 
+    /** psql prints the same rows. */
+    @Test
+    void scriptCannotCommitAfterError() {
+        ShellRun run = ShellRun.of("""
+                CREATE TABLE t (a int);
+                nope;
+                BEGIN; INSERT INTO t VALUES (1); nope; INSERT INTO t VALUES (2); commit;
+                BEGIN; SAVEPOINT s; nope; ROLLBACK TO s; INSERT INTO t VALUES (3); COMMIT;
+                TABLE t;""", "--continue-on-error", "--format", "csv");
+        assertEquals("a\n3\n", run.out());
+        assertTrue(run.err().contains("25P02"), run.err());
+    }
+
     @Test
     void rejectsTruncatedCopyBlock() {
         ShellRun run = ShellRun.of("CREATE TABLE t (a int); COPY t FROM stdin;\n1\n2", directory.toString());

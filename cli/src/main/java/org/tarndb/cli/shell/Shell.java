@@ -8,6 +8,7 @@ import java.sql.SQLException;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import org.jline.terminal.Terminal;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +41,11 @@ final class Shell {
     private final LineSource standardInput;
 
     private boolean continueOnError;
+    private boolean interactive;
+
+    /** Whether the last statement of a script has failed. */
+    private boolean aborted;
+
     private boolean timing;
     private boolean failed;
     private boolean stoppedByError;
@@ -84,6 +90,7 @@ final class Shell {
                 client.connection(),
                 Arrays.stream(MetaCommand.values()).map(MetaCommand::spelling).toList());
         output.status(client.driver().describe(client.connection()) + ". Type \\? for help, \\q to quit.");
+        interactive = true;
         ScriptEntry unfinished = null;
         while (!quit && !outputClosed && client.isOpen()) {
             String text = editor.read(
@@ -168,7 +175,26 @@ final class Shell {
             return attempt(() -> runCommand(MetaCommand.parse(entry.text()), script, name), name, entry.line(), null);
         }
         previous = entry;
-        return attempt(() -> timed(() -> client.execute(entry, script)), name, entry.line(), entry.text());
+        return attempt(() -> timed(() -> execute(entry, script)), name, entry.line(), entry.text());
+    }
+
+    /** Runs a statement. As on a server, a script cannot commit a transaction in which a statement has failed. */
+    private void execute(ScriptEntry entry, ScriptReader script) throws SQLException, IOException {
+        boolean wasAborted = aborted && client.inTransaction();
+        if (wasAborted && !entry.verb().matches("COMMIT|END|ROLLBACK|ABORT")) {
+            throw new SQLException(
+                    "current transaction is aborted, commands ignored until end of transaction block", "25P02");
+        }
+        aborted = !interactive;
+        client.execute(
+                wasAborted && entry.verb().matches("COMMIT|END")
+                        ? new ScriptEntry(
+                                "ROLLBACK" + entry.text().substring(entry.verb().length()),
+                                entry.line(),
+                                List.of("ROLLBACK"))
+                        : entry,
+                script);
+        aborted = false;
     }
 
     private boolean attempt(Action action, @Nullable String name, int line, @Nullable String sql) {
