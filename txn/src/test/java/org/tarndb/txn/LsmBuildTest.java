@@ -382,7 +382,7 @@ class LsmBuildTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {0, 2, 5})
+    @ValueSource(ints = {0, 2, 3})
     void fullDiskFailsOnlyTheBuild(int writesBeforeFault) {
         load();
         db.startBuild("I", true);

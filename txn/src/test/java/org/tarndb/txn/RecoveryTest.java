@@ -358,7 +358,7 @@ class RecoveryTest {
         assertEquals(ErrorCode.DATABASE_READ_ONLY, e.code());
         String message = e.getMessage();
         assertNotNull(message);
-        assertTrue(message.contains("journal") && message.contains("reopen it"), message);
+        assertTrue(message.contains("journal") && message.contains("SHUTDOWN"), message);
         assertEquals(Map.of(1L, 10L), db.rows());
         assertEquals(1, db.database.confirmed().table(db.table()).count(), "reads still work");
         files.clearFaults();

@@ -12,13 +12,18 @@ import org.tarndb.jdbc.TarnDriver;
 /** The default database of an application context. It opens on first use and closes with the context. Thread-safe. */
 final class InMemoryDatabase implements AutoCloseable {
     private final ReentrantLock lock = new ReentrantLock();
-    private final String url = DataSources.IN_MEMORY_PREFIX + UUID.randomUUID() + ";keep_open=false";
+    private final String address = DataSources.IN_MEMORY_PREFIX + UUID.randomUUID();
 
     /** Keeps the database open while the pool has no connections. */
     private @Nullable Connection connection;
 
-    /** Opens the database if necessary and returns its URL. */
-    String open() {
+    /**
+     * Opens the database if necessary and returns its URL.
+     *
+     * @param properties the end of the URL, which is empty or starts with a semicolon
+     */
+    String open(String properties) {
+        String url = address + properties + (properties.contains("keep_open") ? "" : ";keep_open=false");
         lock.lock();
         try {
             if (connection == null) {

@@ -49,14 +49,14 @@ final class PropertyDefaults implements BeanPostProcessor {
             case "spring.datasource" -> {
                 if (needsUrl(properties)) {
                     properties.setPropertyValue(
-                            "url", context.getBean(InMemoryDatabase.class).open());
+                            "url", context.getBean(InMemoryDatabase.class).open(""));
                 } else if (properties.getPropertyValue("url") instanceof String url
                         && (url + ";").startsWith(DataSources.IN_MEMORY_PREFIX + ";")) {
                     // Each connection of the pool would otherwise have its own database.
                     properties.setPropertyValue(
                             "url",
-                            context.getBean(InMemoryDatabase.class).open()
-                                    + url.substring(DataSources.IN_MEMORY_PREFIX.length()));
+                            context.getBean(InMemoryDatabase.class)
+                                    .open(url.substring(DataSources.IN_MEMORY_PREFIX.length())));
                 }
                 setDriver(properties);
             }

@@ -49,7 +49,7 @@ final class TestDatabaseReplacer implements BeanFactoryPostProcessor {
         DriverChoice driver = DriverChoice.of(environment);
         return DataSourceBuilder.create()
                 .type(SimpleDriverDataSource.class)
-                .url(driver.url(database.open()))
+                .url(driver.url(database.open("")))
                 .driverClassName(driver.className())
                 .build();
     }

@@ -76,7 +76,7 @@ class TarnAutoConfigurationTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"jdbc:tarn:mem:", "jdbc:tarn:mem:;isolation=serializable"})
+    @ValueSource(strings = {"jdbc:tarn:mem:", "jdbc:tarn:mem:;lock_timeout=1s"})
     void pooledConnectionsShareUnnamedDatabase(String url) {
         new ApplicationContextRunner()
                 .withPropertyValues("spring.datasource.url=" + url)

@@ -25,6 +25,11 @@ public interface EvaluationContext {
         return Cancellation.never();
     }
 
+    /** Returns the number of result rows that the caller of a query will read at most, or 0 for all. */
+    default int maxRows() {
+        return 0;
+    }
+
     /**
      * Returns a column of the row bound to a correlation variable.
      *

@@ -28,6 +28,7 @@ import org.tarndb.planner.exec.sort.TopN;
 import org.tarndb.planner.exec.window.Window;
 import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.optimizer.rewrite.Rels;
+import org.tarndb.planner.optimizer.statistics.PlanGuards;
 import org.tarndb.planner.optimizer.statistics.RowEstimator;
 import org.tarndb.planner.optimizer.statistics.TableStatistics;
 import org.tarndb.storage.error.Cancellation;
@@ -40,6 +41,9 @@ import org.tarndb.storage.error.Cancellation;
  * Management System", SIGMOD 1979. Each instance plans one statement and is not thread-safe.
  */
 public final class PhysicalPlanner {
+    /** A result up to this size gains nothing from a plan that starts quickly. */
+    private static final double FEW_ROWS = 1000;
+
     /** A merge keeps all of its inputs open. */
     private static final int MAX_MERGED_INPUTS = 64;
 
@@ -76,6 +80,13 @@ public final class PhysicalPlanner {
     /** Returns the cheapest plan for a complete query. */
     public Plan plan(RelNode rel) {
         return plan(rel, RequiredProperties.NONE).plan();
+    }
+
+    /** Returns the cheapest plan for the rows that the caller reads, such as the first for SELECT INTO. */
+    public Plan planResult(RelNode rel, PlanGuards guards) {
+        Candidate all = plan(rel, RequiredProperties.NONE);
+        double read = all.rows() > FEW_ROWS ? guards.rowsRead(all.rows()) : all.rows();
+        return (read < all.rows() ? plan(rel, new RequiredProperties(List.of(), read)) : all).plan();
     }
 
     RowEstimator estimator() {

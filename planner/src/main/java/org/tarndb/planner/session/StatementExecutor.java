@@ -209,6 +209,9 @@ final class StatementExecutor {
             // 2. Push the statement.
             StatementContext context = newContext(prepared.planArguments(parameters), cancellation);
             context.enter(caller, mode.isReadOnly());
+            if (prepared.isSelect()) {
+                context.setMaxRows(caller == null ? maxRows : routineMaxRows);
+            }
             long outerPortal = lastEarlierPortal;
             StatementContext outer = running;
             SessionSettings.Snapshot settingsBefore = settings.snapshot();

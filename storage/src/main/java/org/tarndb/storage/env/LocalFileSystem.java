@@ -63,7 +63,15 @@ enum LocalFileSystem implements FileSystem {
             if (mode == OpenMode.CREATE) {
                 Files.createFile(file);
             }
-            RandomAccessFile opened = retryWhileInUse(() -> openExisting(file, mode));
+            RandomAccessFile opened;
+            try {
+                opened = retryWhileInUse(() -> openExisting(file, mode));
+            } catch (IOException e) {
+                if (mode == OpenMode.CREATE) {
+                    Files.deleteIfExists(file); // The caller may retry once it has freed a file descriptor.
+                }
+                throw e;
+            }
             try {
                 return new LocalFile(
                         file,
@@ -82,8 +90,9 @@ enum LocalFileSystem implements FileSystem {
 
     private static RandomAccessFile openExisting(Path file, OpenMode mode) throws IOException {
         // RandomAccessFile would create a missing file in "rw" mode.
-        if (mode != OpenMode.CREATE && !Files.isRegularFile(file)) {
-            throw Files.exists(file) ? new IOException("not a regular file") : new NoSuchFileException(file.toString());
+        if (mode != OpenMode.CREATE
+                && !Files.readAttributes(file, BasicFileAttributes.class).isRegularFile()) {
+            throw new IOException("not a regular file");
         }
         return new RandomAccessFile(file.toFile(), mode == OpenMode.READ ? "r" : "rw");
     }
@@ -128,7 +137,8 @@ enum LocalFileSystem implements FileSystem {
 
     @Override
     public boolean exists(Path path) {
-        return Files.exists(path);
+        // Files.exists also returns false after an I/O error, which would make a database look new.
+        return Files.exists(path) || status(path).isPresent();
     }
 
     @Override
@@ -139,7 +149,8 @@ enum LocalFileSystem implements FileSystem {
 
     @Override
     public boolean isDirectory(Path path) {
-        return Files.isDirectory(path);
+        return Files.isDirectory(path)
+                || status(path).filter(FileStatus::directory).isPresent();
     }
 
     @Override

@@ -2,16 +2,21 @@ package org.tarndb.storage.env;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -63,5 +68,14 @@ class IoErrorsTest {
         assertEquals(
                 ErrorCode.DISK_FULL,
                 IoErrors.of("write to", Path.of("/db/f"), cause).code());
+    }
+
+    /** A database whose identity file seemed to be missing would be created again. */
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void failedLookupDoesNotMeanThatFileIsMissing(@TempDir Path parent) throws IOException {
+        Path loop = Files.createSymbolicLink(parent.resolve("loop"), Path.of("loop"));
+        assertThrows(TarnException.class, () -> FileSystem.local().exists(loop));
+        assertThrows(TarnException.class, () -> FileSystem.local().isDirectory(loop));
     }
 }

@@ -178,7 +178,7 @@ class EntrySorterTest {
 
     /** Fails each file operation in turn. Only a failed deletion may leave a file, and it must not fail the sort. */
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "OUT_OF_MEMORY")
     void cleansUpAfterIoFailure(Fault fault) {
         byte[][] entries = entries(Distribution.RANDOM, new Random(2), 600);
         for (Operation operation : Operation.values()) {

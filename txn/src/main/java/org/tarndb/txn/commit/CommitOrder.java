@@ -25,7 +25,7 @@ import org.tarndb.txn.status.TransactionStatus;
  * transitions that add, confirm and roll back commits.
  *
  * <p>An exhausted heap can delay the outcome of a prepared commit, but never changes or loses it. Each transition
- * therefore consists of idempotent steps, and repeats them after an {@link OutOfMemoryError} without releasing the latch.
+ * therefore consists of idempotent steps, and repeats them after an {@link OutOfMemoryError} while it holds the latch.
  *
  * <p>Guarded by the commit latch. The volatile fields may be read without it.
  */
@@ -227,7 +227,7 @@ final class CommitOrder {
             failure = cause.wrap(
                             ErrorCode.DATABASE_READ_ONLY,
                             "database is read-only after a journal failure: " + cause.primaryMessage())
-                    .withHint("Close the database, fix the cause, and reopen it.");
+                    .withHint("Fix the cause, run SHUTDOWN or close all connections, and connect again.");
         }
         rollBackFrom(fromCsn, cause);
         confirmEligible(); // The failure may have interrupted the confirmation of durable commits.

@@ -122,11 +122,14 @@ public final class PendingCommit {
     }
 
     private void decide() {
-        preparation.onDecided(confirmed);
-        decided.set();
-        Queue<Signal> waiters = cancellableWaiters;
-        if (waiters != null) {
-            waiters.forEach(Signal::set);
+        try {
+            preparation.onDecided(confirmed);
+        } finally {
+            decided.set();
+            Queue<Signal> waiters = cancellableWaiters;
+            if (waiters != null) {
+                waiters.forEach(Signal::set);
+            }
         }
         if (abandoned) {
             preparation.release();

@@ -456,7 +456,7 @@ public final class ForeignKeyEnforcer {
     }
 
     /**
-     * Checks that no row references a former partition of the referenced table. The caller must have locked both tables.
+     * Checks that no row references a former partition of the referenced table. Both tables must be locked.
      *
      * @throws TarnException FOREIGN_KEY_VIOLATION
      */

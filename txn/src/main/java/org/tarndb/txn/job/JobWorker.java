@@ -1,6 +1,7 @@
 package org.tarndb.txn.job;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -58,9 +59,6 @@ final class JobWorker implements Runnable {
             ErrorCode.MIGRATION_CONFLICT,
             ErrorCode.OUTCOME_UNKNOWN,
             ErrorCode.SCHEMA_CHANGED);
-
-    /** The size below which recovery builds an index faster than a checkpoint stores it. */
-    private static final long SMALL_TABLE_BYTES = 256 << 10;
 
     private final JobContext context;
     private final CommitPipeline pipeline;
@@ -515,22 +513,25 @@ final class JobWorker implements Runnable {
      */
     private boolean finalizeEntries(IndexDef index) {
         BuildState state = BuildState.find(pipeline.tip(), index);
-        // A table can have thousands of small partitions, each with its own job.
-        boolean isCheap = state != null
-                && job.isProvisional()
-                && StoreStatus.of(state.rows()).diskBytes() < SMALL_TABLE_BYTES;
-        Checkpointer checkpointer = state != null && !isCheap && state.rows().hasRuns() ? context.checkpointer() : null;
+        Checkpointer checkpointer = state != null && state.rows().hasRuns() ? context.checkpointer() : null;
         if (!progress.isBuilt(index.id()) && (checkpointer != null || isLocalBuild())) {
             awaitDecided(JobWait.Reason.CHECKPOINT, pipeline.tip().csn());
             if (!isCompleteIn(pipeline.confirmed(), index)) {
                 return false;
             }
-            if (checkpointer != null) {
+            if (checkpointer != null && !mayPostpone(checkpointer, Objects.requireNonNull(state))) {
                 checkpoint(checkpointer);
             }
         }
         progress.setBuilt(index.id(), true);
         return true;
+    }
+
+    /** Lets the jobs of small partitions, of which a table can have thousands, share a checkpoint. */
+    private boolean mayPostpone(Checkpointer checkpointer, BuildState state) {
+        return job.isProvisional()
+                && checkpointer.postpone(StoreStatus.of(state.rows()).diskBytes()
+                        + StoreStatus.of(state.index().entries()).heapBytes());
     }
 
     private void checkpoint(Checkpointer checkpointer) {

@@ -396,6 +396,9 @@ public final class Jobs implements AutoCloseable {
                     awaitDecided(job, commit, cancellation);
                     break;
                 } catch (OutOfMemoryError e) {
+                    if (job != null && (running.contains(job) || job.isEnded())) {
+                        throw e; // It has been canceled and launched.
+                    }
                     HeapReserve.release(); // The catalog entry would otherwise have no job.
                 }
             }

@@ -1,7 +1,7 @@
 package org.tarndb.txn.job;
 
-import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArraySet;
 import org.tarndb.storage.env.Signal;
 import org.tarndb.storage.version.DatabaseVersion;
 
@@ -10,7 +10,7 @@ import org.tarndb.storage.version.DatabaseVersion;
  * otherwise notice the drop. Thread-safe.
  */
 public final class RunningJobs {
-    private final List<Job> jobs = new CopyOnWriteArrayList<>();
+    private final Set<Job> jobs = new CopyOnWriteArraySet<>();
     /** The last confirmed version. Guarded by the commit latch. */
     private DatabaseVersion previous;
 
@@ -34,6 +34,10 @@ public final class RunningJobs {
 
     void add(Job job) {
         jobs.add(job);
+    }
+
+    boolean contains(Job job) {
+        return jobs.contains(job);
     }
 
     void remove(Job job) {

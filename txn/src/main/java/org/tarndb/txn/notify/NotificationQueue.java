@@ -118,7 +118,10 @@ public final class NotificationQueue {
             return actions.stream().anyMatch(action -> !(action instanceof Subscription change) || change.listen);
         }
 
-        /** Applies or discards the actions. Calls must be made in commit order. Only the first call has an effect, but a second one completes it after an OutOfMemoryError. */
+        /**
+         * Applies or discards the actions. Calls must be made in commit order. A second call has no effect, except that
+         * it completes the first after an OutOfMemoryError.
+         */
         public void decide(boolean committed) {
             synchronized (NotificationQueue.this) {
                 if (decided) {

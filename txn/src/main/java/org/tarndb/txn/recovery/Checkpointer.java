@@ -40,6 +40,8 @@ import org.tarndb.txn.commit.ConfirmedState;
  * compaction proceeds in short steps, between which the thread serves more urgent work. Thread-safe.
  */
 public final class Checkpointer implements MaintenanceScheduler {
+    private static final long MAX_POSTPONED_BYTES = 2 << 20;
+
     private static final System.Logger LOGGER = System.getLogger(Checkpointer.class.getName());
     private static final long MIN_BACKOFF_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long MAX_BACKOFF_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -84,6 +86,8 @@ public final class Checkpointer implements MaintenanceScheduler {
     private final Journal journal;
     private final Consumer<DatabaseVersion> beforeCheckpoint;
     private final CheckpointTrigger trigger;
+
+    private final AtomicLong postponedBytes = new AtomicLong();
 
     @GuardedBy("this")
     private boolean checkpointQueued;
@@ -234,6 +238,16 @@ public final class Checkpointer implements MaintenanceScheduler {
     /** Checkpoints like {@link #checkpoint(Cancellation)}, with a wait that cannot be canceled. */
     public void checkpoint() {
         checkpoint(Cancellation.never());
+    }
+
+    /**
+     * Returns whether some work is still too small for a checkpoint, together with all that was postponed since the
+     * last one.
+     *
+     * @param bytes the data that stays on the heap, or that recovery must read, without a checkpoint
+     */
+    public boolean postpone(long bytes) {
+        return postponedBytes.addAndGet(bytes) <= MAX_POSTPONED_BYTES;
     }
 
     /** Starts a checkpoint without waiting for it, unless an earlier call's checkpoint is still queued. */
@@ -478,6 +492,7 @@ public final class Checkpointer implements MaintenanceScheduler {
     }
 
     private void writeCheckpoint() {
+        postponedBytes.set(0);
         ConfirmedState state = pipeline.confirmedState();
         try {
             beforeCheckpoint.accept(state.version());

@@ -24,6 +24,7 @@ import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.constraint.ForeignKeyEnforcer;
@@ -46,9 +47,13 @@ import org.tarndb.txn.statement.TransactionState;
 import org.tarndb.txn.view.RowCursor;
 import org.tarndb.txn.view.TableView;
 import org.tarndb.txn.view.VersionReadView;
+import org.tarndb.txn.view.WriteSet;
 
 /** The operations of a running statement on constraints. See {@link SchemaEditor} for the locking rules and errors. */
 public final class ConstraintEditor {
+    /** The size from which an index build is worth a background job. */
+    private static final long LARGE_TABLE_ROWS = 10_000;
+
     private final TransactionState transaction;
     private final RunningStatement statement;
     private final SchemaEditor schema;
@@ -225,13 +230,35 @@ public final class ConstraintEditor {
             statement.requireUnaltered(referenced.table());
             referenced = ReferencedKey.find(statement.catalog(), table, spec);
         }
-        long supportingIndex = supportingIndex(table, spec.name(), referenced.columns(), state);
+        boolean needsNoScan = state == ForeignKeyState.NOT_VALID || hasNewNullColumn(table, referenced.columns());
+        long supportingIndex = supportingIndex(table, spec.name(), referenced.columns(), needsNoScan);
         ForeignKeyDef key =
                 referenced.define(schema.nextId(), spec, supportingIndex).withState(state);
-        if (key.isValidated()) {
+        if (needsNoScan) {
+            statement.changeCatalog(new CatalogChange.AddForeignKey(table.id(), key));
+        } else {
             schema.defers(table, DdlPlan.Work.Kind.FOREIGN_KEY, key.name());
+            addAndValidate(table, key);
         }
-        addAndValidate(table, key);
+    }
+
+    /** Returns whether the transaction has added one of the columns to a large table, and it is null in every row. */
+    private boolean hasNewNullColumn(TableDef table, List<Integer> columns) {
+        DatabaseVersion tip = statement.tip();
+        TableDef before = tip.catalog().table(table.id());
+        WriteSet writeSet = transaction.changes().writeSet();
+        if (statement.recorder() != null
+                || before == null
+                || writeSet.contains(table.id())
+                || writeSet.baseIn(tip, table.id()).rows().size() < LARGE_TABLE_ROWS) {
+            return false;
+        }
+        // No row stores a new column, so all rows have the same value.
+        Cursor<byte[]> rows = writeSet.baseIn(tip, table.id()).rows().cursor(KeyRange.all());
+        return rows.next()
+                && columns.stream()
+                        .anyMatch(column -> before.ordinalOfNumber(table.columnNumber(column)) < 0
+                                && table.layout().isNull(rows.value(), column));
     }
 
     void addAndValidate(TableDef table, ForeignKeyDef key) {
@@ -361,9 +388,9 @@ public final class ConstraintEditor {
     }
 
     /** Returns the ID of an index that starts with the columns, creating one if necessary. */
-    private long supportingIndex(TableDef table, String name, List<Integer> columns, ForeignKeyState state) {
+    private long supportingIndex(TableDef table, String name, List<Integer> columns, boolean inBackground) {
         return SupportingIndex.find(table, columns)
-                .orElseGet(() -> state == ForeignKeyState.NOT_VALID
+                .orElseGet(() -> inBackground
                         ? createBackgroundIndex(table, name, columns)
                         : schema.indexes()
                                 .createIndex(table, SupportingIndex.spec(name, columns))

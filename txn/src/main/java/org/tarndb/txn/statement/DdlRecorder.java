@@ -14,6 +14,7 @@ import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.RowConversion;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.ddl.BlockingRequiredException;
 import org.tarndb.txn.ddl.DdlPlan;
 import org.tarndb.txn.lock.LockKey;
@@ -31,6 +32,10 @@ public final class DdlRecorder {
     private final RunningStatement statement;
     private final TransactionState transaction;
     private final boolean explains;
+
+    /** The only version that explained DDL sees, because it takes no locks that would keep its objects stable. */
+    final DatabaseVersion startVersion;
+
     private final SortedMap<Long, LockMode> locks = new TreeMap<>();
     private final List<DdlPlan.Work> work = new ArrayList<>();
     private final List<Rewrite> rewrites = new ArrayList<>();
@@ -45,6 +50,7 @@ public final class DdlRecorder {
         this.statement = statement;
         this.transaction = statement.transaction();
         this.explains = explains;
+        this.startVersion = statement.tip();
     }
 
     /** Returns whether the statement is only being explained, and therefore takes no locks and reads no rows. */

@@ -114,19 +114,23 @@ public final class KeyMoves {
 
     /** Appends the moves of a prepared commit. Its version must not be visible yet. */
     synchronized void append(List<Map<LockKey, byte[]>> batches, PendingCommit commit) {
-        for (Map<LockKey, byte[]> newKeys : batches) {
-            for (byte[] newKey : newKeys.values()) {
+        Node[] nodes = new Node[batches.size()];
+        for (int i = 0; i < nodes.length; i++) {
+            nodes[i] = new Node();
+            for (byte[] newKey : batches.get(i).values()) {
                 if (!isGone(newKey)) {
                     lastMoveCsn = Math.max(lastMoveCsn, commit.csn());
                     break;
                 }
             }
-            Node next = new Node();
+        }
+        // Nothing is allocated from here on, so a retry after an OutOfMemoryError appends no batch twice.
+        for (int i = 0; i < nodes.length; i++) {
             tail.csn = commit.csn();
-            tail.newKeys = newKeys;
+            tail.newKeys = batches.get(i);
             tail.commit = commit;
-            tail.next = next;
-            tail = next;
+            tail.next = nodes[i];
+            tail = nodes[i];
         }
     }
 

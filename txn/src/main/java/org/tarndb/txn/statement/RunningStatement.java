@@ -74,9 +74,6 @@ public final class RunningStatement {
     private @Nullable Set<Long> tablesLockedAgainstWriters;
     private @Nullable DdlRecorder recorder;
 
-    /** The only version that explained DDL sees, because it takes no locks that would keep its objects stable. */
-    private @Nullable DatabaseVersion explainedTip;
-
     private long batchBytes;
 
     // The store that rowIn has last searched. The new keys of a load usually lie above all of its keys.
@@ -116,7 +113,6 @@ public final class RunningStatement {
 
     /** Makes the rest of the statement record its passes over rows and defer its locks. */
     public DdlRecorder record(boolean explains) {
-        explainedTip = explains ? tip() : null;
         recorder = new DdlRecorder(this, explains);
         Objects.requireNonNull(transaction.frame()).recorder = recorder;
         return recorder;
@@ -168,8 +164,8 @@ public final class RunningStatement {
 
     /** Returns the newest prepared version. The transaction is aborted if that version rolls back. */
     public DatabaseVersion tip() {
-        return explainedTip != null
-                ? explainedTip
+        return recorder != null && recorder.explains()
+                ? recorder.startVersion
                 : transaction.context().pipeline.tipFor(transaction);
     }
 
@@ -898,7 +894,7 @@ public final class RunningStatement {
         while (true) {
             DatabaseVersion tip = tip();
             Catalog newest = transaction.withOwnChanges(tip.catalog());
-            boolean violatedByPrepared = explainedTip == null
+            boolean violatedByPrepared = (recorder == null || !recorder.explains())
                     && !precondition.test(tip.catalog())
                     && precondition.test(confirmed().catalog());
             if (!violatedByPrepared || precondition.test(newest)) {

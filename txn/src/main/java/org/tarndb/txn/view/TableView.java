@@ -70,9 +70,9 @@ public interface TableView {
         return count();
     }
 
-    /** Estimates the number of rows in the range in O(log n) time, ignoring the write set. */
+    /** Estimates the number of rows that a scan of the range reads. A small write set is ignored. */
     long estimate(KeyRange range);
 
-    /** Estimates the number of index entries in the range in O(log n) time, ignoring the write set. */
+    /** Estimates like {@link #estimate(KeyRange)}. May have to index the rows of a large write set, as a scan does. */
     long estimate(IndexDef index, KeyRange range);
 }

@@ -134,7 +134,8 @@ public final class VersionReadView implements ReadView {
             return catalog.partitions(table)
                     .estimateRows(id -> catalog.object(id) instanceof TableDef partition ? estimateRows(partition) : 0);
         }
-        return baseIn(version, table).rows().size();
+        long added = writeSet.writesOf(table.id()).addedRows;
+        return baseIn(version, table).rows().size() + (added > VersionTableView.FEW_WRITES ? added : 0);
     }
 
     private TableVersion baseIn(DatabaseVersion source, TableDef table) {

@@ -21,6 +21,9 @@ import org.tarndb.txn.view.WriteSetIndexes.ScanState;
 
 /** A table view over a table version and the transaction's changes to it. */
 final class VersionTableView implements TableView {
+    /** The number of changed rows that estimates ignore, because indexing them would cost more than reading them. */
+    static final int FEW_WRITES = 256;
+
     private final TableDef table;
     private final TableVersion version;
     private final TableWrites writes;
@@ -141,12 +144,24 @@ final class VersionTableView implements TableView {
 
     @Override
     public long estimate(KeyRange range) {
-        return range == KeyRange.all() ? version.rows().size() : version.rows().estimate(range);
+        if (range == KeyRange.all()) {
+            return version.rows().size();
+        }
+        return version.rows().estimate(range)
+                + (writes.size() > FEW_WRITES ? writes.rows().estimate(range) : 0);
     }
 
     @Override
     public long estimate(IndexDef index, KeyRange range) {
-        return activeEntries(index).estimate(range);
+        long stored = activeEntries(index).estimate(range);
+        IndexEntries entries = writes.size() > FEW_WRITES ? table.entries(index) : null;
+        // Planning must not call stored functions, and the entries of an inverted index are expensive.
+        return entries == null || entries.isInverted() || entries.fillId() != 0
+                ? stored
+                : stored
+                        + writeSetIndexes
+                                .computableEntries(entries, writes.rows(), largeValues())
+                                .estimate(range);
     }
 
     /** Uses the Bloom filters if the range fixes every key column by equality. */

@@ -100,7 +100,7 @@ public final class QueryCompilation implements QueryPlanner {
     public PlannedQuery plan(Query query, List<@Nullable ColumnDef> targets) {
         AnalyzedQuery analyzed = new QueryAnalyzer(environment, targets).analyzeTyped(query);
         RelNode rel = analyzed.toRel(subqueries);
-        Plan plan = optimize(rel);
+        Plan plan = optimize(rel, true);
         source = rel;
         return new PlannedQuery(
                 subPlans.isEmpty() ? plan : new WithSubPlans(plan, List.copyOf(subPlans)),
@@ -122,7 +122,7 @@ public final class QueryCompilation implements QueryPlanner {
                         from.rel(),
                         from.row().where(environment.binder(from.row(), "WHERE").bindCondition(select.where())));
         RelNode rel = subqueries.project(rows, columns.bind(from.row(), environment.binder(from.row(), "UPDATE")));
-        Plan plan = optimize(rel);
+        Plan plan = optimize(rel, false);
         source = rel;
         return plan;
     }
@@ -287,7 +287,7 @@ public final class QueryCompilation implements QueryPlanner {
     /** Optimizes the query of a subplan unless that has been done. */
     SubPlan plan(SubPlan subPlan, RelNode query) {
         if (subPlans.add(subPlan)) {
-            subPlan.setInput(optimize(query));
+            subPlan.setInput(optimize(query, false));
         }
         return subPlan;
     }
@@ -313,7 +313,7 @@ public final class QueryCompilation implements QueryPlanner {
                 sources.guards());
     }
 
-    private Plan optimize(RelNode query) {
+    private Plan optimize(RelNode query, boolean isResult) {
         Cancellation cancellation = context.cancellation();
         TableStatistics statistics = newStatistics();
         LogicalRules rules = new LogicalRules(cancellation);
@@ -331,7 +331,8 @@ public final class QueryCompilation implements QueryPlanner {
         rel = joins ? new JoinOrder(estimator, cancellation).apply(rel) : rel;
         rel = rules.apply(ColumnPruner.prune(rel));
         subqueries.planAll(rel);
-        return new PhysicalPlanner(statistics, estimator, sources.access(), cancellation).plan(rel);
+        PhysicalPlanner planner = new PhysicalPlanner(statistics, estimator, sources.access(), cancellation);
+        return isResult ? planner.planResult(rel, sources.guards()) : planner.plan(rel);
     }
 
     /** Returns whether a test holds for a query, or for that of a common table expression that it reads. */

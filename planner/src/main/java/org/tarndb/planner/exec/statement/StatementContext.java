@@ -86,6 +86,7 @@ public final class StatementContext implements PooledContext, VersionResolver {
 
     private boolean copyInputTaken;
     private int depth;
+    private short maxRows;
     private boolean inReadOnlyCall;
     private @Nullable StatementContext caller;
     private LongPredicate tables = id -> false;
@@ -142,6 +143,16 @@ public final class StatementContext implements PooledContext, VersionResolver {
             statementTime = time;
         }
         return time;
+    }
+
+    @Override
+    public int maxRows() {
+        return maxRows;
+    }
+
+    /** Tells the planner how many rows the caller reads, or 0 for all. The caller still enforces that limit. */
+    public void setMaxRows(long rows) {
+        maxRows = rows > Short.MAX_VALUE ? 0 : (short) rows;
     }
 
     public void setStatementTime(Instant time) {

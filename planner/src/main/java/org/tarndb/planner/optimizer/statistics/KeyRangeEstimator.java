@@ -6,6 +6,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.scan.KeyBounds;
 import org.tarndb.planner.exec.scan.KeyRanges;
+import org.tarndb.planner.expr.CorrelationRef;
+import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.optimizer.predicate.KeyAccess;
 import org.tarndb.planner.optimizer.predicate.Sargable;
@@ -19,6 +21,10 @@ import org.tarndb.txn.view.TableView;
 /** Row estimates for searches. Bounds whose values are known are counted in the store, and others are sampled. */
 public final class KeyRangeEstimator {
     private static final double OPEN_RANGE = 1 / 3.0;
+
+    /** The share of an index beyond a bound that cannot be counted. A needless table scan is the costlier mistake. */
+    private static final double BEYOND_WATERMARK = 0.05;
+
     private static final double CLOSED_RANGE = 0.005;
 
     /** The number of ranges that one estimate counts. Each execution repeats that work. */
@@ -107,9 +113,18 @@ public final class KeyRangeEstimator {
         double fraction = intervals.isEmpty() ? 1 : 0;
         for (Sargable.Interval interval : intervals) {
             int ends = (interval.lower() == null ? 0 : 1) + (interval.upper() == null ? 0 : 1);
-            fraction += ends == 0 ? 0.9 : ends == 1 ? OPEN_RANGE : CLOSED_RANGE;
+            fraction += ends == 0 ? 0.9 : ends == 1 ? openRange(access) : CLOSED_RANGE;
         }
         return Math.min(rows * Math.min(1, fraction), entries);
+    }
+
+    /** A bound from another table is no watermark, because the search is then repeated for each of its rows. */
+    private double openRange(KeyAccess access) {
+        boolean isWatermark = access.index() != null
+                && (statistics.guards().hidesRows() || access.anyValue(value -> !PlanGuards.isObservable(value)))
+                && !access.anyValue(
+                        value -> Exprs.usesColumns(value) || Exprs.contains(value, CorrelationRef.class::isInstance));
+        return isWatermark ? BEYOND_WATERMARK : OPEN_RANGE;
     }
 
     /** Estimates the number of separate key ranges in a search. */

@@ -289,6 +289,16 @@ public final class PlanGuards {
                 () -> fallback);
     }
 
+    /** Returns how many rows of a large result the caller reads. */
+    public double rowsRead(double resultRows) {
+        return estimate(
+                Kind.SIZE,
+                Kind.SIZE,
+                true,
+                (ignored, values) -> values.maxRows() == 0 ? resultRows : Math.min(resultRows, values.maxRows()),
+                () -> resultRows);
+    }
+
     /** Returns a count, or the fallback if it is unknown. Counts with equal keys are recorded once. */
     double estimate(Object key, Kind kind, boolean varies, Probe probe, DoubleSupplier fallback) {
         if (hidesRows && kind == Kind.ROWS) {
@@ -326,6 +336,11 @@ public final class PlanGuards {
         @Override
         public Cancellation cancellation() {
             return execution.cancellation();
+        }
+
+        @Override
+        public int maxRows() {
+            return execution.maxRows();
         }
 
         @Override

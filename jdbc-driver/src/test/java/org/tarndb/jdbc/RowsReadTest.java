@@ -1,0 +1,122 @@
+package org.tarndb.jdbc;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.tarndb.jdbc.Sql.assertState;
+import static org.tarndb.jdbc.Sql.column;
+import static org.tarndb.jdbc.Sql.run;
+
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests of statements that must not read a whole table, as they do not in PostgreSQL. */
+class RowsReadTest {
+    private static final String ROWS_READ =
+            "SELECT seq_tup_read + coalesce(idx_tup_fetch, 0) FROM pg_stat_user_tables WHERE relname = 'item'";
+
+    private Connection connection;
+
+    @BeforeEach
+    void load() throws SQLException {
+        connection = Sql.connect();
+        run(connection, """
+                CREATE TABLE shop (id int PRIMARY KEY);
+                INSERT INTO shop VALUES (1), (2);
+                CREATE TABLE item (id int PRIMARY KEY, shop int REFERENCES shop, sku int, name text);
+                CREATE INDEX ON item (sku);
+                INSERT INTO item SELECT i, 1, i, 'old' FROM generate_series(1, 40000) i""");
+    }
+
+    @AfterEach
+    void close() throws SQLException {
+        connection.close();
+    }
+
+    private long rowsRead() throws SQLException {
+        return (Long) column(connection, ROWS_READ).get(0);
+    }
+
+    private void assertReadsFewRows(String query, Object expected) throws SQLException {
+        long before = rowsRead();
+        assertEquals(List.of(expected), column(connection, query));
+        assertTrue(rowsRead() - before < 100, query);
+    }
+
+    @Test
+    void lookupCountsUncommittedRows() throws SQLException {
+        String query = "SELECT count(name) FROM item WHERE shop = 2 AND sku = 7";
+        run(connection, "BEGIN");
+        assertReadsFewRows(query, 0L);
+        run(connection, "INSERT INTO item SELECT -i, 2, i, 'new' FROM generate_series(1, 5000) i");
+        assertReadsFewRows(query, 1L);
+    }
+
+    @Test
+    void unknownLowerBoundUsesIndex() throws SQLException {
+        run(connection, "CREATE FUNCTION watermark() RETURNS int STABLE LANGUAGE plpgsql AS 'BEGIN RETURN 39999; END'");
+        assertReadsFewRows("SELECT name FROM item WHERE sku > watermark()", "old");
+        run(connection, """
+                CREATE ROLE ann; GRANT SELECT ON item TO ann; ALTER TABLE item ENABLE ROW LEVEL SECURITY;
+                CREATE POLICY named ON item USING (name <> ''); SET ROLE ann""");
+        assertReadsFewRows("SELECT name FROM item WHERE sku > 39999", "old");
+    }
+
+    @Test
+    void planFollowsNumberOfRowsThatCallerReads() throws SQLException {
+        run(connection, """
+                CREATE FUNCTION newest() RETURNS text LANGUAGE plpgsql AS $$
+                DECLARE result text;
+                BEGIN SELECT sku || name INTO result FROM item ORDER BY sku DESC; RETURN result; END $$""");
+        assertReadsFewRows("SELECT newest()", "40000old");
+        try (PreparedStatement query = connection.prepareStatement("SELECT name FROM item ORDER BY sku")) {
+            for (int maxRows : List.of(0, 3, 0, 3)) {
+                long before = rowsRead();
+                query.setMaxRows(maxRows);
+                assertEquals(
+                        maxRows == 0 ? 40000 : 3,
+                        column(query.executeQuery(), 1).size());
+                assertEquals(maxRows == 0, rowsRead() - before >= 40000);
+            }
+        }
+    }
+
+    @Test
+    void foreignKeyOnNewColumnIsEnforcedAtOnce() throws SQLException {
+        run(connection, "BEGIN; ALTER TABLE item ADD origin int REFERENCES shop");
+        assertState("23503", () -> run(connection, "UPDATE item SET origin = 3 WHERE id = 1"));
+        run(connection, "UPDATE item SET origin = 2 WHERE id = 1");
+        assertState("23503", () -> run(connection, "DELETE FROM shop WHERE id = 2"));
+        run(connection, "COMMIT");
+        assertState("23503", () -> run(connection, "DELETE FROM shop WHERE id = 2"));
+        assertEquals(List.of(true), column(connection, "SELECT bool_and(convalidated) FROM pg_constraint"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "ALTER TABLE item ADD origin int DEFAULT 3",
+                "ALTER TABLE item ADD origin int DEFAULT 3; ALTER TABLE item ALTER origin DROP DEFAULT",
+                "ALTER TABLE item ADD origin int GENERATED ALWAYS AS (nullif(id, 1)) STORED",
+                "ALTER TABLE item ADD origin int; UPDATE item SET origin = 3 WHERE id = 9",
+                "ALTER TABLE item ADD origin int; ALTER TABLE item ALTER origin TYPE int USING nullif(id, 1)",
+                "ALTER TABLE item ADD origin int; UPDATE item SET origin = 3 WHERE id = 9; COMMIT; BEGIN"
+            })
+    void foreignKeyChecksNewColumnThatHasValues(String statements) throws SQLException {
+        run(connection, "BEGIN; " + statements);
+        assertState("23503", () -> run(connection, "ALTER TABLE item ADD FOREIGN KEY (origin) REFERENCES shop"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"(sku IS NOT NULL) NOT VALID", "(name IS NOT NULL)", "(sku IS NOT NULL OR id = 9)"})
+    void onlyValidCheckOfSameColumnProvesNotNull(String check) throws SQLException {
+        run(connection, "UPDATE item SET sku = NULL WHERE id = 9; ALTER TABLE item ADD CHECK " + check);
+        assertState("23502", () -> run(connection, "ALTER TABLE item ALTER sku SET NOT NULL"));
+    }
+}
