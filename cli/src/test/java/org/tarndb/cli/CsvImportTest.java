@@ -245,6 +245,15 @@ class CsvImportTest {
     }
 
     @Test
+    void failureAbortsTransactionOfScript() throws IOException {
+        ShellRun run = ShellRun.of(
+                "BEGIN; CREATE TABLE other (a int);\n" + importOf("a,b\n1,2\n3\n") + "COMMIT; SHOW TABLES",
+                "--continue-on-error",
+                "--format=csv");
+        assertEquals("schema,name,type\n", run.out());
+    }
+
+    @Test
     void joinsOpenTransaction() throws IOException {
         assertEquals("schema,name,type\n", csv("BEGIN;\n" + importOf("a\n1") + "ROLLBACK; SHOW TABLES"));
     }

@@ -211,7 +211,10 @@ class ShellScriptTest {
         ShellRun run = ShellRun.of("""
                 CREATE TABLE t (a int);
                 nope;
-                BEGIN; INSERT INTO t VALUES (1); nope; INSERT INTO t VALUES (2); commit;
+                BEGIN; INSERT INTO t VALUES (1); nope; INSERT INTO t VALUES (2); COPY t FROM stdin;
+                data; ROLLBACK; DROP TABLE t;
+                \\.
+                commit;
                 BEGIN; SAVEPOINT s; nope; ROLLBACK TO s; INSERT INTO t VALUES (3); COMMIT;
                 TABLE t;""", "--continue-on-error", "--format", "csv");
         assertEquals("a\n3\n", run.out());

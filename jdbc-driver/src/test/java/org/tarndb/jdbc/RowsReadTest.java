@@ -55,6 +55,7 @@ class RowsReadTest {
         run(connection, "BEGIN");
         assertReadsFewRows(query, 0L);
         run(connection, "INSERT INTO item SELECT -i, 2, i, 'new' FROM generate_series(1, 5000) i");
+        column(connection, query); // This execution may still choose the wrong index.
         assertReadsFewRows(query, 1L);
     }
 
@@ -66,6 +67,19 @@ class RowsReadTest {
                 CREATE ROLE ann; GRANT SELECT ON item TO ann; ALTER TABLE item ENABLE ROW LEVEL SECURITY;
                 CREATE POLICY named ON item USING (name <> ''); SET ROLE ann""");
         assertReadsFewRows("SELECT name FROM item WHERE sku > 39999", "old");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"lower(b.name || b.id) = lower('OLD' || a.sku + 1)", "b.sku - 1 = a.sku AND b.id > 0"})
+    void subqueryHashesExpressionOfItsRow(String condition) throws SQLException {
+        long before = rowsRead();
+        assertEquals(
+                List.of(40000),
+                column(
+                        connection,
+                        "SELECT id FROM item a WHERE id > 39000 AND NOT EXISTS (SELECT FROM item b WHERE " + condition
+                                + ")"));
+        assertTrue(rowsRead() - before < 500_000);
     }
 
     @Test

@@ -43,7 +43,7 @@ final class Shell {
     private boolean continueOnError;
     private boolean interactive;
 
-    /** Whether the last statement of a script has failed. */
+    /** Whether the last statement or import of a script has failed. */
     private boolean aborted;
 
     private boolean timing;
@@ -180,21 +180,28 @@ final class Shell {
 
     /** Runs a statement. As on a server, a script cannot commit a transaction in which a statement has failed. */
     private void execute(ScriptEntry entry, ScriptReader script) throws SQLException, IOException {
-        boolean wasAborted = aborted && client.inTransaction();
-        if (wasAborted && !entry.verb().matches("COMMIT|END|ROLLBACK|ABORT")) {
+        if (!aborted || !client.inTransaction() || entry.verb().matches("ROLLBACK|ABORT")) {
+            abortOnError(() -> client.execute(entry, script));
+            aborted = false;
+        } else if (entry.verb().matches("COMMIT|END")) {
+            String options = entry.text().substring(entry.verb().length());
+            execute(new ScriptEntry("ROLLBACK" + options, entry.line(), List.of("ROLLBACK")), script);
+        } else {
+            if (entry.isCopyFromStdin()) {
+                script.copyData().close(); // The data must not run as SQL.
+            }
             throw new SQLException(
                     "current transaction is aborted, commands ignored until end of transaction block", "25P02");
         }
-        aborted = !interactive;
-        client.execute(
-                wasAborted && entry.verb().matches("COMMIT|END")
-                        ? new ScriptEntry(
-                                "ROLLBACK" + entry.text().substring(entry.verb().length()),
-                                entry.line(),
-                                List.of("ROLLBACK"))
-                        : entry,
-                script);
-        aborted = false;
+    }
+
+    private void abortOnError(Action action) throws SQLException, IOException {
+        try {
+            action.run();
+        } catch (SQLException | IOException | RuntimeException e) {
+            aborted = !interactive;
+            throw e;
+        }
     }
 
     private boolean attempt(Action action, @Nullable String name, int line, @Nullable String sql) {
@@ -245,12 +252,12 @@ final class Shell {
             case JOBS -> catalog.listJobs();
             case CONNECTIONS -> catalog.listConnections();
             case IMPORT ->
-                timed(new CsvImport(
+                abortOnError(() -> timed(new CsvImport(
                         client,
                         output,
                         Commands.expandHome(first),
                         call.argument(1, ""),
-                        call.arguments().subList(2, call.arguments().size()))::run);
+                        call.arguments().subList(2, call.arguments().size()))::run));
             case I -> include(first);
             case O -> output.redirect(first.isEmpty() ? null : Commands.expandHome(first));
             case G -> runEntry(currentStatement(script), script, name);

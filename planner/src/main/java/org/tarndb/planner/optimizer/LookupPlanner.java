@@ -203,43 +203,55 @@ final class LookupPlanner {
     }
 
     /**
-     * Returns a plan with a {@link HashLookup} if a filter in a subquery compares a column with an outer value, and
+     * Returns a plan with a {@link HashLookup} if a filter in a subquery compares its row with an outer value, and
      * the given plan has no index for that.
      */
     Candidate withHashTable(RelNode rel, RequiredProperties required, Candidate plain) {
         List<RexNode> conjuncts = new ArrayList<>(1);
         RelNode source = ProjectFilterPlanner.collectFilters(
                 rel instanceof Project project ? project.getInput() : rel, conjuncts);
-        if (conjuncts.isEmpty() || (rel instanceof Project && !(source instanceof TableScan))) {
+        if ((rel instanceof Project && !(source instanceof TableScan))
+                || Lists.noneMatch(
+                        conjuncts,
+                        conjunct -> Exprs.contains(
+                                Rexes.toExpr(conjunct), part -> part instanceof CorrelationRef && !isVariable(part)))) {
             return plain;
         }
-        List<Integer> columns = new ArrayList<>();
+        List<Expr> terms = new ArrayList<>();
         List<Expr> values = new ArrayList<>();
-        for (RexNode conjunct : conjuncts) {
-            addKey(Rexes.toExpr(conjunct), columns, values);
-        }
-        if (columns.isEmpty()
-                || !Rels.isRepeatable(rel)
-                || Rels.contains(source, LookupPlanner::varies)
-                || (required.hasOrder() && plain.ordered() && searchesByOuterValues(plain.plan()))) {
-            return plain;
-        }
         List<Expr> invariant = new ArrayList<>();
         List<Expr> remaining = new ArrayList<>();
         for (Expr conjunct : Rexes.toExpr(conjuncts)) {
             (Exprs.contains(conjunct, LookupPlanner::varies) || Exprs.canFail(conjunct) ? remaining : invariant)
                     .add(conjunct);
         }
+        for (Expr conjunct : remaining) {
+            addKey(conjunct, remaining.size() == 1, terms, values);
+        }
+        if (terms.isEmpty()
+                || !Rels.isRepeatable(rel)
+                || Rels.contains(source, LookupPlanner::varies)
+                || (required.hasOrder() && plain.ordered() && searchesByOuterValues(plain.plan()))) {
+            return plain;
+        }
         List<Expr> outputs = rel instanceof Project project ? Rexes.toExpr(project.getProjects()) : Rels.columns(rel);
         ImmutableBitSet used = Rexes.inputFields(Rexes.toRex(outputs)).union(Rexes.inputFields(Rexes.toRex(remaining)));
-        RelNode stored = Rels.select(Rels.filter(source, Logical.and(invariant)), used.toList());
+        List<Expr> storedValues = new ArrayList<>(Lists.map(used.toList(), Rels.columns(source)::get));
+        List<Integer> keys = new ArrayList<>();
+        for (Expr term : terms) {
+            keys.add(term instanceof ColumnRef column ? used.indexOf(column.index()) : storedValues.size());
+            if (!(term instanceof ColumnRef)) {
+                storedValues.add(term);
+            }
+        }
+        RelNode stored = Rels.project(Rels.filter(source, Logical.and(invariant)), storedValues);
         Candidate all = planner.plan(stored, RequiredProperties.NONE);
         if (all.rows() < MIN_HASHED_ROWS
                 || 2 * planner.projections().plan(rel, RequiredProperties.NONE).cost() < all.cost()) {
             return plain;
         }
-        double rows = Math.max(1, all.rows() / planner.estimator().sampledDistinct(source, columns.get(0), all.rows()));
-        List<Integer> keys = Lists.map(columns, used::indexOf);
+        int first = Rexes.inputFields(Rexes.toRex(terms.subList(0, 1))).nth(0);
+        double rows = Math.max(1, all.rows() / planner.estimator().sampledDistinct(source, first, all.rows()));
         RelNode lookup = new OperatorRel(
                 rel.getCluster(),
                 List.of(stored),
@@ -260,18 +272,26 @@ final class LookupPlanner {
                 : plan instanceof org.tarndb.planner.exec.Project project && searchesByOuterValues(project.input());
     }
 
-    /** Adds a key if a condition equates a column with an outer value that does not belong to a lookup join. */
-    private void addKey(Expr condition, List<Integer> columns, List<Expr> values) {
+    /**
+     * Adds a key if a condition equates an expression over the row with an outer value that does not belong to a lookup
+     * join.
+     *
+     * @param isAlone whether all other conditions are tested first, so that the expression may be one that can fail
+     */
+    private void addKey(Expr condition, boolean isAlone, List<Expr> terms, List<Expr> values) {
         if (condition instanceof Call call && call.function() == Intrinsic.EQUAL) {
             for (int side = 0; side < 2; side++) {
                 Expr value = call.arguments().get(1 - side);
-                if (call.arguments().get(side) instanceof ColumnRef column
+                Expr term = call.arguments().get(side);
+                if (Exprs.usesColumns(term)
+                        && !Exprs.contains(term, part -> part instanceof CorrelationRef || part instanceof Subquery)
+                        && (isAlone || !Exprs.canFail(term))
                         && !isVariable(value)
                         && Exprs.contains(value, part -> part instanceof CorrelationRef)
                         && !Exprs.contains(
                                 value,
                                 part -> part instanceof ColumnRef || part instanceof Subquery || isVariable(part))) {
-                    columns.add(column.index());
+                    terms.add(term);
                     values.add(value);
                 }
             }

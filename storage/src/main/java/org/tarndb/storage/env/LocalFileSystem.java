@@ -67,8 +67,9 @@ enum LocalFileSystem implements FileSystem {
             try {
                 opened = retryWhileInUse(() -> openExisting(file, mode));
             } catch (IOException e) {
-                if (mode == OpenMode.CREATE) {
-                    Files.deleteIfExists(file); // The caller may retry once it has freed a file descriptor.
+                // The caller may retry once it has freed a file descriptor.
+                if (mode == OpenMode.CREATE && !file.toFile().delete()) {
+                    e.addSuppressed(new IOException("could not delete " + file));
                 }
                 throw e;
             }

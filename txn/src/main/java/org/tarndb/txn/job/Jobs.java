@@ -397,7 +397,7 @@ public final class Jobs implements AutoCloseable {
                     break;
                 } catch (OutOfMemoryError e) {
                     if (job != null && (running.contains(job) || job.isEnded())) {
-                        throw e; // It has been canceled and launched.
+                        throw e; // The job has already started, and must not start again.
                     }
                     HeapReserve.release(); // The catalog entry would otherwise have no job.
                 }

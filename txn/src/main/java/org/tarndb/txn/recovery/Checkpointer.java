@@ -241,8 +241,7 @@ public final class Checkpointer implements MaintenanceScheduler {
     }
 
     /**
-     * Returns whether some work is still too small for a checkpoint, together with all that was postponed since the
-     * last one.
+     * Adds bytes to the total since the last checkpoint, and returns whether the next one can still wait.
      *
      * @param bytes the data that stays on the heap, or that recovery must read, without a checkpoint
      */

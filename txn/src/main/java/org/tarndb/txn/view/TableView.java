@@ -73,6 +73,6 @@ public interface TableView {
     /** Estimates the number of rows that a scan of the range reads. A small write set is ignored. */
     long estimate(KeyRange range);
 
-    /** Estimates like {@link #estimate(KeyRange)}. May have to index the rows of a large write set, as a scan does. */
+    /** Estimates like {@link #estimate(KeyRange)}. The write set counts only once the transaction has used the index. */
     long estimate(IndexDef index, KeyRange range);
 }

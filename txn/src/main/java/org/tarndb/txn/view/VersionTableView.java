@@ -21,7 +21,7 @@ import org.tarndb.txn.view.WriteSetIndexes.ScanState;
 
 /** A table view over a table version and the transaction's changes to it. */
 final class VersionTableView implements TableView {
-    /** The number of changed rows that estimates ignore, because indexing them would cost more than reading them. */
+    /** The number of changed rows that estimates ignore, because reading them is cheap. */
     static final int FEW_WRITES = 256;
 
     private final TableDef table;
@@ -154,9 +154,12 @@ final class VersionTableView implements TableView {
     @Override
     public long estimate(IndexDef index, KeyRange range) {
         long stored = activeEntries(index).estimate(range);
-        IndexEntries entries = writes.size() > FEW_WRITES ? table.entries(index) : null;
-        // Planning must not call stored functions, and the entries of an inverted index are expensive.
-        return entries == null || entries.isInverted() || entries.fillId() != 0
+        // Only a scan starts to index the write set. If that scan was a poor choice, the next estimate reveals it.
+        if (writes.size() <= FEW_WRITES || !writeSetIndexes.isIndexed(index)) {
+            return stored;
+        }
+        IndexEntries entries = table.entries(index);
+        return entries.fillId() != 0 // Planning must not call stored functions.
                 ? stored
                 : stored
                         + writeSetIndexes

@@ -5,6 +5,7 @@ import java.util.Objects;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.IndexEvaluator;
 import org.tarndb.storage.error.TarnException;
@@ -84,6 +85,16 @@ public final class WriteSetIndexes {
     /** Returns the index entries, skipping rows for which an index expression fails. */
     public SortedStore computableEntries(IndexEntries index, SortedStore changes, LargeValues values) {
         return cached(index, changes, values).entries;
+    }
+
+    /** Returns whether the entries of an index have been computed, for any state of the write set. */
+    boolean isIndexed(IndexDef index) {
+        lock.lock();
+        try {
+            return cache.get(index.id()) != null;
+        } finally {
+            lock.unlock();
+        }
     }
 
     /** Returns the ranges of a table or an index in which the write set hides all committed rows. */

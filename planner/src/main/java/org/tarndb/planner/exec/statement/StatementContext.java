@@ -150,7 +150,7 @@ public final class StatementContext implements PooledContext, VersionResolver {
         return maxRows;
     }
 
-    /** Tells the planner how many rows the caller reads, or 0 for all. The caller still enforces that limit. */
+    /** Tells the planner how many rows the caller reads, or 0 for all. Only limits up to 32,767 affect the plan. */
     public void setMaxRows(long rows) {
         maxRows = rows > Short.MAX_VALUE ? 0 : (short) rows;
     }

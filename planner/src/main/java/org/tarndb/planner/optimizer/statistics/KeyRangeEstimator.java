@@ -23,7 +23,7 @@ public final class KeyRangeEstimator {
     private static final double OPEN_RANGE = 1 / 3.0;
 
     /** The share of an index beyond a bound that cannot be counted. A needless table scan is the costlier mistake. */
-    private static final double BEYOND_WATERMARK = 0.05;
+    private static final double UNKNOWN_BOUND = 0.05;
 
     private static final double CLOSED_RANGE = 0.005;
 
@@ -118,13 +118,13 @@ public final class KeyRangeEstimator {
         return Math.min(rows * Math.min(1, fraction), entries);
     }
 
-    /** A bound from another table is no watermark, because the search is then repeated for each of its rows. */
+    /** A bound from another table gets the cautious guess, because the search is repeated for each row. */
     private double openRange(KeyAccess access) {
-        boolean isWatermark = access.index() != null
+        boolean isUnknown = access.index() != null
                 && (statistics.guards().hidesRows() || access.anyValue(value -> !PlanGuards.isObservable(value)))
                 && !access.anyValue(
                         value -> Exprs.usesColumns(value) || Exprs.contains(value, CorrelationRef.class::isInstance));
-        return isWatermark ? BEYOND_WATERMARK : OPEN_RANGE;
+        return isUnknown ? UNKNOWN_BOUND : OPEN_RANGE;
     }
 
     /** Estimates the number of separate key ranges in a search. */

@@ -292,7 +292,7 @@ public final class PlanGuards {
     /** Returns how many rows of a large result the caller reads. */
     public double rowsRead(double resultRows) {
         return estimate(
-                Kind.SIZE,
+                "rows read",
                 Kind.SIZE,
                 true,
                 (ignored, values) -> values.maxRows() == 0 ? resultRows : Math.min(resultRows, values.maxRows()),
