@@ -9,6 +9,7 @@ import static org.tarndb.jdbc.Sql.run;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -70,7 +71,7 @@ class RowsReadTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"lower(b.name || b.id) = lower('OLD' || a.sku + 1)", "b.sku - 1 = a.sku AND b.id > 0"})
+    @ValueSource(strings = {"lower(b.name || b.id) = lower('OLD' || a.sku + 1)", "b.sku - 1 = a.sku"})
     void subqueryHashesExpressionOfItsRow(String condition) throws SQLException {
         long before = rowsRead();
         assertEquals(
@@ -80,6 +81,25 @@ class RowsReadTest {
                         "SELECT id FROM item a WHERE id > 39000 AND NOT EXISTS (SELECT FROM item b WHERE " + condition
                                 + ")"));
         assertTrue(rowsRead() - before < 500_000);
+    }
+
+    @Test
+    void removesDuplicatesWithHashJoin() throws SQLException {
+        run(connection, "UPDATE item SET name = CASE id % 2 WHEN 0 THEN 'a' ELSE 'A' END || id / 2 WHERE id <= 3000");
+        long before = rowsRead();
+        assertEquals(1499, run(connection, """
+                DELETE FROM item a
+                WHERE sku <= 3000 AND EXISTS (SELECT FROM item b WHERE lower(b.name) = lower(a.name) AND b.id < a.id)"""));
+        assertTrue(rowsRead() - before < 200_000);
+    }
+
+    /** The key fails for the row with ID 5000, which the first condition excludes. */
+    @Test
+    void hashedExpressionRaisesNoErrorForExcludedRows() throws SQLException {
+        String query = """
+                SELECT (SELECT b.id FROM item b WHERE abs(b.id - 5000) > 0 AND b.id + 0 / (b.id - 5000) = a.id * 1000)
+                FROM item a WHERE id BETWEEN 3 AND 7 ORDER BY a.id""";
+        assertEquals(Arrays.asList(3000, 4000, null, 6000, 7000), column(connection, query));
     }
 
     @Test

@@ -26,6 +26,9 @@ import org.tarndb.storage.type.TypeKind;
 public final class Exprs {
     private static final Set<String> LIKE_OPERATORS = Set.of("~~", "~~*", "!~~", "!~~*");
 
+    /** The built-in functions that commonly normalize a key, and accept every value. */
+    private static final Set<String> TOTAL_FUNCTIONS = Set.of("lower", "upper", "btrim");
+
     private Exprs() {}
 
     public static List<Expr> children(Expr expr) {
@@ -182,6 +185,11 @@ public final class Exprs {
                     || node instanceof DomainCheck
                     || node instanceof Fold
                     || (node instanceof AnyElement any && !any.isEquality());
+        }
+        if (call.function() instanceof FunctionDefinition function
+                && function.routine() == null
+                && TOTAL_FUNCTIONS.contains(function.sqlName())) {
+            return false;
         }
         if (!(call.function() instanceof Intrinsic operator)) {
             return !(LIKE_OPERATORS.contains(call.function().sqlName())

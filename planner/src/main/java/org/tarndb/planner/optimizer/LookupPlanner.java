@@ -225,9 +225,7 @@ final class LookupPlanner {
             (Exprs.contains(conjunct, LookupPlanner::varies) || Exprs.canFail(conjunct) ? remaining : invariant)
                     .add(conjunct);
         }
-        for (Expr conjunct : remaining) {
-            addKey(conjunct, remaining.size() == 1, terms, values);
-        }
+        remaining.forEach(conjunct -> addKey(conjunct, terms, values));
         if (terms.isEmpty()
                 || !Rels.isRepeatable(rel)
                 || Rels.contains(source, LookupPlanner::varies)
@@ -236,15 +234,7 @@ final class LookupPlanner {
         }
         List<Expr> outputs = rel instanceof Project project ? Rexes.toExpr(project.getProjects()) : Rels.columns(rel);
         ImmutableBitSet used = Rexes.inputFields(Rexes.toRex(outputs)).union(Rexes.inputFields(Rexes.toRex(remaining)));
-        List<Expr> storedValues = new ArrayList<>(Lists.map(used.toList(), Rels.columns(source)::get));
-        List<Integer> keys = new ArrayList<>();
-        for (Expr term : terms) {
-            keys.add(term instanceof ColumnRef column ? used.indexOf(column.index()) : storedValues.size());
-            if (!(term instanceof ColumnRef)) {
-                storedValues.add(term);
-            }
-        }
-        RelNode stored = Rels.project(Rels.filter(source, Logical.and(invariant)), storedValues);
+        RelNode stored = Rels.select(Rels.filter(source, Logical.and(invariant)), used.toList());
         Candidate all = planner.plan(stored, RequiredProperties.NONE);
         if (all.rows() < MIN_HASHED_ROWS
                 || 2 * planner.projections().plan(rel, RequiredProperties.NONE).cost() < all.cost()) {
@@ -252,13 +242,15 @@ final class LookupPlanner {
         }
         int first = Rexes.inputFields(Rexes.toRex(terms.subList(0, 1))).nth(0);
         double rows = Math.max(1, all.rows() / planner.estimator().sampledDistinct(source, first, all.rows()));
+        List<Expr> keys = Lists.map(terms, term -> Exprs.remapColumns(term, used::indexOf));
         RelNode lookup = new OperatorRel(
                 rel.getCluster(),
                 List.of(stored),
                 stored.getRowType(),
                 values,
                 true,
-                inputs -> new HashLookup(inputs.get(0), keys, ExprCompiler.compileAll(values), rows));
+                inputs -> new HashLookup(
+                        inputs.get(0), ExprCompiler.compileAll(keys), ExprCompiler.compileAll(values), rows));
         outputs.replaceAll(output -> Exprs.remapColumns(output, used::indexOf));
         return planner.plan(
                 Rels.project(Rels.filter(lookup, Exprs.remapColumns(Logical.and(remaining), used::indexOf)), outputs),
@@ -275,17 +267,14 @@ final class LookupPlanner {
     /**
      * Adds a key if a condition equates an expression over the row with an outer value that does not belong to a lookup
      * join.
-     *
-     * @param isAlone whether all other conditions are tested first, so that the expression may be one that can fail
      */
-    private void addKey(Expr condition, boolean isAlone, List<Expr> terms, List<Expr> values) {
+    private void addKey(Expr condition, List<Expr> terms, List<Expr> values) {
         if (condition instanceof Call call && call.function() == Intrinsic.EQUAL) {
             for (int side = 0; side < 2; side++) {
                 Expr value = call.arguments().get(1 - side);
                 Expr term = call.arguments().get(side);
                 if (Exprs.usesColumns(term)
                         && !Exprs.contains(term, part -> part instanceof CorrelationRef || part instanceof Subquery)
-                        && (isAlone || !Exprs.canFail(term))
                         && !isVariable(value)
                         && Exprs.contains(value, part -> part instanceof CorrelationRef)
                         && !Exprs.contains(

@@ -22,17 +22,18 @@ import org.tarndb.storage.type.SqlType;
  *
  * <p>The first run only reads the input. Later runs share a hash table, which holds the input as far as any of them has
  * needed it. Rows that do not fit in the table go to a spool, which each run scans. Running the input again to find them
- * would be wrong, because an operator that spills changes its order.
+ * would be wrong, because an operator that spills changes its order. The spool also takes over once a key cannot be
+ * computed, so that only the filter decides which errors occur.
  *
  * @param input a plan that returns the same rows in each run
- * @param columns the key columns
- * @param values the value to find in each key column
+ * @param keys the key of an input row
+ * @param values the value to find in each part of the key
  */
-public record HashLookup(Plan input, List<Integer> columns, List<CompiledExpr> values, double estimatedRows)
+public record HashLookup(Plan input, List<CompiledExpr> keys, List<CompiledExpr> values, double estimatedRows)
         implements Plan.Unary {
     @Override
     public String describe() {
-        return "HashLookup " + columns + " = " + values;
+        return "HashLookup " + keys + " = " + values;
     }
 
     @Override
@@ -58,6 +59,7 @@ public record HashLookup(Plan input, List<Integer> columns, List<CompiledExpr> v
     /** The state that the runs share. */
     private static final class Index {
         private final Plan input;
+        private final List<CompiledExpr> keys;
         private final ExecutionContext context;
         private final JoinTable table;
 
@@ -73,14 +75,16 @@ public record HashLookup(Plan input, List<Integer> columns, List<CompiledExpr> v
         private @Nullable TarnException failure;
 
         Index(HashLookup plan, ExecutionContext context) {
-            List<HashJoin.Key> keys = IntStream.range(0, plan.columns.size())
-                    .mapToObj(i -> new HashJoin.Key(i, plan.columns.get(i), false))
+            List<HashJoin.Key> parts = IntStream.range(0, plan.keys.size())
+                    .mapToObj(i -> new HashJoin.Key(i, i, false))
                     .toList();
-            List<SqlType> types =
-                    plan.values.stream().map(value -> value.source().type()).toList();
             this.input = plan.input;
+            this.keys = plan.keys;
             this.context = context;
-            this.table = new JoinTable(new JoinSpec(JoinKind.INNER, types, input.outputTypes(), keys, null), context);
+            this.table = new JoinTable(
+                    new JoinSpec(JoinKind.INNER, typesOf(plan.values), typesOf(keys), parts, null),
+                    input.outputTypes(),
+                    context);
             this.overflow = new RowSpool(input.outputTypes(), context.memory());
             context.onCloseShared(() -> {
                 closeSource();
@@ -104,12 +108,28 @@ public record HashLookup(Plan input, List<Integer> columns, List<CompiledExpr> v
                 } else if (tableFull) {
                     overflow.addAll(Objects.requireNonNull(source.next()));
                 } else {
-                    tableFull = !table.loadBatch(source);
+                    ColumnVector[] key = keysOf(source.batch());
+                    tableFull = key == null || !table.loadBatch(source, key);
                 }
             } catch (TarnException e) {
                 failure = e;
                 throw e;
             }
+        }
+
+        private ColumnVector @Nullable [] keysOf(Batch batch) {
+            try {
+                return table.rightKeys(batch.withColumns(CompiledExpr.evaluateAll(keys, batch, context)));
+            } catch (TarnException e) {
+                if (!GroupJoin.isValueError(e) && !e.code().sqlState().startsWith("P0")) {
+                    throw e;
+                }
+                return null;
+            }
+        }
+
+        private static List<SqlType> typesOf(List<CompiledExpr> expressions) {
+            return expressions.stream().map(value -> value.source().type()).toList();
         }
 
         private void closeSource() {

@@ -40,9 +40,14 @@ final class JoinTable {
     private int[] tails = new int[INITIAL_ROWS];
 
     JoinTable(JoinSpec join, ExecutionContext context) {
+        this(join, join.rightTypes(), context);
+    }
+
+    /** Creates a table whose stored rows differ from the right rows of the join, which then only hold the keys. */
+    JoinTable(JoinSpec join, List<SqlType> rowTypes, ExecutionContext context) {
         this.context = context;
         this.memory = context.memory().newReservation();
-        this.rows = new BatchBuilder(join.rightTypes());
+        this.rows = new BatchBuilder(rowTypes);
         this.keys = new KeyTable(Lists.map(join.keys(), key -> join.type(key).target()), memory);
         this.nullsMatch = new boolean[join.keys().size()];
         for (HashJoin.Key key : join.keys()) {
@@ -65,9 +70,13 @@ final class JoinTable {
 
     /** Adds the rest of the current batch, or as much as fits. Returns whether there is memory for more. */
     boolean loadBatch(BatchCursor right) {
+        return loadBatch(right, rightKeys(right.batch()));
+    }
+
+    /** Loads like {@link #loadBatch(BatchCursor)}, with keys that the caller has computed for the batch. */
+    boolean loadBatch(BatchCursor right, ColumnVector[] key) {
         context.cancellation().throwIfCancelled();
         Batch batch = right.batch();
-        ColumnVector[] key = rightKeys(batch);
         int last = batch.position(batch.size() - 1);
         int position;
         do {

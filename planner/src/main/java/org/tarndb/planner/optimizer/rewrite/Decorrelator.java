@@ -108,7 +108,7 @@ public final class Decorrelator {
         PullResult pulled = decorrelator.pull(correlate.getRight());
         return pulled != null
                         && !decorrelator.mayFailForOtherRows
-                        && Lists.anyMatch(pulled.conditions, Decorrelator::isKeyEquality)
+                        && Lists.anyMatch(pulled.conditions, condition -> isKeyEquality(condition, true))
                         && Lists.noneMatch(pulled.conditions, Exprs::canFail)
                 ? decorrelator.joinFiltered(pulled)
                 : rel;
@@ -262,7 +262,7 @@ public final class Decorrelator {
         PullResult input = pull(aggregate.getInput());
         // An ordered call may be a hypothetical-set aggregate, whose result for no rows is neither NULL nor zero.
         if (input == null
-                || !Lists.allMatch(input.conditions, Decorrelator::isKeyEquality)
+                || !Lists.allMatch(input.conditions, condition -> isKeyEquality(condition, false))
                 || Lists.anyMatch(
                         calls,
                         call -> !call.order().isEmpty() && !call.function().dependsOnOrder())) {
@@ -301,17 +301,21 @@ public final class Decorrelator {
         };
     }
 
-    /** Returns whether a condition selects one group of a column. */
-    private static boolean isKeyEquality(Expr condition) {
+    /** Returns whether a condition selects one group of a column or, if allowed, of an expression over the columns. */
+    private static boolean isKeyEquality(Expr condition, boolean allowsExpression) {
         List<Expr> operands = Exprs.children(condition);
         return condition instanceof Call call
                 && call.function() == Intrinsic.EQUAL
-                && (isKey(operands.get(0), operands.get(1)) || isKey(operands.get(1), operands.get(0)));
+                && (isKey(operands.get(0), operands.get(1), allowsExpression)
+                        || isKey(operands.get(1), operands.get(0), allowsExpression));
     }
 
-    private static boolean isKey(Expr column, Expr value) {
-        return column instanceof ColumnRef
+    private static boolean isKey(Expr key, Expr value, boolean allowsExpression) {
+        return (key instanceof ColumnRef
+                        || (allowsExpression
+                                && Exprs.usesColumns(key)
+                                && !Exprs.contains(key, CorrelationRef.class::isInstance)))
                 && !Exprs.usesColumns(value)
-                && KeyBounds.isSearchable(column.type(), value.type());
+                && KeyBounds.isSearchable(key.type(), value.type());
     }
 }

@@ -254,7 +254,12 @@ class JoinModelTest {
             }
         };
         Expr outer = new CorrelationRef(7, 0, LEFT.get(0), true);
-        Plan lookup = new HashLookup(shuffled, List.of(0), List.of(ExprCompiler.compile(outer)), 1);
+        Plan lookup = new HashLookup(
+                shuffled,
+                List.of(ExprCompiler.compile(
+                        new ColumnRef(0, shuffled.outputTypes().get(0), true))),
+                List.of(ExprCompiler.compile(outer)),
+                1);
         Expr equal = Call.of(Intrinsic.EQUAL, SqlType.BOOLEAN, new ColumnRef(0, RIGHT.get(0), true), outer);
         Plan plan = new Correlate(left, Filter.of(lookup, equal, 1), JoinKind.INNER, 7, 1);
         assertEquals(
