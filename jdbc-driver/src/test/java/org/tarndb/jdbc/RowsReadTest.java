@@ -103,6 +103,22 @@ class RowsReadTest {
     }
 
     @Test
+    void hashedExpressionRaisesNoErrorOfDomain() throws SQLException {
+        run(connection, "CREATE DOMAIN odd AS int CHECK (VALUE % 2 = 1)");
+        assertEquals(List.of(3L), column(connection, """
+                SELECT count((SELECT b.id FROM item b WHERE b.id % 2 = 1 AND (b.id + 0)::odd = a.id))
+                FROM item a WHERE id <= 5"""));
+    }
+
+    @Test
+    void existsOverJoinUsesExpressionIndex() throws SQLException {
+        run(connection, "UPDATE item SET name = 'N' || id; CREATE INDEX ON item (lower(name))");
+        assertReadsFewRows("""
+                SELECT id FROM item a WHERE id = 5
+                AND EXISTS (SELECT FROM item b JOIN item c ON c.sku = b.id WHERE lower(b.name) = lower(a.name))""", 5);
+    }
+
+    @Test
     void planFollowsNumberOfRowsThatCallerReads() throws SQLException {
         run(connection, """
                 CREATE FUNCTION newest() RETURNS text LANGUAGE plpgsql AS $$

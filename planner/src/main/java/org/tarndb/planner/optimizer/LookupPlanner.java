@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntUnaryOperator;
+import java.util.function.Predicate;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.JoinRelType;
@@ -225,7 +226,12 @@ final class LookupPlanner {
             (Exprs.contains(conjunct, LookupPlanner::varies) || Exprs.canFail(conjunct) ? remaining : invariant)
                     .add(conjunct);
         }
-        remaining.forEach(conjunct -> addKey(conjunct, terms, values));
+        remaining.forEach(conjunct -> addKey(conjunct, term -> !Exprs.canFail(term), terms, values));
+        if (terms.isEmpty()) {
+            // A failure ends the hashing, and a stored function might never return for a row that a condition rejects.
+            Predicate<Expr> isAllowed = term -> remaining.size() == 1 || !Exprs.contains(term, Exprs::isStoredCall);
+            remaining.forEach(conjunct -> addKey(conjunct, isAllowed, terms, values));
+        }
         if (terms.isEmpty()
                 || !Rels.isRepeatable(rel)
                 || Rels.contains(source, LookupPlanner::varies)
@@ -268,12 +274,13 @@ final class LookupPlanner {
      * Adds a key if a condition equates an expression over the row with an outer value that does not belong to a lookup
      * join.
      */
-    private void addKey(Expr condition, List<Expr> terms, List<Expr> values) {
+    private void addKey(Expr condition, Predicate<Expr> isAllowed, List<Expr> terms, List<Expr> values) {
         if (condition instanceof Call call && call.function() == Intrinsic.EQUAL) {
             for (int side = 0; side < 2; side++) {
                 Expr value = call.arguments().get(1 - side);
                 Expr term = call.arguments().get(side);
                 if (Exprs.usesColumns(term)
+                        && isAllowed.test(term)
                         && !Exprs.contains(term, part -> part instanceof CorrelationRef || part instanceof Subquery)
                         && !isVariable(value)
                         && Exprs.contains(value, part -> part instanceof CorrelationRef)

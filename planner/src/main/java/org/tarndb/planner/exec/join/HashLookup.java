@@ -121,7 +121,8 @@ public record HashLookup(Plan input, List<CompiledExpr> keys, List<CompiledExpr>
             try {
                 return table.rightKeys(batch.withColumns(CompiledExpr.evaluateAll(keys, batch, context)));
             } catch (TarnException e) {
-                if (!GroupJoin.isValueError(e) && !e.code().sqlState().startsWith("P0")) {
+                // These classes report a conflict, a lack of resources or a cancellation.
+                if (e.code().sqlState().matches("(08|40|5[3578]|XX)...")) {
                     throw e;
                 }
                 return null;

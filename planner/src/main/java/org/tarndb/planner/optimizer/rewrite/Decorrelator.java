@@ -106,9 +106,12 @@ public final class Decorrelator {
         }
         Decorrelator decorrelator = new Decorrelator(correlate, (join, perRow) -> {});
         PullResult pulled = decorrelator.pull(correlate.getRight());
+        // A lookup join finds an expression index only if no join lies between them.
         return pulled != null
                         && !decorrelator.mayFailForOtherRows
-                        && Lists.anyMatch(pulled.conditions, condition -> isKeyEquality(condition, true))
+                        && Lists.anyMatch(
+                                pulled.conditions,
+                                condition -> isKeyEquality(condition, Rels.isSingleTable(pulled.rel)))
                         && Lists.noneMatch(pulled.conditions, Exprs::canFail)
                 ? decorrelator.joinFiltered(pulled)
                 : rel;
