@@ -88,8 +88,8 @@ class RowsReadTest {
         run(connection, "UPDATE item SET name = CASE id % 2 WHEN 0 THEN 'a' ELSE 'A' END || id / 2 WHERE id <= 3000");
         long before = rowsRead();
         assertEquals(1499, run(connection, """
-                DELETE FROM item a
-                WHERE sku <= 3000 AND EXISTS (SELECT FROM item b WHERE lower(b.name) = lower(a.name) AND b.id < a.id)"""));
+                DELETE FROM item a WHERE sku <= 3000
+                AND EXISTS (SELECT FROM item b WHERE lower(b.name) = lower(a.name) AND b.id < a.id)"""));
         assertTrue(rowsRead() - before < 200_000);
     }
 
@@ -121,18 +121,19 @@ class RowsReadTest {
     @Test
     void planFollowsNumberOfRowsThatCallerReads() throws SQLException {
         run(connection, """
+                INSERT INTO item SELECT i, 1, i, 'old' FROM generate_series(40001, 150000) i; -- Sorting is now cheaper.
                 CREATE FUNCTION newest() RETURNS text LANGUAGE plpgsql AS $$
                 DECLARE result text;
                 BEGIN SELECT sku || name INTO result FROM item ORDER BY sku DESC; RETURN result; END $$""");
-        assertReadsFewRows("SELECT newest()", "40000old");
+        assertReadsFewRows("SELECT newest()", "150000old");
         try (PreparedStatement query = connection.prepareStatement("SELECT name FROM item ORDER BY sku")) {
             for (int maxRows : List.of(0, 3, 0, 3)) {
                 long before = rowsRead();
                 query.setMaxRows(maxRows);
                 assertEquals(
-                        maxRows == 0 ? 40000 : 3,
+                        maxRows == 0 ? 150000 : 3,
                         column(query.executeQuery(), 1).size());
-                assertEquals(maxRows == 0, rowsRead() - before >= 40000);
+                assertEquals(maxRows == 0, rowsRead() - before >= 150000);
             }
         }
     }

@@ -73,6 +73,6 @@ public interface TableView {
     /** Estimates the number of rows that a scan of the range reads. A small write set is ignored. */
     long estimate(KeyRange range);
 
-    /** Estimates like {@link #estimate(KeyRange)}. The write set counts only once the transaction has used the index. */
+    /** Estimates like {@link #estimate(KeyRange)}. The write set counts only after a scan of the index. */
     long estimate(IndexDef index, KeyRange range);
 }
