@@ -1181,6 +1181,7 @@ public final class Transaction {
         context.afterRollback();
     }
 
+    /** Ends the transaction and releases its locks, even if the heap is exhausted. */
     private void end() {
         for (int attempt = 1; ; attempt++) {
             try {

@@ -72,7 +72,7 @@ class IoErrorsTest {
 
     /** A database whose identity file seemed to be missing would be created again. */
     @Test
-    @DisabledOnOs(OS.WINDOWS)
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "requires symbolic links")
     void failedLookupDoesNotMeanThatFileIsMissing(@TempDir Path parent) throws IOException {
         Path loop = Files.createSymbolicLink(parent.resolve("loop"), Path.of("loop"));
         assertThrows(TarnException.class, () -> FileSystem.local().exists(loop));
