@@ -996,3 +996,89 @@ a: COMMIT
 --> b: 2
 a: SELECT * FROM t ORDER BY id
 --> a: [[1, 20], [2, 10]]
+
+-- A volatile condition also runs again in an IN without a unique key, in a nested subquery, and in an outer join.
+a: CREATE TABLE t (id int PRIMARY KEY, s text); INSERT INTO t VALUES (1), (2); CREATE TABLE u (k) AS SELECT id FROM t
+--> a: 2
+a: CREATE FUNCTION is_free(i int) RETURNS bool LANGUAGE sql AS 'SELECT s IS NULL FROM t WHERE id = i'
+a: CREATE VIEW free AS SELECT k FROM u WHERE is_free(k)
+a: UPDATE t SET s = NULL
+--> a: 2
+a: BEGIN; UPDATE t SET s = 'a' WHERE id = 1
+--> a: 1
+b: UPDATE t SET s = 'b' WHERE id IN (SELECT k FROM u WHERE is_free(k))
+--> b waits
+a: COMMIT
+--> b: 1
+a: UPDATE t SET s = NULL
+--> a: 2
+a: BEGIN; UPDATE t SET s = 'a' WHERE id = 1
+--> a: 1
+b: UPDATE t SET s = 'b' WHERE id::text IN (SELECT k::text FROM u WHERE is_free(k))
+--> b waits
+a: COMMIT
+--> b: 1
+a: UPDATE t SET s = NULL
+--> a: 2
+a: BEGIN; UPDATE t SET s = 'a' WHERE id = 1
+--> a: 1
+b: UPDATE t SET s = 'b' WHERE id IN (SELECT k FROM free)
+--> b waits
+a: COMMIT
+--> b: 1
+a: UPDATE t SET s = NULL
+--> a: 2
+a: BEGIN; UPDATE t SET s = 'a' WHERE id = 1
+--> a: 1
+b: UPDATE t SET s = 'b' WHERE EXISTS (SELECT FROM free WHERE k = id)
+--> b waits
+a: COMMIT
+--> b: 1
+a: UPDATE t SET s = NULL
+--> a: 2
+a: BEGIN; UPDATE t SET s = 'a' WHERE id = 1
+--> a: 1
+b: UPDATE t SET s = 'b' WHERE id IN (SELECT k FROM u WHERE k IN (SELECT k FROM free))
+--> b waits
+a: COMMIT
+--> b: 1
+a: UPDATE t SET s = NULL
+--> a: 2
+a: BEGIN; UPDATE t SET s = 'a' WHERE id = 1
+--> a: 1
+b: UPDATE t SET s = 'b' WHERE id IN (SELECT u.k FROM u JOIN u v ON v.k = u.k AND is_free(v.k))
+--> b waits
+a: COMMIT
+--> b: 1
+a: UPDATE t SET s = NULL
+--> a: 2
+a: BEGIN; UPDATE t SET s = 'a' WHERE id = 1
+--> a: 1
+b: UPDATE t SET s = 'b' WHERE id IN (SELECT k FROM free UNION ALL SELECT 7)
+--> b waits
+a: COMMIT
+--> b: 1
+a: UPDATE t SET s = NULL
+--> a: 2
+a: BEGIN; UPDATE t SET s = 'a' WHERE id = 1
+--> a: 1
+b: UPDATE t SET s = 'b' WHERE id IN (SELECT DISTINCT k FROM free)
+--> b waits
+a: COMMIT
+--> b: 2
+a: UPDATE t SET s = NULL
+--> a: 2
+a: BEGIN; UPDATE t SET s = 'a' WHERE id = 1
+--> a: 1
+b: SELECT id, v.k FROM t JOIN (u LEFT JOIN u v ON v.k = u.k AND is_free(v.k)) ON id = u.k ORDER BY id FOR UPDATE OF t
+--> b waits
+a: COMMIT
+--> b: [[1, null], [2, 2]]
+a: UPDATE t SET s = NULL
+--> a: 2
+a: BEGIN; UPDATE t SET s = 'a' WHERE id = 1
+--> a: 1
+b: SELECT id, f.k FROM t JOIN (u LEFT JOIN free f USING (k)) ON id = u.k ORDER BY id FOR UPDATE OF t
+--> b waits
+a: COMMIT
+--> b: [[1, null], [2, 2]]

@@ -229,7 +229,8 @@ public final class JoinTree {
             }
             Side side = isMerge || condition.nullable.isEmpty() ? new Side(0, 0) : condition.nullable.get(0);
             // A matched row has passed ON. As in PostgreSQL, a source on the nullable side is not rechecked.
-            boolean passed = (isMerge && part == Part.JOIN) || Lists.allMatch(condition.nullable, isLocked);
+            boolean passed = (isMerge ? part == Part.JOIN : condition.nullable.size() == 1)
+                    || Lists.allMatch(condition.nullable, isLocked);
             tests.add(new Recheck.Condition(test, part, side.start, side.end, passed));
         }
         return new Recheck(width, tables, tests, Lists.map(outputs.expressions(), this::expand), outputs::add);

@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.planner.algebra.OperatorRel;
+import org.tarndb.planner.algebra.Rexes;
 import org.tarndb.planner.analyzer.JoinTree;
 import org.tarndb.planner.analyzer.OutputColumn;
 import org.tarndb.planner.analyzer.Projection;
@@ -344,6 +345,7 @@ final class Subqueries {
         }
         Definition definition = definition(subquery);
         return isSimpleExists(definition)
+                        && !isGuarded(definition.rel)
                         && !Objects.requireNonNull(definition.query.source())
                                 .tree()
                                 .hasVolatileCondition()
@@ -434,15 +436,9 @@ final class Subqueries {
         RelNode rows = definition.rel;
         List<Expr> columns = Rels.columns(rows);
         List<Expr> tests = new ArrayList<>();
-        Expr guard = Literal.TRUE;
         if (source != null && (exists || isMergedIn(definition))) {
             columns = OutputColumn.exprs(definition.query.columns());
-            if (Exprs.isVolatile(source.where()) && identifiesRow(definition.test, columns, source.from())) {
-                guard = source.where();
-                rows = source.from();
-            } else {
-                rows = filterTwice(source.rows(), expr -> shift(expr, id, count));
-            }
+            rows = filterTwice(source.rows(), expr -> shift(expr, id, count));
             for (Expr condition : Exprs.conjuncts(source.where())) {
                 Expr shifted = shift(condition, id, count);
                 if (occurIn(condition) && !shifted.equals(condition)) {
@@ -457,7 +453,7 @@ final class Subqueries {
         }
         inputs.addAll(columns);
         Expr match = Exprs.replaceColumns(definition.test, column -> inputs.get(column.index()));
-        tests.addAll(List.of(match, shift(match, id, count), guard));
+        tests.addAll(List.of(match, shift(match, id, count)));
         SubqueryRunner both = new SubqueryRunner(
                 Kind.EXISTS,
                 new SubPlan("recheck"),
@@ -466,20 +462,40 @@ final class Subqueries {
                 runner.hasHiddenInputs(),
                 runner.canFail(),
                 null);
-        RelNode matches = Rels.project(filter(rows, Logical.and(tests)), List.of());
+        RelNode matches = Rels.project(filterFirst(rows, Logical.and(tests)), List.of());
         definitions.put(both, new Definition(both, matches, Literal.TRUE, new AnalyzedQuery(matches, List.of())));
         return new Subquery(
-                both, values, SqlType.BOOLEAN, Exprs.isVolatile(guard) ? Volatility.VOLATILE : subquery.volatility());
+                both, values, SqlType.BOOLEAN, isGuarded(rows) ? Volatility.VOLATILE : subquery.volatility());
     }
 
-    /** Returns whether an IN compares a unique key, by which a recheck can find the joined row without side effects. */
-    private static boolean identifiesRow(Expr test, List<Expr> columns, RelNode from) {
-        return Lists.allMatch(
-                        Exprs.conjuncts(test), part -> part instanceof Call call && call.function() == Intrinsic.EQUAL)
-                && Lists.allMatch(columns, ColumnRef.class::isInstance)
-                && Rels.isRepeatable(from)
-                && ColumnFacts.isUnique(
-                        from, ImmutableBitSet.of(Lists.map(columns, column -> ((ColumnRef) column).index())));
+    /** Returns whether a tree is volatile, but only in conditions that PostgreSQL flattens into the outer join tree. */
+    private static boolean isGuarded(RelNode rel) {
+        return !Rels.isRepeatable(rel) && isRepeatableExceptConditions(rel);
+    }
+
+    private static boolean isRepeatableExceptConditions(RelNode rel) {
+        return rel instanceof Filter
+                        || rel instanceof Join
+                        || rel instanceof Correlate
+                        || (rel instanceof Union union && union.all)
+                        || (rel instanceof Project && !Rels.isVolatile(rel))
+                ? Lists.allMatch(rel.getInputs(), Subqueries::isRepeatableExceptConditions)
+                : Rels.isRepeatable(rel);
+    }
+
+    /** Builds a filter below the volatile ones at the top of a tree, so that those see only the rows that it passes. */
+    private RelNode filterFirst(RelNode rel, Expr condition) {
+        if (!Rels.isRepeatable(rel) && !Exprs.canFail(condition)) {
+            if (rel instanceof Filter) {
+                return Rels.mapInputs(rel, input -> filterFirst(input, condition));
+            }
+            if (rel instanceof Project project && !Rels.isVolatile(rel)) {
+                Expr below = Exprs.replaceColumns(
+                        condition, column -> Rexes.toExpr(project.getProjects().get(column.index())));
+                return Rels.mapInputs(rel, input -> filterFirst(input, below));
+            }
+        }
+        return filter(rel, condition);
     }
 
     /** Adds the shifted form of each condition in the part of a tree that PostgreSQL flattens into the outer join tree. */
@@ -490,7 +506,9 @@ final class Subqueries {
                 || rel instanceof Project
                 || (rel instanceof Correlate lateral && lateral.getJoinType() == JoinRelType.INNER)) {
             RelNode result = Rels.mapInputs(rel, input -> filterTwice(input, shift));
-            return filters ? Rels.filter(result, shift.apply(Logical.and(Rels.expressions(rel)))) : result;
+            Expr condition = filters ? Logical.and(Rels.expressions(rel)) : Literal.TRUE;
+            Expr shifted = shift.apply(condition);
+            return shifted.equals(condition) ? result : Rels.filter(result, shifted);
         }
         return rel instanceof Join || rel instanceof Correlate
                 ? rel.copy(rel.getTraitSet(), List.of(filterTwice(rel.getInput(0), shift), rel.getInput(1)))

@@ -53,7 +53,7 @@ public final class Recheck {
      * A condition of WHERE or a join. If it fails, an outer join sets the FROM columns in a range to NULL.
      *
      * @param nullEnd the exclusive end of that range, or 0 if the row is rejected instead
-     * @param passed whether the original row is known to have passed the test, which an outer join does not require
+     * @param passed whether the original row has passed the test, unless all columns in that range are NULL
      */
     public record Condition(Expr test, Part part, int nullStart, int nullEnd, boolean passed) {
         private Condition withTest(Expr other) {
@@ -171,6 +171,7 @@ public final class Recheck {
             for (Condition condition : conditions) {
                 // Skipping unchanged conditions keeps a subquery from running, and locking rows, a second time.
                 if (condition.part == part
+                        && !isNullExtended(condition)
                         && condition.mayChange(i -> i < width && !Literal.isSameValue(before[i], after[i]))
                         && !compile(condition.test).test(i -> i < width ? after[i] : before[i - width], context)) {
                     if (condition.nullEnd == 0) {
@@ -180,6 +181,13 @@ public final class Recheck {
                 }
             }
             return true;
+        }
+
+        /** Returns whether the failure of an outer join's condition would change nothing. */
+        private boolean isNullExtended(Condition condition) {
+            return condition.nullEnd > 0
+                    && Arrays.stream(after, condition.nullStart, condition.nullEnd)
+                            .allMatch(Objects::isNull);
         }
 
         /** Returns the output row for the newer table rows, which must have passed all conditions. */
