@@ -761,3 +761,21 @@ w: CREATE SEQUENCE a.s; INSERT INTO t VALUES (0, 0)
 --> w: 1
 m: COMMIT
 --> m: error 40001
+
+-- Rows that were written before a unique index became active may violate it, so their writer does not rely on it.
+m: CREATE TABLE t (id int PRIMARY KEY, a int NOT NULL); INSERT INTO t VALUES (1, 1)
+--> m: 1
+w: BEGIN; INSERT INTO t VALUES (2, 1), (3, 3)
+--> w: 2
+m: CREATE UNIQUE INDEX ON t (a) ONLINE; INSERT INTO t VALUES (4, 3)
+--> m: 1
+w: SELECT DISTINCT a FROM t ORDER BY a
+--> w: [[1], [3]]
+m: CREATE TABLE other (id int)
+w: SELECT count(*) FROM t x LEFT JOIN t y ON y.a = x.id
+--> w: [[6]]
+w: SELECT id FROM t WHERE a = 3 ORDER BY id DESC
+--> w: [[4], [3]]
+w: DELETE FROM t WHERE id IN (2, 3); INSERT INTO t VALUES (5, 1) ON CONFLICT (a) DO UPDATE SET a = 5 RETURNING id
+--> w: [[1]]
+w: COMMIT

@@ -11,6 +11,7 @@ import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.txn.commit.ChangeList;
 import org.tarndb.txn.ddl.CatalogChange;
+import org.tarndb.txn.view.WriteSet;
 
 /**
  * A cache of a catalog with a transaction's changes applied, so that a transaction with many DDL statements applies
@@ -30,6 +31,34 @@ final class ChangedCatalog {
     private @Nullable Catalog visible;
 
     private Set<IndexId> hidden = Set.of();
+
+    // The most recent argument and result of withoutNewKeys.
+    private @Nullable Catalog lastUsable;
+    private @Nullable Catalog lastReliable;
+
+    /**
+     * Returns a catalog in which a unique index is still being built if the transaction wrote to its table before it
+     * became active. Only the commit checks those rows, so a plan must not assume that their keys are unique.
+     *
+     * @param first the catalog before the first write
+     */
+    Catalog withoutNewKeys(Catalog usable, Catalog first, WriteSet written) {
+        Catalog previous = lastReliable == null ? first : lastReliable;
+        if (usable == lastUsable) {
+            return previous;
+        }
+        Catalog result = usable;
+        for (int i = 0; i < written.tableCount(); i++) {
+            TableDef before = previous.table(written.tableId(i));
+            result = result.withHiddenIndexes(written.tableId(i), index -> {
+                IndexDef known = before == null ? null : before.index(index.id());
+                return index.isAlwaysUnique() && (known == null || !known.isActive());
+            });
+        }
+        lastUsable = usable;
+        lastReliable = result;
+        return result;
+    }
 
     Catalog of(Catalog newBase, List<CatalogChange> changes) {
         if (changed == null || base != newBase || !ChangeList.startsWith(changes, applied)) {

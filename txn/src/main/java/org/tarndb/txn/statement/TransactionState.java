@@ -451,9 +451,15 @@ public final class TransactionState extends ActiveTransaction {
     }
 
     private VersionReadView guardedView(DatabaseVersion version, Set<Long> stale) {
+        Catalog usable = version.usableCatalog();
+        if (firstCatalog != null && firstCatalog != version.catalog()) {
+            usable = catalogs()
+                    .read
+                    .withoutNewKeys(usable, firstCatalog, changes().writeSet());
+        }
         return new VersionReadView(
                 version,
-                viewCatalog(version, version.usableCatalog()),
+                viewCatalog(version, usable),
                 changes().writeSet(),
                 changes.writeSet().isEmpty() ? VersionReadView.NO_INDEXES : writeSetIndexes(),
                 reads,
