@@ -1172,23 +1172,28 @@ final class QueryDeparser extends Output {
         }
         // Recursion could overflow the stack on a long chain.
         Deque<Query> rights = new ArrayDeque<>();
+        Deque<List<OutputColumn>> steps = new ArrayDeque<>();
+        List<OutputColumn> step = results;
         Query first = last;
         while (first instanceof SetOperation link && link.operator() == last.operator() && link.all() == last.all()) {
             rights.push(link.right());
+            // A step has no columns of its own if their types are those of the next one.
+            step = columnsOf(link).isEmpty() ? step : columnsOf(link);
+            steps.push(step);
             first = link.left();
         }
         int indent = first instanceof SetOperation ? STEP : 0;
         if (indent > 0) {
             add("(").line("", indent, 0);
         }
-        setOperation(first, labels, results, namesMatter);
+        setOperation(first, labels, step, namesMatter);
         for (Query right : rights) {
             addIf(indent == 0, " ")
                     .line(indent > 0 ? ") " : "", -indent, 0)
                     .add(last.operator() + (last.all() ? " ALL " : " "));
             indent = right instanceof SetOperation ? STEP : 0;
             add(indent > 0 ? "(" : "").line("", indent, 0);
-            setOperation(right, labels, results, false);
+            setOperation(right, labels, steps.pop(), false);
             if (indent > 0) {
                 line(")", -indent, 0);
             }

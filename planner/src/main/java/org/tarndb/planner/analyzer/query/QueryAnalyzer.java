@@ -37,6 +37,7 @@ import org.tarndb.planner.analyzer.Unprintable;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Lists;
+import org.tarndb.planner.function.Coercions;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.error.ErrorCode;
@@ -227,46 +228,61 @@ final class QueryAnalyzer implements QueryVisitor<AnalyzedQuery> {
         return columns;
     }
 
-    /** Analyzes a chain of the same operator as one node, so that its length is not limited by the stack. */
+    /** Analyzes the steps of a chain that have the same operator and types as one node, so that the stack does not limit its length. */
     @Override
     public AnalyzedQuery visitSetOperation(SetOperation node) {
         inherited.rejectWith(SET_OPERATIONS);
-        Deque<Query> operands = new ArrayDeque<>();
+        Deque<Query> steps = new ArrayDeque<>();
         Query leftmost = node;
         while (leftmost instanceof SetOperation link
                 && link.operator() == node.operator()
                 && link.all() == node.all()) {
-            operands.addFirst(link.right());
+            steps.addFirst(link);
             leftmost = link.left();
         }
-        operands.addFirst(leftmost);
+        steps.addFirst(leftmost);
         List<AnalyzedQuery> inputs = new ArrayList<>();
-        for (Query operand : operands) {
+        List<SqlType> types = List.of();
+        for (Query step : steps) {
+            Query operand = inputs.isEmpty() ? step : ((SetOperation) step).right();
             rejectLocks(operand);
             boolean monotonic = switch (node.operator()) {
                 case UNION -> true;
                 case INTERSECT -> !node.all();
                 case EXCEPT -> !node.all() && inputs.isEmpty();
             };
-            inputs.add(new QueryAnalyzer(
+            AnalyzedQuery input = new QueryAnalyzer(
                             monotonic
                                     ? environment
                                     : environment.withRecursionBarrier(
                                             node.operator().name()))
-                    .analyze(operand));
+                    .analyze(operand);
+            // A later operand must not change the types in which the earlier ones are combined.
+            if (inputs.size() > 1 && !commonTypes(types, typesOf(input)).equals(types)) {
+                AnalyzedQuery left = combine(node, inputs);
+                environment.context().tree().record(((SetOperation) step).left()).columns = left.columns();
+                inputs = new ArrayList<>(List.of(left));
+                types = typesOf(left);
+            }
+            inputs.add(input);
+            types = commonTypes(types, typesOf(input));
         }
-        // A later operand must not change the types in which the earlier ones are compared.
-        boolean isOneStep = node.operator() == SetOperation.Operator.UNION
-                || Lists.allMatch(inputs, input -> typesOf(input).equals(typesOf(inputs.get(0))));
-        return isOneStep
-                ? combine(node, inputs)
-                : inputs.stream()
-                        .reduce((left, right) -> combine(node, List.of(left, right)))
-                        .orElseThrow();
+        return combine(node, inputs);
     }
 
     private static List<SqlType> typesOf(AnalyzedQuery query) {
         return Lists.map(query.columns(), column -> column.expr().type());
+    }
+
+    /** Returns the types of one step of a chain, which may remain unknown. {@link #combine} reports any mismatch. */
+    private static List<SqlType> commonTypes(List<SqlType> left, List<SqlType> right) {
+        List<SqlType> types = new ArrayList<>(right);
+        for (int i = 0; i < Math.min(left.size(), right.size()); i++) {
+            SqlType type = left.get(i);
+            SqlType common = type.equals(right.get(i)) ? type : Coercions.findCommonType(List.of(type, right.get(i)));
+            types.set(i, common == null ? type : common);
+        }
+        return types;
     }
 
     /** Rejects a locking clause on an operand of a set operation. */

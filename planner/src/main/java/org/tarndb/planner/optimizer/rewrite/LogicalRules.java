@@ -12,6 +12,7 @@ import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.core.SetOp;
 import org.apache.calcite.rel.core.Sort;
 import org.apache.calcite.rel.core.TableScan;
+import org.apache.calcite.rel.core.Union;
 import org.apache.calcite.rel.logical.LogicalAggregate;
 import org.apache.calcite.rel.logical.LogicalFilter;
 import org.apache.calcite.rex.RexNode;
@@ -39,6 +40,7 @@ import org.tarndb.planner.function.FunctionDefinition;
 import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.type.Collation;
+import org.tarndb.storage.type.ExtensionType;
 import org.tarndb.storage.type.SqlType;
 
 /**
@@ -115,9 +117,11 @@ public final class LogicalRules {
         if (input instanceof TableScan) {
             return null;
         }
-        if (!(input instanceof Project || input instanceof LogicalFilter || input instanceof Join)
-                && splitsEqualValues(filter)) {
-            return null;
+        if (groupsRows(input) && splitsEqualValues(filter.getCondition())) {
+            List<RexNode> all = Rexes.conjuncts(filter.getCondition());
+            RelNode others = Rels.filter(input, Lists.filter(all, conjunct -> !splitsEqualValues(conjunct)));
+            RelNode pushed = others instanceof LogicalFilter movable ? push(movable) : null;
+            return pushed == null ? null : Rels.filter(pushed, Lists.filter(all, LogicalRules::splitsEqualValues));
         }
         boolean isVolatile = Rels.isVolatile(filter);
         if (isVolatile && !Rels.isRepeatable(input)) {
@@ -195,13 +199,21 @@ public final class LogicalRules {
         return below.isEmpty() ? null : Rels.filter(Rels.mapInputs(aggregate, rows -> Rels.filter(rows, below)), above);
     }
 
-    /** Returns whether a filter overrides a nondeterministic collation by which its input may be grouped. */
-    private static boolean splitsEqualValues(LogicalFilter filter) {
+    private static boolean groupsRows(RelNode rel) {
+        return rel instanceof LogicalAggregate
+                || (rel instanceof SetOp setOp && !(setOp instanceof Union && setOp.all))
+                || (rel instanceof OperatorRel operator && operator.isRepeatable() && !operator.isBarrier());
+    }
+
+    /** Returns whether a condition overrides the equality of {@code citext} or of a nondeterministic collation. */
+    private static boolean splitsEqualValues(RexNode condition) {
         return Exprs.contains(
-                Rexes.toExpr(filter.getCondition()),
+                Rexes.toExpr(condition),
                 part -> part instanceof CastExpr cast
-                        && Collation.of(cast.operand().type()).nondeterministic()
-                        && !Collation.haveSameOrder(cast.operand().type(), cast.type()));
+                        && (ExtensionType.isString(cast.operand().type().baseType())
+                                || (Collation.of(cast.operand().type()).nondeterministic()
+                                        && !Collation.haveSameOrder(
+                                                cast.operand().type(), cast.type()))));
     }
 
     /** Moves the conditions that use no volatile value below a projection, so that it skips rows as in PostgreSQL. */
