@@ -48,6 +48,7 @@ import org.tarndb.parser.grammar.TarnParser.LockClauseContext;
 import org.tarndb.parser.grammar.TarnParser.LockWaitContext;
 import org.tarndb.parser.grammar.TarnParser.OrderByContext;
 import org.tarndb.parser.grammar.TarnParser.OrderedQueryContext;
+import org.tarndb.parser.grammar.TarnParser.ParenthesizedContext;
 import org.tarndb.parser.grammar.TarnParser.QueryBodyContext;
 import org.tarndb.parser.grammar.TarnParser.QueryContext;
 import org.tarndb.parser.grammar.TarnParser.QueryPrimaryContext;
@@ -433,18 +434,21 @@ final class QueryBuilder {
                 contexts, groupingSet -> groupingSet(groupingSet.expression(), builders.source.position(groupingSet)));
     }
 
-    /** Builds a grouping set. The grammar parses {@code (a, b)} as a row constructor, which is unpacked here. */
+    /** Builds a grouping set. Unlike {@code ROW(a, b)}, {@code (a, b)} is a list of keys. */
     private GroupingElement.GroupingSet groupingSet(@Nullable ExpressionContext context, Position position) {
         if (context == null) {
             return new GroupingElement.GroupingSet(List.of(), position);
         }
-        return new GroupingElement.GroupingSet(
-                flatten(builders.expressions.expression(context)).toList(), position);
+        return new GroupingElement.GroupingSet(flatten(context).toList(), position);
     }
 
-    private static Stream<Expression> flatten(Expression expression) {
-        return expression instanceof RowConstructor row
-                ? row.values().stream().flatMap(QueryBuilder::flatten)
-                : Stream.of(expression);
+    private Stream<Expression> flatten(ExpressionContext context) {
+        ParseTree tree = context;
+        while (tree.getChildCount() == 1) {
+            tree = tree.getChild(0);
+        }
+        return tree instanceof ParenthesizedContext list
+                ? list.expressionList().expression().stream().flatMap(this::flatten)
+                : Stream.of(builders.expressions.expression(context));
     }
 }

@@ -553,7 +553,15 @@ public class SqlPrinter implements QueryVisitor<SqlPrinter>, TableReferenceVisit
 
     private void grouping(GroupingElement element) {
         if (element instanceof GroupingElement.GroupingSet set) {
-            parenthesizeIf(set.expressions().size() != 1, () -> list(set.expressions(), this::expression));
+            parenthesizeIf(
+                    set.expressions().size() != 1,
+                    () -> list(
+                            set.expressions(),
+                            key -> addIf(
+                                            key instanceof RowConstructor row
+                                                    && row.values().size() > 1,
+                                            "ROW")
+                                    .expression(key)));
         } else if (element instanceof GroupingElement.Rollup rollup) {
             add("ROLLUP (").list(rollup.sets(), this::grouping).add(")");
         } else if (element instanceof GroupingElement.Cube cube) {

@@ -15,7 +15,9 @@ import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.Literal;
 import org.tarndb.planner.analyzer.Coercer;
 import org.tarndb.planner.analyzer.OutputColumn;
+import org.tarndb.planner.expr.CastExpr;
 import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.Exprs;
 import org.tarndb.storage.error.ErrorCode;
 
 /** A bound select list, to which GROUP BY, ORDER BY and DISTINCT ON can refer by label or position. */
@@ -25,6 +27,9 @@ final class SelectList {
     private final Coercer coercer;
     /** The grouping keys of the constant items that GROUP BY refers to, by index. */
     private final Map<Integer, Expr> constantKeys = new HashMap<>();
+
+    /** The index of the item that each volatile grouping key belongs to. */
+    private final Map<Expr, Integer> volatileKeys = new HashMap<>();
 
     private final Map<Expression, Expr> sortExpressions = new IdentityHashMap<>(2);
 
@@ -48,6 +53,13 @@ final class SelectList {
                 : referencedItem(node, "GROUP BY");
         Expr key = index < 0 ? expression(node) : key(index, node);
         index = index < 0 ? itemEqualTo(key) : index;
+        if (index >= 0 && Exprs.isVolatile(key)) {
+            while (volatileKeys.getOrDefault(key, index) != index) {
+                key = new CastExpr(key, key.type()); // Equal items are separate keys.
+            }
+            volatileKeys.put(key, index);
+            columns.set(index, columns.get(index).withExpr(key));
+        }
         if (index < 0 || !(constantKeys.containsKey(index) || Grouping.isConstant(key))) {
             return key;
         }
