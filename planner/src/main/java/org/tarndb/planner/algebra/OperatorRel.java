@@ -139,7 +139,7 @@ public final class OperatorRel extends AbstractRelNode {
 
     /** Returns whether this is a row lock below which conditions can move. Its expressions are those conditions. */
     public boolean isFilterableLock() {
-        return !repeatable && !partition.isEmpty();
+        return !repeatable && !partition.isEmpty() && readColumns == null; // A lock needs all columns.
     }
 
     public ImmutableBitSet partition() {

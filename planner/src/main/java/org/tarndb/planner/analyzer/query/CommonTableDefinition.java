@@ -135,6 +135,7 @@ final class CommonTableDefinition {
                                 true,
                                 plans -> new CteScan.Scope(plans.get(0), subPlans))
                         .withReadColumns(ImmutableBitSet.of())
+                        .withPartition(ImmutableBitSet.range(projected.size()))
                         .asNonRepeatable(),
                 columns);
     }
