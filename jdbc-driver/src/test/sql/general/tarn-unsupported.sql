@@ -183,3 +183,22 @@ SET XML OPTION DOCUMENT;
 --> ERROR 0A000
 SELECT pg_terminate_backend(1, 100);
 --> ERROR 0A000
+
+-- PostgreSQL matches grouping keys as they are written, including their implicit casts.
+SELECT a + 1::bigint FROM (VALUES (1)) v (a) GROUP BY GROUPING SETS (a::bigint, a);
+--> ERROR 0A000
+SELECT a || 'z' FROM (VALUES ('x'::varchar)) v (a) GROUP BY GROUPING SETS (a::text, a);
+--> ERROR 0A000
+SELECT CASE a WHEN 1 THEN 1 END FROM (VALUES (1)) v (a) GROUP BY GROUPING SETS (a = 1, a);
+--> ERROR 0A000
+
+-- In PostgreSQL, such a literal is a citext with a collation.
+CREATE EXTENSION IF NOT EXISTS citext;
+SELECT 'a'::citext < 'B' COLLATE "C";
+--> ERROR 0A000
+SELECT 'a'::citext IN ('A' COLLATE "C", 'b');
+--> ERROR 0A000
+SELECT 'a'::citext LIKE 'A' COLLATE "C";
+--> ERROR 0A000
+SELECT greatest('a'::citext, 'B' COLLATE "C");
+--> ERROR 0A000

@@ -476,6 +476,18 @@ public final class Coercer {
         return unchanged ? value : coerce(value, derived.applyTo(value.type()));
     }
 
+    /** Rejects a literal with a COLLATE clause beside {@code citext}. PostgreSQL would give it that type. */
+    static void rejectCollatedLiterals(List<Expr> operands) {
+        for (int i = 0; i < operands.size(); i++) {
+            if (operands.get(i) instanceof Literal literal
+                    && Collation.of(literal.type()).explicit()) {
+                for (Expr other : operands) {
+                    TypeNames.requireCollationSupport(other.type());
+                }
+            }
+        }
+    }
+
     /** Gives the strings in a value that is ordered the default collation of the database, unless they have another. */
     public Expr ordered(Expr value) {
         Collation fallback = context.names().catalog().collation();
@@ -519,6 +531,7 @@ public final class Coercer {
 
     /** Converts the alternatives of a construct, such as CASE or UNION, to their common type. */
     public List<Expr> unify(String construct, List<Expr> alternatives) {
+        rejectCollatedLiterals(alternatives);
         List<Expr> exprs = typeNullFields(alternatives);
         List<SqlType> types = Exprs.types(exprs);
         if (Lists.allMatch(exprs, expr -> isUnknown(expr) || isRecord(expr.type()))
@@ -531,7 +544,7 @@ public final class Coercer {
     }
 
     /** Returns whether a type is a row type without a name. */
-    static boolean isRecord(SqlType type) {
+    public static boolean isRecord(SqlType type) {
         return type.kind() == TypeKind.ROW && type.isPseudoType() && !type.isSystemRow();
     }
 

@@ -122,6 +122,7 @@ final class ComparisonBinder {
                 || Coercer.isUnknown(other.expr())) {
             return bound;
         }
+        TypeNames.requireCollationSupport(type);
         Expr value = context.coercer()
                 .coerce(
                         binder.bindOperand(literal),
@@ -317,6 +318,7 @@ final class ComparisonBinder {
         if (Lists.anyMatch(all, Coercer::isUnknown)) {
             resolveList(all);
         }
+        Coercer.rejectCollatedLiterals(all);
         Collation collation = Collation.of(Exprs.types(all));
         convertToCommonType(all, node);
         Set<SqlType> types = new LinkedHashSet<>(Exprs.types(all));

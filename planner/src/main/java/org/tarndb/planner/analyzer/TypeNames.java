@@ -123,12 +123,16 @@ public final class TypeNames {
         return object.kind() == ObjectKind.TYPE || object instanceof ExtensionDef || object.hasRowType();
     }
 
-    /** Applies a COLLATE clause. */
-    public static SqlType collate(SqlType type, Collation collation) {
+    static void requireCollationSupport(SqlType type) {
         if (ExtensionType.isString(type.baseType())) {
             throw new TarnException(
                     ErrorCode.FEATURE_NOT_SUPPORTED, "a collation for type " + type + " is not supported");
         }
+    }
+
+    /** Applies a COLLATE clause. */
+    public static SqlType collate(SqlType type, Collation collation) {
+        requireCollationSupport(type);
         if (!type.baseType().kind().isCharacter()) {
             throw new TarnException(ErrorCode.DATATYPE_MISMATCH, "collations are not supported by type " + type);
         }

@@ -19,12 +19,16 @@ import org.tarndb.planner.analyzer.ResolvedTree;
 import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.RowScope.Relation;
 import org.tarndb.planner.analyzer.StatementErrors;
+import org.tarndb.planner.expr.Call;
+import org.tarndb.planner.expr.Case;
 import org.tarndb.planner.expr.CastExpr;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.CorrelationRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Lists;
+import org.tarndb.planner.function.Coercions;
+import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.TableDef;
@@ -64,10 +68,10 @@ record Grouping(List<Expr> keys, List<ImmutableBitSet> sets) {
     }
 
     /**
-     * Rejects an expression over an outer column that some grouping sets omit. PostgreSQL's result depends on the other
-     * keys.
+     * Rejects an expression over an outer column that some grouping sets omit, because PostgreSQL's result depends on
+     * the other keys. Also rejects one that could be computed from either of two keys, if only its syntax decides.
      */
-    void rejectOmittedOuterKeys(List<Expr> exprs, Node query) {
+    void rejectAmbiguousKeys(List<Expr> exprs, Node query) {
         for (Expr expr : exprs) {
             if (!keys.contains(expr)) {
                 for (Expr child : Exprs.children(expr)) {
@@ -75,10 +79,28 @@ record Grouping(List<Expr> keys, List<ImmutableBitSet> sets) {
                         throw StatementErrors.unsupported(
                                 "an expression over an outer column in a grouping set", query);
                     }
+                    if (sets.size() > 1 && Lists.anyMatch(keys, key -> mayBeImplied(key, expr, child))) {
+                        throw StatementErrors.unsupported(
+                                "an expression over a grouping key that another key converts or compares", query);
+                    }
                 }
-                rejectOmittedOuterKeys(Exprs.children(expr), query);
+                rejectAmbiguousKeys(Exprs.children(expr), query);
             }
         }
+    }
+
+    /** Returns whether a key could be an implicit cast of another key, or a test of a simple CASE on one. */
+    private boolean mayBeImplied(Expr key, Expr parent, Expr child) {
+        return key instanceof CastExpr cast
+                ? (child.equals(key) || child.equals(cast.operand()))
+                        && keys.contains(cast.operand())
+                        && !cast.isCollation()
+                        && Coercions.isAllowed(cast.operand().type(), cast.type(), Coercions.Context.IMPLICIT)
+                : parent instanceof Case
+                        && child.equals(key)
+                        && key instanceof Call test
+                        && test.function() == Intrinsic.EQUAL
+                        && keys.contains(test.arguments().get(0));
     }
 
     /** Returns whether an expression uses a key that some grouping set omits. */

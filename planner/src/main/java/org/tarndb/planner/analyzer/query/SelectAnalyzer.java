@@ -225,7 +225,7 @@ final class SelectAnalyzer {
             }
         }
         recordAggregates();
-        grouping.rejectOmittedOuterKeys(needed, select);
+        grouping.rejectAmbiguousKeys(needed, select);
         pipeline.aggregate(
                 grouping.cover(needed, from.row(), select, environment.context().tree()));
     }
