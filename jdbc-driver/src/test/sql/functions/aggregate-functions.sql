@@ -208,3 +208,13 @@ SELECT avg(x) FROM unnest('{1,NaN,1e200}'::float8[]) x;
 SELECT any_value(nullif(x, 5) ORDER BY x DESC), any_value(x ORDER BY x), any_value(x ORDER BY x) FILTER (WHERE x > 5)
     FROM generate_series(1, 5) x;
 --> 4|1|NULL
+
+-- A sum of negative zeros is negative, but their average is not.
+SELECT sum(x)::text, sum(x::real)::text, avg(x)::text, sum(-x)::text FROM (VALUES ('-0'::float8), ('-0')) v (x);
+--> -0|-0|0|0
+SELECT (sum(x) OVER (ORDER BY n ROWS 1 PRECEDING))::text FROM (VALUES (1, '-0'::float8), (2, 0), (3, '-0'), (4, '-0'), (5, NULL)) v (n, x) ORDER BY n;
+--> -0
+--> 0
+--> 0
+--> -0
+--> -0

@@ -263,3 +263,18 @@ SELECT 1e-45::real::text, 3e-45::real::text, 1.4e-44::real::text, 5e-324::float8
 -- Some drivers send a date in quotes.
 SELECT '''2010-10-11'''::date::text, '"2010-10-11 12:13:14"'::timestamp::text, '(12:13)'::time::text;
 --> 2010-10-11|2010-10-11 12:13:14|12:13:00
+
+-- An infinite timestamp has no time of day.
+CREATE TABLE infinite (ts timestamp NOT NULL, tz timestamptz NOT NULL, t time NOT NULL DEFAULT '10:00');
+INSERT INTO infinite VALUES ('infinity', '-infinity');
+--> COUNT 1
+SELECT ts::time, tz::time(0), tz::timetz, ts::time IS NULL, ARRAY[ts]::time[]::text FROM infinite;
+--> NULL|NULL|NULL|true|{NULL}
+SELECT count(ts::time), count(*) FROM infinite WHERE tz::timetz IS NULL;
+--> 0|1
+UPDATE infinite SET t = ts;
+--> ERROR 23502
+INSERT INTO infinite VALUES ('infinity', 'infinity', 'infinity'::timestamp);
+--> ERROR 23502
+ALTER TABLE infinite ALTER ts TYPE time;
+--> ERROR 23502

@@ -42,8 +42,7 @@ public record CastExpr(Expr operand, SqlType type, boolean assignment) implement
 
     @Override
     public boolean nullable() {
-        // A JSON null becomes SQL NULL when it is cast to a number or a boolean.
-        return operand.nullable() || operand.type().kind() == TypeKind.JSONB;
+        return operand.nullable() || Casts.mayReturnNull(operand.type(), type);
     }
 
     @Override

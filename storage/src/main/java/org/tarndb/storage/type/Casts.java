@@ -92,6 +92,15 @@ public final class Casts {
         return apply(value, from, to, zone, style, true);
     }
 
+    /** Returns whether a cast can return NULL for another value: a JSON null, or an infinite timestamp as a time. */
+    public static boolean mayReturnNull(SqlType from, SqlType to) {
+        return from.kind() == TypeKind.JSONB || takesTimeOfDay(from, to);
+    }
+
+    private static boolean takesTimeOfDay(SqlType from, SqlType to) {
+        return to.kind().isTimeOfDay() && from.kind().isDateTime();
+    }
+
     /** Returns whether the result of a cast may depend on the {@link TextStyle}. */
     public static boolean dependsOnStyle(SqlType from, SqlType to) {
         if (from instanceof NestedType source && to instanceof NestedType target) {
@@ -164,7 +173,7 @@ public final class Casts {
             return ExtensionType.apply(declared, value);
         }
         if (to.canConvert(from)) {
-            return to.convert(value, from, zone);
+            return takesTimeOfDay(from, to) && !DateTimes.isFinite((Long) value) ? null : to.convert(value, from, zone);
         }
         if (isText(from)) {
             return to.input((String) value, zone);

@@ -163,6 +163,9 @@ abstract class SumAccumulator extends Accumulator {
     }
     /** Floating-point sums in the precision of the result type. Overflow to infinity is an error. */
     private static final class FloatSum extends SumAccumulator {
+        /** The sum of no values. As in PostgreSQL, only SUM preserves a negative zero. */
+        private final double empty = call.function() == AggregateFunction.AVG ? 0.0 : -0.0;
+
         private double[] sums = new double[0];
 
         FloatSum(AggregateCall call) {
@@ -172,7 +175,9 @@ abstract class SumAccumulator extends Accumulator {
         @Override
         void grow(int groups) {
             super.grow(groups);
+            int old = Math.min(sums.length, groups);
             sums = Arrays.copyOf(sums, groups);
+            Arrays.fill(sums, old, groups, empty);
         }
 
         @Override
@@ -199,7 +204,7 @@ abstract class SumAccumulator extends Accumulator {
         @Override
         public void clear(int group) {
             super.clear(group);
-            sums[group] = 0;
+            sums[group] = empty;
         }
 
         @Override
