@@ -8,9 +8,11 @@ import java.math.BigDecimal;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Timestamp;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.util.Calendar;
 import java.util.List;
@@ -81,6 +83,21 @@ class ParameterRetypingTest {
                 statement.execute();
                 assertValues(expected, writer, timing);
                 run(admin, "DROP TABLE retyped");
+            }
+        }
+    }
+
+    @Test
+    void timestampAdaptsToTheTypeOfAnotherParameter() throws SQLException {
+        String url = ExternalPrograms.ENABLED ? PostgresServer.url() : "jdbc:tarn:mem:retyped";
+        try (Connection connection = DriverManager.getConnection(url)) {
+            PreparedStatement query = connection.prepareStatement("SELECT date '2020-01-02' IN (?, ?)");
+            query.setTimestamp(2, Timestamp.valueOf("2020-01-02 10:00:00"));
+            for (Object first : List.of(LocalDateTime.parse("2020-01-01T00:00"), LocalDate.parse("2020-01-01"))) {
+                query.setObject(1, first);
+                ResultSet rows = query.executeQuery();
+                rows.next();
+                assertEquals(first instanceof LocalDate, rows.getBoolean(1));
             }
         }
     }

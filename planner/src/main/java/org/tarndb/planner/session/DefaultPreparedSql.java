@@ -374,6 +374,7 @@ final class DefaultPreparedSql implements PreparedSql {
             retyped = Objects.requireNonNullElse(retyped, this);
             retypedFor = types;
         }
+        values.resolve(retyped.parameterTypes()); // One parameter's type can determine another's.
         return retyped;
     }
 
