@@ -90,3 +90,18 @@ FETCH ALL c;
 --> 1
 DECLARE d NO SCROLL CURSOR WITH HOLD FOR SELECT shut('d');
 --> ERROR 24000
+
+-- The cursor of a loop outlasts the transaction, until the loop ends.
+CREATE TABLE fetched (looped int, next int);
+DO $$ DECLARE c CURSOR FOR SELECT generate_series(1, 5) AS n; x int; BEGIN FOR r IN c LOOP COMMIT; FETCH c INTO x; INSERT INTO fetched VALUES (r.n, x); END LOOP; END $$;
+DO $$ DECLARE c CURSOR FOR SELECT looped AS n FROM fetched ORDER BY 1; x int; BEGIN FOR r IN c LOOP ROLLBACK; MOVE c; INSERT INTO fetched VALUES (-r.n); COMMIT; END LOOP; END $$;
+TABLE fetched;
+--> -1|NULL
+--> -5|NULL
+--> 1|2
+--> 3|4
+--> 5|NULL
+DO $$ DECLARE c CURSOR FOR SELECT generate_series(1, 5) AS n; BEGIN c := 'looping'; FOR r IN c LOOP COMMIT; PERFORM 1 / (r.n - 2); END LOOP; END $$;
+--> ERROR 22012
+FETCH looping;
+--> ERROR 34000

@@ -38,3 +38,10 @@ DO $$ DECLARE previous record; r record; BEGIN
 END $$;
 CREATE PROCEDURE capitalize(INOUT r record) LANGUAGE plpgsql AS 'BEGIN SELECT upper(r.s) AS s INTO r; END';
 DO $$ DECLARE r record; BEGIN SELECT 'a'::varchar(9) AS s INTO r; CALL capitalize(r); ASSERT r.s = 'A'; END $$;
+
+-- A field of type record takes the shape of the row that is assigned to it.
+CREATE FUNCTION reshaped() RETURNS SETOF text LANGUAGE plpgsql AS $$ DECLARE r record; BEGIN SELECT ROW(1, 2) AS f, ARRAY[ROW(1)] AS a INTO r; r.f := ROW(4, 5, 6); RETURN NEXT r::text; r.f := ROW('x'::text); r.a := ARRAY[ROW(1.5, 2)]; RETURN NEXT r::text; SELECT 7 AS n INTO r; r.n := 8.2; RETURN NEXT r::text; END $$;
+SELECT reshaped();
+--> ("(4,5,6)","{(1)}")
+--> ("(x)","{""(1.5,2)""}")
+--> (8)

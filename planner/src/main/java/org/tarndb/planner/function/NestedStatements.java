@@ -144,6 +144,9 @@ public interface NestedStatements {
         /** Returns a view that moves the cursor forward. Closing it leaves the cursor open. */
         Rows remainingRows();
 
+        /** Computes the remaining rows, and keeps the cursor open when the transaction ends. */
+        void hold();
+
         /** Closes the cursor unless it is already closed. */
         void close();
     }

@@ -423,18 +423,13 @@ final class DefaultPortal implements Portal {
     }
 
     /** Returns a view of the rows that {@code fetch} takes from this portal. Closing it leaves the portal open. */
-    Rows remainingRows(Supplier<@Nullable Rows> fetch, boolean alwaysStreams) {
+    Rows remainingRows(Supplier<@Nullable Rows> fetch) {
         return new ForwardingRows(rows == null ? new ListRows(statement.columns(), List.of()) : withoutKeys(rows)) {
             @Override
             public boolean next() {
                 Rows row = fetch.get();
                 source = row == null ? source : row;
                 return row != null;
-            }
-
-            @Override
-            public boolean isStreaming() {
-                return alwaysStreams || super.isStreaming();
             }
 
             @Override

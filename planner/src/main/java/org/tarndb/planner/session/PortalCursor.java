@@ -1,6 +1,7 @@
 package org.tarndb.planner.session;
 
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.PreparedSql;
 import org.tarndb.planner.api.ResultColumn;
@@ -58,8 +59,19 @@ record PortalCursor(
 
     @Override
     public Rows remainingRows() {
-        return portal.remainingRows(
-                () -> moveTo(position() + 1), true); // The end of the transaction closes the cursor.
+        return portal.remainingRows(() -> moveTo(position() + 1));
+    }
+
+    @Override
+    public void hold() {
+        if (!portal.isBuffered()) {
+            try (Cancellation.Registration link = portal.cancellation().follow(cancellation)) {
+                portal.buffer(rows -> Objects.requireNonNull(portal.statement().prepared())
+                        .session()
+                        .materialize(rows, 0));
+            }
+        }
+        portal.setLifetime(DefaultPortal.Lifetime.UNTIL_CLOSED);
     }
 
     @Override

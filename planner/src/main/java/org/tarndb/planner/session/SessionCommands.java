@@ -383,7 +383,7 @@ final class SessionCommands {
         try (Cancellation.Registration link = cursor.cancellation().follow(control.cancellation())) {
             cursor.run(true);
             if (!node.move()) {
-                return Result.ofRows(session.materialize(cursor.remainingRows(cursor::nextRow, false), node.count()));
+                return Result.ofRows(session.materialize(cursor.remainingRows(cursor::nextRow), node.count()));
             }
             long moved = 0;
             while (moved < node.count() && cursor.nextRow() != null) {

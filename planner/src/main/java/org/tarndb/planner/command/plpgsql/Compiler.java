@@ -522,7 +522,7 @@ final class Compiler {
         return frame -> new Iteration() {
             private final @Nullable Object name = frame.values[nameSlot];
             private final NestedStatements.Cursor cursor = open.apply(frame);
-            private final Frame.LoopRows loop = frame.new LoopRows(cursor.remainingRows(), cursor.isSelect(), false);
+            private final Frame.LoopRows loop = frame.new LoopRows(cursor.remainingRows(), cursor.isSelect(), cursor);
             private final SqlType type = ResultColumn.rowType(cursor.columns());
 
             @Override

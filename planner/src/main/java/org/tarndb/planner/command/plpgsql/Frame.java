@@ -118,6 +118,7 @@ final class Frame implements PooledContext, NestedStatements.Activation {
 
         private final Rows source;
         private final boolean isSelect;
+        private final NestedStatements.@Nullable Cursor cursor;
         private final @Nullable Catalog catalog = lastCatalog;
 
         /** The number of rows to read ahead next, or 0. As in PostgreSQL, an EXIT does not undo their effects. */
@@ -126,10 +127,11 @@ final class Frame implements PooledContext, NestedStatements.Activation {
         private @Nullable ResultBuffer buffer;
         private boolean exhausted;
 
-        LoopRows(Rows source, boolean isSelect, boolean prefetches) {
+        LoopRows(Rows source, boolean isSelect, NestedStatements.@Nullable Cursor cursor) {
+            this.cursor = cursor;
             this.source = source;
             this.isSelect = isSelect;
-            this.prefetch = prefetches && atomic && source.isStreaming() ? FIRST_PREFETCH : 0;
+            this.prefetch = cursor == null && atomic && source.isStreaming() ? FIRST_PREFETCH : 0;
             loops.add(this);
         }
 
@@ -348,7 +350,9 @@ final class Frame implements PooledContext, NestedStatements.Activation {
                         ErrorCode.OBJECT_NOT_IN_STATE,
                         "cannot end the transaction inside a loop over a statement that is not read-only");
             }
-            if (!loop.exhausted && loop.source.isStreaming()) {
+            if (loop.cursor != null) {
+                loop.cursor.hold();
+            } else if (!loop.exhausted && loop.source.isStreaming()) {
                 loop.readAhead(Long.MAX_VALUE);
             }
         }

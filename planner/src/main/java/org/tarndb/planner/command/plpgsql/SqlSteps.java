@@ -103,7 +103,7 @@ record SqlSteps(BlockScope scope) {
             Bound bound = requireQuery(source.apply(frame));
             Rows rows = execute(bound, NestedStatements.ON_DEMAND, frame).rows();
             frame.sql = null;
-            return frame.new LoopRows(Objects.requireNonNull(rows), bound.statement.isSelect(), true);
+            return frame.new LoopRows(Objects.requireNonNull(rows), bound.statement.isSelect(), null);
         };
     }
 

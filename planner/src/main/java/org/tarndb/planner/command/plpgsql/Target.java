@@ -18,6 +18,7 @@ import org.tarndb.parser.ast.expression.Subscript;
 import org.tarndb.parser.ast.plpgsql.PlStatement;
 import org.tarndb.parser.ast.plpgsql.Sql;
 import org.tarndb.planner.analyzer.BindContext;
+import org.tarndb.planner.analyzer.Coercer;
 import org.tarndb.planner.analyzer.ColumnPart;
 import org.tarndb.planner.analyzer.ExpressionBinder;
 import org.tarndb.planner.analyzer.NameResolver;
@@ -211,8 +212,23 @@ abstract class Target {
             Object[] fields = old == null
                     ? new @Nullable Object[type.fields().size()]
                     : SqlType.elements(old).toArray();
-            fields[index] = convert(converter, value, from, domain, frame);
+            if (acceptsAnyRow(converter.type(), from)) {
+                List<SqlType.Field> types = new ArrayList<>(type.fields());
+                SqlType row = SqlType.row(from.baseType().fields());
+                types.set(index, new SqlType.Field(name, from.kind() == TypeKind.ROW ? row : SqlType.array(row)));
+                type = SqlType.row(types);
+                fields[index] = value;
+            } else {
+                fields[index] = convert(converter, value, from, domain, frame);
+            }
             variable.assign(frame, Arrays.asList(fields), type, null);
+        }
+
+        /** Returns whether a field has the type {@code record} or {@code record[]}, and a value is of that kind. */
+        private static boolean acceptsAnyRow(SqlType field, SqlType value) {
+            return field.kind() == value.kind()
+                    && value.baseType().kind() == TypeKind.ROW
+                    && Coercer.isRecord(field.baseType());
         }
     }
 
