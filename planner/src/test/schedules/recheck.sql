@@ -1082,3 +1082,13 @@ b: SELECT id, f.k FROM t JOIN (u LEFT JOIN free f USING (k)) ON id = u.k ORDER B
 --> b waits
 a: COMMIT
 --> b: [[1, null], [2, 2]]
+
+-- A recheck does not repeat HAVING.
+a: CREATE TABLE t (id int PRIMARY KEY, n int); CREATE SEQUENCE q; INSERT INTO t VALUES (1, 0)
+--> a: 1
+a: BEGIN; UPDATE t SET n = 1
+--> a: 1
+b: UPDATE t SET n = 2 WHERE id IN (SELECT k FROM generate_series(1, 3) k GROUP BY k HAVING nextval('q') <= 3)
+--> b waits
+a: COMMIT
+--> b: 1

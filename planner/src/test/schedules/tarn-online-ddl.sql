@@ -779,3 +779,17 @@ w: SELECT id FROM t WHERE a = 3 ORDER BY id DESC
 w: DELETE FROM t WHERE id IN (2, 3); INSERT INTO t VALUES (5, 1) ON CONFLICT (a) DO UPDATE SET a = 5 RETURNING id
 --> w: [[1]]
 w: COMMIT
+
+-- A writer can still search a new unique index, and sees it as valid in the catalog.
+m: CREATE TABLE t (id int PRIMARY KEY, a int NOT NULL); INSERT INTO t SELECT i, i FROM generate_series(1, 1000) i
+--> m: 1000
+w: BEGIN; INSERT INTO t VALUES (0, 0)
+--> w: 1
+m: ALTER TABLE t ADD CONSTRAINT u UNIQUE (a) ONLINE
+w: SELECT id FROM t WHERE a = 5
+--> w: [[5]]
+w: SELECT idx_scan FROM pg_stat_user_indexes WHERE indexrelname = 'u'
+--> w: [[1]]
+w: SELECT indisvalid FROM pg_constraint JOIN pg_index ON indexrelid = conindid WHERE conname = 'u'
+--> w: [[true]]
+w: COMMIT

@@ -683,7 +683,9 @@ public final class BindContext {
                 parameters().requireType(arguments.get(i));
             }
         }
-        Coercer.rejectCollatedLiterals(arguments);
+        if (call.definition().extension() != null) {
+            Coercer.rejectCollatedLiterals(arguments);
+        }
         if (name.equals("record_send") && arguments.stream().anyMatch(coercer::hasUntypedField)) {
             throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "record_send of an untyped field is not supported")
                     .withHint("Cast the field to a type.");

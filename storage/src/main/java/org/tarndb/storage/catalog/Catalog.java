@@ -907,14 +907,14 @@ public final class Catalog implements NameSource {
         return withTable(requireTable(index.tableId()).withIndex(index));
     }
 
-    /** Returns a catalog in which some indexes of a table are being built, so that queries do not use them. */
-    public Catalog withHiddenIndexes(long tableId, Predicate<IndexDef> hidden) {
+    /** Returns a catalog in which the selected indexes of a table, if it exists, have the given state. */
+    public Catalog withIndexState(long tableId, IndexState state, Predicate<IndexDef> selected) {
         TableDef table = table(tableId);
         if (table == null) {
             return this;
         }
         List<IndexDef> indexes = new ArrayList<>(table.indexes());
-        indexes.replaceAll(index -> hidden.test(index) ? index.withState(IndexState.BUILDING) : index);
+        indexes.replaceAll(index -> selected.test(index) ? index.withState(state) : index);
         return indexes.equals(table.indexes())
                 ? this
                 : withTable(table.toBuilder().indexes(indexes).build());

@@ -65,9 +65,14 @@ public record IndexDef(
         return shape.deferral();
     }
 
+    /** Returns whether the index is a key whose check cannot be deferred. */
+    public boolean isImmediateKey() {
+        return shape.isKey() && !deferral().isDeferrable();
+    }
+
     /** Returns whether the index is a key in which no statement can see duplicates. */
     public boolean isAlwaysUnique() {
-        return shape.isKey() && !deferral().isDeferrable();
+        return isImmediateKey() && state != IndexState.UNCHECKED;
     }
 
     public IndexDef withName(String changed) {
@@ -109,7 +114,7 @@ public record IndexDef(
     }
 
     public boolean isActive() {
-        return state == IndexState.ACTIVE;
+        return state != IndexState.BUILDING;
     }
 
     /** Returns whether the index is active and has exactly one entry for each row. */

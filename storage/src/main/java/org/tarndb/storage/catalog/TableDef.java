@@ -811,7 +811,7 @@ public final class TableDef implements SchemaObject {
                 ? indexes
                 : without(
                         uniqueIndexesOn(primaryKey),
-                        index -> !index.isActive() || !index.isAlwaysUnique() || index.id() > lastIndexBeforeKey);
+                        index -> !index.isActive() || !index.isImmediateKey() || index.id() > lastIndexBeforeKey);
     }
 
     /** Returns the primary key in the form of an index, whose ID is {@link ForeignKeyDef#PRIMARY_KEY}. */

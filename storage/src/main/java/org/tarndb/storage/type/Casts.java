@@ -92,7 +92,7 @@ public final class Casts {
         return apply(value, from, to, zone, style, true);
     }
 
-    /** Returns whether a cast can return NULL for another value: a JSON null, or an infinite timestamp as a time. */
+    /** Returns whether a cast can return NULL for a non-null value: a JSON null, or an infinite timestamp as a time. */
     public static boolean mayReturnNull(SqlType from, SqlType to) {
         return from.kind() == TypeKind.JSONB || takesTimeOfDay(from, to);
     }

@@ -136,7 +136,7 @@ public record ReferencedKey(TableDef table, long indexId, List<Integer> columns,
     private static IndexDef uniqueIndex(TableDef table, List<Integer> referenced, ForeignKeySpec spec) {
         List<IndexDef> candidates = table.uniqueIndexesOn(referenced);
         for (IndexDef index : candidates) {
-            if (index.isActive() && index.isAlwaysUnique()) {
+            if (index.isActive() && index.isImmediateKey()) {
                 return index;
             }
         }

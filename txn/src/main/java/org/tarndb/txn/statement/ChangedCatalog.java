@@ -8,6 +8,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.IndexState;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.txn.commit.ChangeList;
 import org.tarndb.txn.ddl.CatalogChange;
@@ -32,17 +33,17 @@ final class ChangedCatalog {
 
     private Set<IndexId> hidden = Set.of();
 
-    // The most recent argument and result of withoutNewKeys.
+    // The most recent argument and result of withUncheckedKeys.
     private @Nullable Catalog lastUsable;
     private @Nullable Catalog lastReliable;
 
     /**
-     * Returns a catalog in which a unique index is still being built if the transaction wrote to its table before it
-     * became active. Only the commit checks those rows, so a plan must not assume that their keys are unique.
+     * Returns a catalog in which a unique index is UNCHECKED if the transaction wrote to its table before it became
+     * active. Each catalog is compared with the previous result, because later writes are checked against that one.
      *
      * @param first the catalog before the first write
      */
-    Catalog withoutNewKeys(Catalog usable, Catalog first, WriteSet written) {
+    Catalog withUncheckedKeys(Catalog usable, Catalog first, WriteSet written) {
         Catalog previous = lastReliable == null ? first : lastReliable;
         if (usable == lastUsable) {
             return previous;
@@ -50,9 +51,11 @@ final class ChangedCatalog {
         Catalog result = usable;
         for (int i = 0; i < written.tableCount(); i++) {
             TableDef before = previous.table(written.tableId(i));
-            result = result.withHiddenIndexes(written.tableId(i), index -> {
+            result = result.withIndexState(written.tableId(i), IndexState.UNCHECKED, index -> {
                 IndexDef known = before == null ? null : before.index(index.id());
-                return index.isAlwaysUnique() && (known == null || !known.isActive());
+                return index.isActive()
+                        && index.isAlwaysUnique()
+                        && (known == null || known.state() != IndexState.ACTIVE);
             });
         }
         lastUsable = usable;
@@ -125,6 +128,7 @@ final class ChangedCatalog {
     }
 
     private Catalog hideIndexes(Catalog catalog, long tableId) {
-        return catalog.withHiddenIndexes(tableId, index -> hidden.contains(new IndexId(tableId, index.id())));
+        return catalog.withIndexState(
+                tableId, IndexState.BUILDING, index -> hidden.contains(new IndexId(tableId, index.id())));
     }
 }

@@ -455,7 +455,7 @@ public final class TransactionState extends ActiveTransaction {
         if (firstCatalog != null && firstCatalog != version.catalog()) {
             usable = catalogs()
                     .read
-                    .withoutNewKeys(usable, firstCatalog, changes().writeSet());
+                    .withUncheckedKeys(usable, firstCatalog, changes().writeSet());
         }
         return new VersionReadView(
                 version,

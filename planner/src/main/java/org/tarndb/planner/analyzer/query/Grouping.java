@@ -69,7 +69,7 @@ record Grouping(List<Expr> keys, List<ImmutableBitSet> sets) {
 
     /**
      * Rejects an expression over an outer column that some grouping sets omit, because PostgreSQL's result depends on
-     * the other keys. Also rejects one that could be computed from either of two keys, if only its syntax decides.
+     * the other keys. Also rejects one that could use either of two keys, because PostgreSQL chooses by the spelling.
      */
     void rejectAmbiguousKeys(List<Expr> exprs, Node query) {
         for (Expr expr : exprs) {
@@ -79,9 +79,9 @@ record Grouping(List<Expr> keys, List<ImmutableBitSet> sets) {
                         throw StatementErrors.unsupported(
                                 "an expression over an outer column in a grouping set", query);
                     }
-                    if (sets.size() > 1 && Lists.anyMatch(keys, key -> mayBeImplied(key, expr, child))) {
+                    if (sets.size() > 1 && Lists.anyMatch(keys, key -> isAmbiguous(key, expr, child))) {
                         throw StatementErrors.unsupported(
-                                "an expression over a grouping key that another key converts or compares", query);
+                                "an expression that could use either of two grouping keys", query);
                     }
                 }
                 rejectAmbiguousKeys(Exprs.children(expr), query);
@@ -89,18 +89,31 @@ record Grouping(List<Expr> keys, List<ImmutableBitSet> sets) {
         }
     }
 
-    /** Returns whether a key could be an implicit cast of another key, or a test of a simple CASE on one. */
-    private boolean mayBeImplied(Expr key, Expr parent, Expr child) {
-        return key instanceof CastExpr cast
-                ? (child.equals(key) || child.equals(cast.operand()))
-                        && keys.contains(cast.operand())
-                        && !cast.isCollation()
-                        && Coercions.isAllowed(cast.operand().type(), cast.type(), Coercions.Context.IMPLICIT)
-                : parent instanceof Case
-                        && child.equals(key)
-                        && key instanceof Call test
-                        && test.function() == Intrinsic.EQUAL
-                        && keys.contains(test.arguments().get(0));
+    /** Returns whether an operand could denote either of two keys, of which one converts or compares the other. */
+    private boolean isAmbiguous(Expr key, Expr parent, Expr operand) {
+        Expr other;
+        if (key instanceof CastExpr cast && isImplicit(cast)) {
+            other = cast.operand();
+            // Only PostgreSQL adds a cast between character types.
+            boolean omitsCast = operand.equals(other) && other.type().kind().isCharacter();
+            if (!operand.equals(key) && !omitsCast) {
+                return false;
+            }
+        } else if (parent instanceof Case
+                && operand.equals(key)
+                && key instanceof Call test
+                && test.function() == Intrinsic.EQUAL) {
+            other = test.arguments().get(0);
+        } else {
+            return false;
+        }
+        return keys.contains(other) && !(isAlwaysGrouped(key) && isAlwaysGrouped(other));
+    }
+
+    private static boolean isImplicit(CastExpr cast) {
+        return !cast.isCollation()
+                && cast.type().equals(cast.type().unconstrained())
+                && Coercions.isAllowed(cast.operand().type(), cast.type(), Coercions.Context.IMPLICIT);
     }
 
     /** Returns whether an expression uses a key that some grouping set omits. */

@@ -26,6 +26,7 @@ import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.analyzer.Unprintable;
 import org.tarndb.planner.analyzer.query.AnalyzedQuery.Source;
+import org.tarndb.planner.expr.CastExpr;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
@@ -207,6 +208,11 @@ final class SelectAnalyzer {
                         select,
                         ErrorCode.GROUPING_ERROR,
                         "arguments to GROUPING must be grouping expressions of the associated query level");
+            }
+            for (Expr key : call.arguments()) {
+                if (Exprs.isVolatile(key) && grouping.keys().contains(new CastExpr(key, key.type()))) {
+                    throw StatementErrors.unsupported("GROUPING of a volatile key that occurs twice", select);
+                }
             }
         }
         for (BoundCall call : calls.ofKind(CallKind.AGGREGATE)) {

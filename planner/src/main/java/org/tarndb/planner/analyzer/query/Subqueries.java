@@ -54,6 +54,7 @@ import org.tarndb.planner.expr.Logical;
 import org.tarndb.planner.expr.ParameterRef;
 import org.tarndb.planner.expr.Subquery;
 import org.tarndb.planner.function.Function.NullPolicy;
+import org.tarndb.planner.function.FunctionDefinition;
 import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.planner.optimizer.predicate.Sargable;
 import org.tarndb.planner.optimizer.predicate.TableTerms;
@@ -436,7 +437,9 @@ final class Subqueries {
         RelNode rows = definition.rel;
         List<Expr> columns = Rels.columns(rows);
         List<Expr> tests = new ArrayList<>();
+        boolean flattened = rows instanceof Union;
         if (source != null && (exists || isMergedIn(definition))) {
+            flattened = true;
             columns = OutputColumn.exprs(definition.query.columns());
             rows = filterTwice(source.rows(), expr -> shift(expr, id, count));
             for (Expr condition : Exprs.conjuncts(source.where())) {
@@ -465,12 +468,26 @@ final class Subqueries {
         RelNode matches = Rels.project(filterFirst(rows, Logical.and(tests)), List.of());
         definitions.put(both, new Definition(both, matches, Literal.TRUE, new AnalyzedQuery(matches, List.of())));
         return new Subquery(
-                both, values, SqlType.BOOLEAN, isGuarded(rows) ? Volatility.VOLATILE : subquery.volatility());
+                both,
+                values,
+                SqlType.BOOLEAN,
+                flattened && isGuarded(rows) ? Volatility.VOLATILE : subquery.volatility());
     }
 
-    /** Returns whether a tree is volatile, but only in conditions that PostgreSQL flattens into the outer join tree. */
+    /**
+     * Returns whether a tree is volatile, but only in conditions that PostgreSQL flattens into the outer join tree.
+     * The clock and random numbers do not count, because their first results are as valid as later ones.
+     */
     private static boolean isGuarded(RelNode rel) {
-        return !Rels.isRepeatable(rel) && isRepeatableExceptConditions(rel);
+        return isRepeatableExceptConditions(rel)
+                && Rels.contains(
+                        rel,
+                        expr -> expr instanceof Call call
+                                ? call.function().hasSideEffects()
+                                        || (call.function() instanceof FunctionDefinition function
+                                                && function.routine() != null
+                                                && function.volatility() == Volatility.VOLATILE)
+                                : expr instanceof Subquery && Exprs.isVolatile(expr));
     }
 
     private static boolean isRepeatableExceptConditions(RelNode rel) {

@@ -207,13 +207,23 @@ public final class LogicalRules {
 
     /** Returns whether a condition overrides the equality of {@code citext} or of a nondeterministic collation. */
     private static boolean splitsEqualValues(RexNode condition) {
-        return Exprs.contains(
-                Rexes.toExpr(condition),
-                part -> part instanceof CastExpr cast
-                        && (ExtensionType.isString(cast.operand().type().baseType())
-                                || (Collation.of(cast.operand().type()).nondeterministic()
-                                        && !Collation.haveSameOrder(
-                                                cast.operand().type(), cast.type()))));
+        return splitsEqualValues(Rexes.toExpr(condition), false);
+    }
+
+    private static boolean splitsEqualValues(Expr expr, boolean ignoresCase) {
+        if (expr instanceof CastExpr cast) {
+            SqlType from = cast.operand().type();
+            if (ExtensionType.isString(from.baseType())
+                    ? !ignoresCase
+                    : Collation.of(from).nondeterministic() && !Collation.haveSameOrder(from, cast.type())) {
+                return true;
+            }
+        }
+        boolean lower = expr instanceof Call call
+                && call.function() instanceof FunctionDefinition function
+                && function.routine() == null
+                && function.sqlName().equals("lower");
+        return Lists.anyMatch(Exprs.children(expr), child -> splitsEqualValues(child, lower));
     }
 
     /** Moves the conditions that use no volatile value below a projection, so that it skips rows as in PostgreSQL. */
