@@ -13,6 +13,7 @@ import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Correlate;
 import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.JoinRelType;
+import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlKind;
@@ -28,6 +29,7 @@ import org.tarndb.planner.exec.scan.KeyLookup;
 import org.tarndb.planner.exec.sort.SortKey;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.ExprCompiler;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.expr.Literal;
@@ -258,7 +260,7 @@ final class JoinPlanner {
                         inputs.get(0), inputs.get(1), JoinKind.LEFT, keys, residual(request, false), request.rows)
                 .withOrder(needsOrder(request, plain));
         return new Candidate(
-                new GroupJoin(join, planner.plan(fallback.perRow), fallback.variable),
+                new GroupJoin(join, List.of(), planner.plan(fallback.perRow), fallback.variable),
                 plain.cost(),
                 plain.ordered() || !request.required.hasOrder());
     }
@@ -572,9 +574,45 @@ final class JoinPlanner {
             if (correlate.getJoinType().projectsRight() && Rels.mayBeOrdered(correlate.getLeft())) {
                 orderedJoins.add(Rels.withoutCalculations(join));
             }
-            candidates.add(planner.plan(join, required));
+            Candidate plain = planner.plan(join, required);
+            Join keyed = Decorrelator.withKeyColumns(correlate, join);
+            if (keyed == null || JoinCondition.of(keyed).keys().isEmpty()) {
+                candidates.add(plain);
+            } else {
+                // The fallback raises no error that the best plan without computed keys would avoid.
+                Candidate correlated = candidates.get(0);
+                RelNode perRow = plain.cost() < correlated.cost()
+                        ? Decorrelator.matchesOfRow(correlate, (Join) join)
+                        : correlate.getRight();
+                candidates.add(hashExpressions(keyed, correlated, perRow, required));
+            }
         }
         return cheapest(candidates, required);
+    }
+
+    /** Plans a semi or anti join on computed keys, with the same left input as its correlated form. */
+    private Candidate hashExpressions(Join keyed, Candidate correlated, RelNode perRow, RequiredProperties required) {
+        var loop = (org.tarndb.planner.exec.join.Correlate) correlated.plan();
+        Request request = new Request(keyed, required, correlated.rows());
+        Candidate plain = hash(request, false, loop.kind());
+        int width = loop.outputTypes().size();
+        List<Expr> leftKeys = keyed.getLeft() instanceof Project project
+                ? Rexes.toExpr(project.getProjects().subList(width, request.leftFields()))
+                : List.of();
+        HashJoin join = HashJoin.of(
+                        loop.left(),
+                        plain.plan().inputs().get(1),
+                        loop.kind(),
+                        request.condition.keys(),
+                        residual(request, false),
+                        request.rows)
+                .withOrder(needsOrder(request, correlated));
+        Plan fallback =
+                planner.plan(perRow, new RequiredProperties(List.of(), 1)).plan();
+        return new Candidate(
+                new GroupJoin(join, ExprCompiler.compileAll(leftKeys), fallback, loop.correlationId()),
+                plain.cost(),
+                correlated.ordered());
     }
 
     private Candidate asCorrelate(Correlate correlate, RequiredProperties required) {

@@ -26,12 +26,14 @@ import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.join.HashLookup;
 import org.tarndb.planner.exec.join.JoinKind;
 import org.tarndb.planner.expr.Call;
+import org.tarndb.planner.expr.Case;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.CorrelationRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Lists;
+import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.Logical;
 import org.tarndb.planner.expr.Subquery;
 import org.tarndb.planner.function.Intrinsic;
@@ -227,10 +229,17 @@ final class LookupPlanner {
                     .add(conjunct);
         }
         remaining.forEach(conjunct -> addKey(conjunct, term -> !Exprs.canFail(term), terms, values));
+        Expr guard = Literal.TRUE;
         if (terms.isEmpty()) {
             // A failure ends the hashing, and a stored function might never return for a row that a condition rejects.
             Predicate<Expr> isAllowed = term -> remaining.size() == 1 || !Exprs.contains(term, Exprs::isStoredCall);
             remaining.forEach(conjunct -> addKey(conjunct, isAllowed, terms, values));
+            // A row that fails the conditions on it alone needs no key.
+            List<Expr> guards = Lists.filter(
+                    remaining,
+                    conjunct -> !Exprs.contains(
+                            conjunct, part -> varies(part) || part instanceof Subquery || Exprs.isStoredCall(part)));
+            guard = Logical.and(guards);
         }
         if (terms.isEmpty()
                 || !Rels.isRepeatable(rel)
@@ -248,7 +257,13 @@ final class LookupPlanner {
         }
         int first = Rexes.inputFields(Rexes.toRex(terms.subList(0, 1))).nth(0);
         double rows = Math.max(1, all.rows() / planner.estimator().sampledDistinct(source, first, all.rows()));
-        List<Expr> keys = Lists.map(terms, term -> Exprs.remapColumns(term, used::indexOf));
+        List<Expr> keys = new ArrayList<>();
+        for (Expr term : terms) {
+            Expr key = guard.equals(Literal.TRUE)
+                    ? term
+                    : new Case(List.of(new Case.When(guard, term)), Literal.ofNull(term.type()), term.type());
+            keys.add(Exprs.remapColumns(key, used::indexOf));
+        }
         RelNode lookup = new OperatorRel(
                 rel.getCluster(),
                 List.of(stored),

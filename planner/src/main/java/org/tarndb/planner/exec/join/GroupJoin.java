@@ -1,26 +1,32 @@
 package org.tarndb.planner.exec.join;
 
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.exec.BatchCursor;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.RowSpool;
+import org.tarndb.planner.expr.CompiledExpr;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 
 /**
- * A left join with a decorrelated aggregation that can fail. It computes all groups before it reads the left input. An
- * error may belong to a group that no left row uses, so the join then runs the correlated aggregation for each row.
+ * A decorrelated hash join that computes groups or keys that can fail. An error may belong to a row for which the
+ * correlated form would not compute them, so that form takes over for all left rows that have not been joined yet. The
+ * right input is therefore read completely before the left one.
  *
- * @param join the join with all groups; without keys, it is a nested loop
- * @param perRow the aggregation for the left row in the correlation variable, with the same columns as the groups
+ * @param join the join; without keys, it is a nested loop
+ * @param leftKeys the values that the keys and the condition see after the left columns, for a semi or anti join
+ * @param perRow the correlated form of the right input, for the left row in the correlation variable
  */
-public record GroupJoin(HashJoin join, Plan perRow, int correlationId) implements Plan {
-    /** Returns whether the values of a row can cause an error. */
+public record GroupJoin(HashJoin join, List<CompiledExpr> leftKeys, Plan perRow, int correlationId) implements Plan {
+    /** Returns whether the values of a row can cause an error, unlike a conflict, a lack of resources or a cancellation. */
     static boolean isValueError(TarnException error) {
-        return error.code().sqlState().matches("(0A|2[12]|3[89F]|42|54)...");
+        return !error.code().sqlState().matches("(08|40|5[3578]|XX)...");
     }
 
     @Override
@@ -35,7 +41,8 @@ public record GroupJoin(HashJoin join, Plan perRow, int correlationId) implement
 
     @Override
     public String describe() {
-        return join.describe() + ", on error Correlate outer" + correlationId;
+        return join.describe() + (leftKeys.isEmpty() ? "" : " with left " + leftKeys) + ", on error Correlate outer"
+                + correlationId;
     }
 
     @Override
@@ -43,36 +50,86 @@ public record GroupJoin(HashJoin join, Plan perRow, int correlationId) implement
         return join.estimatedRows();
     }
 
+    /** The remaining rows of an input that is already running. */
+    private record Opened(Plan input, Operator rows) implements Plan.Unary {
+        @Override
+        public String describe() {
+            return input.describe();
+        }
+
+        @Override
+        public Operator createOperator(ExecutionContext context) {
+            return rows;
+        }
+    }
+
     @Override
     public Operator createOperator(ExecutionContext context) {
         return new Operator() {
-            private final RowSpool groups = new RowSpool(join.right().outputTypes(), context.memory());
+            private final BatchCursor left = new BatchCursor(join.left().open(context));
+            private final RowSpool right = new RowSpool(join.right().outputTypes(), context.memory());
             private @Nullable Operator output;
+            private boolean needsFallback;
 
             @Override
             public @Nullable Batch next() {
                 if (output == null) {
                     output = start();
                 }
+                Batch batch = output.next();
+                if (batch != null || !needsFallback) {
+                    return batch;
+                }
+                needsFallback = false;
+                output.close();
+                output = new Correlate(new Opened(join.left(), left), perRow, join.kind(), correlationId, 0)
+                        .createOperator(context);
                 return output.next();
             }
 
             private Operator start() {
                 try (Operator source = join.right().open(context)) {
-                    groups.addAll(source);
+                    right.addAll(source);
                 } catch (TarnException e) {
-                    if (!isValueError(e)) {
-                        throw e;
-                    }
-                    return new Correlate(join.left(), perRow, JoinKind.LEFT, correlationId, estimatedRows())
-                            .createOperator(context);
+                    fallBack(e);
+                    return Operator.of(() -> null, right::close);
                 }
-                return JoinOperator.open(
-                        JoinSpec.of(join.left(), join.right(), JoinKind.LEFT, join.keys(), join.condition()),
+                List<SqlType> types = Lists.concat(
+                        join.left().outputTypes(),
+                        Lists.map(leftKeys, key -> key.source().type()));
+                Operator rows = JoinOperator.open(
+                        new JoinSpec(join.kind(), types, join.right().outputTypes(), join.keys(), join.condition()),
                         join.ordered(),
-                        join.left(),
-                        () -> Operator.of(groups.scan(context.cancellation())::next, groups::close),
+                        new Opened(join.left(), Operator.of(this::nextWithKeys, () -> {})),
+                        () -> Operator.of(right.scan(context.cancellation())::next, right::close),
                         context);
+                int width = outputTypes().size();
+                return rows.map(batch -> batch.withColumns(Arrays.copyOf(batch.columns(), width)));
+            }
+
+            /** Ends the left input of the hash join before a batch for which a key fails. */
+            private @Nullable Batch nextWithKeys() {
+                if (needsFallback || !left.hasRow()) {
+                    return null;
+                }
+                Batch batch = left.batch();
+                try {
+                    for (CompiledExpr key : leftKeys) {
+                        batch = batch.withColumn(key.evaluate(batch, context));
+                    }
+                } catch (TarnException e) {
+                    fallBack(e);
+                    return null;
+                }
+                left.next();
+                return batch;
+            }
+
+            private void fallBack(TarnException error) {
+                if (!isValueError(error)) {
+                    throw error;
+                }
+                needsFallback = true;
             }
 
             @Override
@@ -80,7 +137,8 @@ public record GroupJoin(HashJoin join, Plan perRow, int correlationId) implement
                 if (output != null) {
                     output.close();
                 }
-                groups.close();
+                left.close();
+                right.close();
             }
         };
     }

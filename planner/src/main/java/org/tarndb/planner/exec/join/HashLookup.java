@@ -121,8 +121,7 @@ public record HashLookup(Plan input, List<CompiledExpr> keys, List<CompiledExpr>
             try {
                 return table.rightKeys(batch.withColumns(CompiledExpr.evaluateAll(keys, batch, context)));
             } catch (TarnException e) {
-                // These classes report a conflict, a lack of resources or a cancellation.
-                if (e.code().sqlState().matches("(08|40|5[3578]|XX)...")) {
+                if (!GroupJoin.isValueError(e)) {
                     throw e;
                 }
                 return null;

@@ -1,6 +1,7 @@
 package org.tarndb.planner.optimizer.rewrite;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.IntUnaryOperator;
@@ -115,6 +116,47 @@ public final class Decorrelator {
                         && Lists.noneMatch(pulled.conditions, Exprs::canFail)
                 ? decorrelator.joinFiltered(pulled)
                 : rel;
+    }
+
+    /**
+     * Returns a decorrelated semi or anti join with the expressions that it equates appended to its inputs, or null if
+     * there are none. They can fail for rows that the correlated form would skip, so the caller needs that as a fallback.
+     */
+    public static @Nullable Join withKeyColumns(Correlate correlate, RelNode decorrelated) {
+        // A stored function might never return for a row that a condition rejects.
+        if (correlate.getJoinType().projectsRight()
+                || !(decorrelated instanceof Join join)
+                || Exprs.contains(
+                        Rexes.toExpr(join.getCondition()), part -> Exprs.isStoredCall(part) || part instanceof Subquery)
+                || !Rels.isRepeatable(join.getRight())
+                || readsOuterRow(join.getLeft())) {
+            return null;
+        }
+        RelNode keyed = JoinFilters.projectKeys(join);
+        return keyed == null ? null : (Join) Rels.withoutCalculations(keyed);
+    }
+
+    /** Returns the right rows of a decorrelated join that match the outer row. Tests that can fail come last. */
+    public static RelNode matchesOfRow(Correlate correlate, Join join) {
+        int id = correlate.getCorrelationId().getId();
+        int width = Rels.width(join.getLeft());
+        List<Expr> conjuncts = new ArrayList<>(Rels.conjuncts(join.getCondition()));
+        conjuncts.sort(Comparator.comparing(Exprs::canFail));
+        return Rels.filter(
+                join.getRight(),
+                Exprs.replaceColumns(
+                        Logical.and(conjuncts),
+                        column -> column.index() < width
+                                ? new CorrelationRef(id, column.index(), column.type(), true)
+                                : new ColumnRef(column.index() - width, column.type(), true)));
+    }
+
+    /** Returns whether a relation runs repeatedly. Only the correlated form shares its hash table between the runs. */
+    private static boolean readsOuterRow(RelNode rel) {
+        return Lists.anyMatch(Rels.expressions(rel), expr -> Exprs.contains(expr, CorrelationRef.class::isInstance))
+                || (rel instanceof Correlate inner
+                        ? readsOuterRow(inner.getLeft())
+                        : Lists.anyMatch(rel.getInputs(), Decorrelator::readsOuterRow));
     }
 
     private static boolean isMovable(Correlate correlate) {
