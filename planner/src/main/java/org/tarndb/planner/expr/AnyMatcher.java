@@ -38,6 +38,17 @@ public final class AnyMatcher {
         this.operandTypes = List.copyOf(operandTypes);
     }
 
+    public Expr test() {
+        return test.source();
+    }
+
+    /** Returns whether the test equates each operand with its column of a candidate, which allows hashing. */
+    public boolean equatesRows() {
+        List<Expr> parts = Exprs.conjuncts(test());
+        return parts.size() == operandTypes.size()
+                && Lists.allMatch(parts, part -> part instanceof Call call && call.function() == Intrinsic.EQUAL);
+    }
+
     static boolean isEquality(Expr test) {
         return test instanceof Call call
                 && call.function() == Intrinsic.EQUAL
@@ -101,17 +112,22 @@ public final class AnyMatcher {
         };
     }
 
+    /** Returns a constant vector for each operand, followed by room for more columns. */
+    public ColumnVector[] toVectors(@Nullable Object[] operands, int positions, int moreColumns) {
+        ColumnVector[] columns = new ColumnVector[operands.length + moreColumns];
+        for (int i = 0; i < operands.length; i++) {
+            columns[i] = ColumnVector.constant(operandTypes.get(i).representation(), operands[i], positions);
+        }
+        return columns;
+    }
+
     /** Tests candidates until one matches or {@code batches} returns null. */
     public @Nullable Boolean scan(
             @Nullable Object[] operands, Supplier<@Nullable Batch> batches, EvaluationContext context) {
         boolean unknown = false;
         for (Batch batch; (batch = batches.get()) != null; ) {
             context.cancellation().throwIfCancelled();
-            ColumnVector[] columns = new ColumnVector[operands.length + batch.columnCount()];
-            for (int i = 0; i < operands.length; i++) {
-                columns[i] =
-                        ColumnVector.constant(operandTypes.get(i).representation(), operands[i], batch.positions());
-            }
+            ColumnVector[] columns = toVectors(operands, batch.positions(), batch.columnCount());
             System.arraycopy(batch.columns(), 0, columns, operands.length, batch.columnCount());
             ColumnVector results = test.evaluate(batch.withColumns(columns), context);
             for (int row = 0; row < batch.size(); row++) {

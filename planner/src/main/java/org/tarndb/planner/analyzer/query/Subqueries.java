@@ -294,6 +294,9 @@ final class Subqueries {
         Expr test = negated && !operands.isEmpty() ? trueOrNull(definition, operands) : definition.test;
         JoinRelType type = negated ? JoinRelType.ANTI : JoinRelType.SEMI;
         if (outerValues == 0) {
+            if (operands.size() > 1 && needsHashedSubplan(definition, test)) {
+                return null;
+            }
             Projection withOperands = new Projection();
             withOperands.addAll(Rels.columns(left));
             List<Expr> keys = operands.stream()
@@ -568,6 +571,21 @@ final class Subqueries {
             parts.add(nullable ? Call.of(Intrinsic.IS_NOT_FALSE, SqlType.BOOLEAN, part) : part);
         }
         return Logical.and(parts);
+    }
+
+    /**
+     * Returns whether a join for NOT IN on several columns could compare most pairs of rows, unlike the subplan. Its hash
+     * key has only the parts that cannot be NULL.
+     */
+    private static boolean needsHashedSubplan(Definition definition, Expr test) {
+        List<Expr> parts = Exprs.conjuncts(test);
+        List<Integer> key = Lists.filter(
+                Lists.range(parts.size()),
+                i -> parts.get(i) instanceof Call call && call.function() == Intrinsic.EQUAL);
+        return key.size() < parts.size()
+                && !definition.runner.hasHiddenInputs()
+                && Objects.requireNonNull(definition.runner.matcher()).equatesRows()
+                && !ColumnFacts.isUnique(definition.rel, ImmutableBitSet.of(key));
     }
 
     /** Returns whether a subquery has the form {@code ? IN (...)}, for which a join can use an index. */

@@ -172,6 +172,12 @@ public record SubqueryRunner(
                         value -> keys.contains(key(type, value), 0),
                         context);
             }
+            if (test.equatesRows()) {
+                HashedRows hashed = new HashedRows(test, plan.outputTypes(), context);
+                cache.cleanup = hashed::close;
+                hashed.addAll(rows);
+                return hashed;
+            }
             RowSpool spool = new RowSpool(plan.outputTypes(), context.memory());
             cache.cleanup = spool::close;
             spool.addAll(rows);
