@@ -22,6 +22,7 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TextStyle;
+import org.tarndb.storage.type.TypeKind;
 import org.tarndb.storage.type.TypeOids;
 
 /** The key of a partitioned table and the bounds of its partitions, as PostgreSQL prints them. */
@@ -102,6 +103,31 @@ public final class PgPartitions {
                             .conjuncts(Objects.requireNonNull(level.partitionBound())));
         }
         return conjuncts.isEmpty() ? null : join(conjuncts, " AND ");
+    }
+
+    /**
+     * Returns a condition that is TRUE for the rows within the bound of a partition and FALSE for all others, or null if
+     * plain comparisons of columns cannot express it.
+     */
+    public static @Nullable String exactConstraint(Catalog catalog, TableDef partition, boolean withAncestors) {
+        List<String> conjuncts = new ArrayList<>();
+        for (TableDef level = partition, parent; (parent = catalog.parentOf(level)) != null; level = parent) {
+            PgPartitions bounds = new PgPartitions(catalog, parent, Definitions.STORED);
+            if (bounds.strategy == Strategy.HASH || !bounds.key.parts().stream().allMatch(bounds::isPlain)) {
+                return null;
+            }
+            conjuncts.addAll(bounds.conjuncts(Objects.requireNonNull(level.partitionBound())));
+            if (!withAncestors) {
+                break;
+            }
+        }
+        return conjuncts.isEmpty() ? "TRUE" : join(conjuncts, " AND ");
+    }
+
+    /** Returns whether a key part is a column in its own order. IS NULL would test the fields of a composite value. */
+    private boolean isPlain(IndexColumn part) {
+        return parent.orderedColumn(part) >= 0
+                && parent.columns().get(part.ordinal()).type().kind() != TypeKind.ROW;
     }
 
     private List<String> conjuncts(PartitionBound bound) {

@@ -7,6 +7,7 @@ import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.DefaultBinder;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.dml.TargetTable;
+import org.tarndb.planner.constraint.CheckProofs;
 import org.tarndb.planner.constraint.TableChecks;
 import org.tarndb.planner.exec.modify.RowAssembler;
 import org.tarndb.planner.expr.Expr;
@@ -90,6 +91,16 @@ final class SessionRowEvaluator implements RowEvaluator {
     @Override
     public RowCheck checkOf(TableDef table) {
         return TableChecks.of(table, context());
+    }
+
+    @Override
+    public boolean provesNotNull(TableDef table, int ordinal) {
+        return CheckProofs.provesNotNull(table, ordinal);
+    }
+
+    @Override
+    public boolean provesBound(TableDef table, Catalog catalog, TableDef partition, boolean inside) {
+        return CheckProofs.provesBound(table, catalog, partition, inside);
     }
 
     @Override

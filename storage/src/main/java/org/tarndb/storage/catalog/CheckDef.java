@@ -53,14 +53,6 @@ public record CheckDef(
         return notNull && validated;
     }
 
-    /** Returns whether the whole condition is {@code column IS NOT NULL}. */
-    public boolean testsNotNull(TableDef table, int ordinal) {
-        return sql().matches("(?i)\\(*(\\w+|\"[^\"]+\") IS NOT NULL\\)*")
-                && condition.uses().size() == 1
-                && condition.uses().get(0).kind() == ObjectKind.COLUMN
-                && column(table) == ordinal;
-    }
-
     /** Returns the ordinal of the column of a NOT NULL constraint. */
     public int column(TableDef table) {
         return table.ordinalOfNumber(condition.uses().get(0).part());

@@ -89,11 +89,16 @@ public final class ConstraintEditor {
 
     /** Blocks the writers of a table and applies a check to its newest rows. */
     public void checkRows(TableDef table, RowCheck condition) {
+        checkRows(table, condition, current -> false);
+    }
+
+    private void checkRows(TableDef table, RowCheck condition, Predicate<TableDef> followsFromChecks) {
         schema.lockToScan(table);
         if (schema.defers(table, DdlPlan.Work.Kind.CHECK, table.name().name())) {
             schema.recorder().requireStages("A job cannot check the constraints of a domain or a partition.");
             schema.recorder().addCondition(table.id(), condition);
-        } else {
+        } else if (view(statement.tip(), table).scan(KeyRange.all(), false).next() // A new partition needs no proof.
+                && !(schema.trustsChecks(table) && followsFromChecks.test(statement.currentTable(table)))) {
             checkRows(statement.tip(), table, condition::reads, condition);
         }
     }
@@ -114,16 +119,22 @@ public final class ConstraintEditor {
         }
         Catalog after =
                 statement.catalog().after(new CatalogChange.AlterTable(table.id(), new TableChange.SetBound(bound)));
+        TableDef partition = after.requireTable(table.id());
         checkBound(
-                after, table.id(), name -> "partition constraint of relation \"" + name + "\" is violated by some row");
+                after,
+                table.id(),
+                leaf -> transaction.evaluator().provesBound(leaf, after, partition, true),
+                name -> "partition constraint of relation \"" + name + "\" is violated by some row");
         checkBound(
                 after,
                 defaultId,
+                leaf -> transaction.evaluator().provesBound(leaf, after, partition, false),
                 name -> "updated partition constraint for default partition \"" + name
                         + "\" would be violated by some row");
     }
 
-    private void checkBound(Catalog catalog, long tableId, UnaryOperator<String> message) {
+    private void checkBound(
+            Catalog catalog, long tableId, Predicate<TableDef> followsFromChecks, UnaryOperator<String> message) {
         for (TableDef leaf :
                 tableId == Partitions.NONE ? List.<TableDef>of() : catalog.leavesOf(catalog.requireTable(tableId))) {
             Set<Integer> inputs = catalog.withAncestors(leaf).stream()
@@ -131,7 +142,7 @@ public final class ConstraintEditor {
                     .flatMap(level -> Objects.requireNonNull(level.partitionKey()).inputs(level).stream()
                             .map(ordinal -> leaf.ordinalOf(level, ordinal)))
                     .collect(Collectors.toSet());
-            checkRows(statement.currentTable(leaf), new RowCheck() {
+            RowCheck isInBounds = new RowCheck() {
                 @Override
                 public void check(byte[] key, byte[] row) {
                     if (!catalog.isInBounds(leaf, ordinal -> leaf.layout().get(row, ordinal))) {
@@ -146,19 +157,26 @@ public final class ConstraintEditor {
                 public boolean reads(int ordinal) {
                     return inputs.contains(ordinal);
                 }
-            });
+            };
+            checkRows(statement.currentTable(leaf), isInBounds, followsFromChecks);
         }
     }
 
-    private void checkRows(DatabaseVersion version, TableDef table, IntPredicate reads, RowCheck condition) {
-        TableView view = new VersionReadView(
+    private TableView view(DatabaseVersion version, TableDef table) {
+        return new VersionReadView(
                         version, statement.catalog(), transaction.changes().writeSet(), transaction.writeSetIndexes())
                 .table(table);
+    }
+
+    private void checkRows(DatabaseVersion version, TableDef table, IntPredicate reads, RowCheck condition) {
+        TableView view = view(version, table);
         RowCursor rows = view.scan(KeyRange.all(), false);
-        while (rows.next()) {
+        long count = 0;
+        for (; rows.next(); count++) {
             statement.throwIfCancelled();
             condition.check(rows.key(), view.largeValues().attach(table, rows.row(), reads));
         }
+        transaction.activity().onSequentialScan(table, 1, count);
     }
 
     /** Throws INVALID_TABLE_DEFINITION if a table has a primary key. */

@@ -731,6 +731,11 @@ public final class SchemaEditor {
         return recorder != null && recorder.defer(table, kind, name);
     }
 
+    /** Returns whether the validated checks of a locked table hold for all rows that the transaction can see. */
+    boolean trustsChecks(TableDef table) {
+        return statement.recorder() == null && !statement.isStale(table, statement.tip());
+    }
+
     /** Returns the recorder of a statement for which {@link #defers} has returned true. */
     DdlRecorder recorder() {
         return Objects.requireNonNull(statement.recorder());

@@ -131,7 +131,7 @@ final class TableEditor {
         if (before.nullable()
                 && !column.nullable()
                 && !schema.defers(table, Kind.CHECK, column.name())
-                && !hasNotNullCheck(table, ordinal)) {
+                && !(schema.trustsChecks(table) && transaction.evaluator().provesNotNull(table, ordinal))) {
             allRows(table).requireNotNull(ordinal);
         }
 
@@ -139,13 +139,6 @@ final class TableEditor {
                 table.id(), new TableChange.ChangeColumn(table.layout().schemaId(), ordinal, column, changed.shapes()));
         statement.currentTable(table).entries().forEach(IndexEntries::compile);
         changed.checks().forEach(check -> statement.changeCatalog(new CatalogChange.AddCheck(table.id(), check)));
-    }
-
-    /** Returns whether a valid check excludes nulls from all rows that the transaction can see. */
-    private boolean hasNotNullCheck(TableDef table, int ordinal) {
-        return statement.recorder() == null
-                && !statement.isStale(table, statement.tip())
-                && table.checks().stream().anyMatch(check -> check.validated() && check.testsNotNull(table, ordinal));
     }
 
     private void changeType(TableDef table, TableAlteration.ChangeType changed) {

@@ -58,12 +58,14 @@ final class TableRewriter {
     /** Throws NOT_NULL_VIOLATION if any row has NULL in the column. */
     void requireNotNull(int ordinal) {
         RowCursor rows = cursor();
-        for (int i = 1; rows.next(); i++) {
+        int count = 0;
+        while (rows.next()) {
             if (table.layout().isNull(rows.row(), ordinal)) {
                 throw RowConversion.inRow(RowConversion.nullValueError(table, ordinal), table, rows.key());
             }
-            pollCancellation(i);
+            pollCancellation(++count);
         }
+        transaction.activity().onSequentialScan(table, 1, count);
     }
 
     /** Throws LIMIT_EXCEEDED if a row has a key that is too long for the table's engine. */

@@ -93,6 +93,19 @@ public interface RowEvaluator {
     /** Returns the compiled constraints of a table that has CHECK constraints. */
     RowCheck checkOf(TableDef table);
 
+    /** Returns whether the validated constraints of a table prove that a column has no nulls. */
+    default boolean provesNotNull(TableDef table, int ordinal) {
+        return false;
+    }
+
+    /**
+     * Returns whether the validated constraints of a table prove that all of its rows are within the bound of a partition
+     * or, if {@code inside} is false, that none is.
+     */
+    default boolean provesBound(TableDef table, Catalog catalog, TableDef partition, boolean inside) {
+        return false;
+    }
+
     /**
      * Evaluates column defaults in internal form. A column without a default yields null.
      *

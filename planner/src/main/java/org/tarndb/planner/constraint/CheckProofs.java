@@ -1,0 +1,77 @@
+package org.tarndb.planner.constraint;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.tarndb.planner.analyzer.SyntaxCache;
+import org.tarndb.planner.catalog.PgPartitions;
+import org.tarndb.planner.expr.Call;
+import org.tarndb.planner.expr.ColumnRef;
+import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Lists;
+import org.tarndb.planner.expr.Literal;
+import org.tarndb.planner.expr.Logical;
+import org.tarndb.planner.function.Intrinsic;
+import org.tarndb.planner.optimizer.predicate.ImplicationProver;
+import org.tarndb.planner.optimizer.predicate.TableTerms;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.CheckDef;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.type.SqlType;
+
+/**
+ * Proofs from the validated constraints of a table, which save DDL a scan. A check also accepts NULL, so it is no premise.
+ * Instead, a table has no row that satisfies a condition if the condition implies that some constraint is FALSE.
+ */
+public final class CheckProofs {
+    private CheckProofs() {}
+
+    public static boolean provesNotNull(TableDef table, int ordinal) {
+        return excludes(table, isNull(table, ordinal));
+    }
+
+    /** Returns whether all rows are within the bound of a partition or, if {@code inside} is false, none is. */
+    public static boolean provesBound(TableDef table, Catalog catalog, TableDef partition, boolean inside) {
+        String sql = PgPartitions.exactConstraint(catalog, partition, inside);
+        Expr bound = sql == null ? null : bind(table, sql);
+        return bound != null
+                && ((inside && bound.equals(Literal.TRUE)) || excludes(table, withInnerNot(bound, inside)));
+    }
+
+    private static boolean excludes(TableDef table, Expr condition) {
+        List<Expr> violations = new ArrayList<>();
+        for (CheckDef check : table.checks()) {
+            if (check.validated() && !check.condition().callsRoutines()) {
+                violations.add(
+                        check.notNull()
+                                ? isNull(table, check.column(table))
+                                : withInnerNot(bind(table, check.sql()), true));
+            }
+        }
+        // A result that depends on more than the row may have been different for its writer.
+        violations.removeIf(violation -> Exprs.dependsOnSession(violation) || Exprs.isVolatile(violation));
+        return new ImplicationProver(TableTerms.ofColumns(table))
+                .implies(List.of(condition), List.of(Logical.or(violations)));
+    }
+
+    private static Expr bind(TableDef table, String sql) {
+        return new RowExpressionBinder(table, "check constraint", SyntaxCache.expression(sql)).bindCheck();
+    }
+
+    private static Expr isNull(TableDef table, int ordinal) {
+        Expr column = new ColumnRef(ordinal, table.columns().get(ordinal).type(), true);
+        return Call.of(Intrinsic.IS_NULL, SqlType.BOOLEAN, column);
+    }
+
+    /** Returns a condition or its negation, without NOT above AND and OR. */
+    private static Expr withInnerNot(Expr condition, boolean negate) {
+        if (condition instanceof Call call && call.function() == Intrinsic.NOT) {
+            return withInnerNot(call.arguments().get(0), !negate);
+        }
+        if (condition instanceof Logical logical) {
+            List<Expr> operands = Lists.map(logical.operands(), operand -> withInnerNot(operand, negate));
+            return (logical.kind() == Logical.Kind.AND) == negate ? Logical.or(operands) : Logical.and(operands);
+        }
+        return negate ? Exprs.not(condition) : condition;
+    }
+}
