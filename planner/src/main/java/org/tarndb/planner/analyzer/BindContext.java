@@ -295,6 +295,10 @@ public final class BindContext {
         cursorQuery = select;
     }
 
+    public boolean isCursor() {
+        return cursorQuery != null;
+    }
+
     @SuppressWarnings("ReferenceEquality") // A subquery can be equal.
     boolean isCursorQuery(Select select) {
         return select == cursorQuery;

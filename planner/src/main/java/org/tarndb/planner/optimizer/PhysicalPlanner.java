@@ -44,6 +44,9 @@ public final class PhysicalPlanner {
     /** A result up to this size gains nothing from a plan that starts quickly. */
     private static final double FEW_ROWS = 1000;
 
+    /** The share of a cursor's rows that is expected to be fetched, as by default in PostgreSQL. */
+    private static final double CURSOR_FRACTION = 0.1;
+
     /** A merge keeps all of its inputs open. */
     private static final int MAX_MERGED_INPUTS = 64;
 
@@ -83,9 +86,10 @@ public final class PhysicalPlanner {
     }
 
     /** Returns the cheapest plan for the rows that the caller reads, such as the first for SELECT INTO. */
-    public Plan planResult(RelNode rel, PlanGuards guards) {
+    public Plan planResult(RelNode rel, PlanGuards guards, boolean isCursor) {
         Candidate all = plan(rel, RequiredProperties.NONE);
-        double read = all.rows() > FEW_ROWS ? guards.rowsRead(all.rows()) : all.rows();
+        double read =
+                all.rows() > FEW_ROWS ? guards.rowsRead(all.rows() * (isCursor ? CURSOR_FRACTION : 1)) : all.rows();
         return (read < all.rows() ? plan(rel, new RequiredProperties(List.of(), read)) : all).plan();
     }
 

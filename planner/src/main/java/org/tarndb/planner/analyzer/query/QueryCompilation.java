@@ -332,7 +332,7 @@ public final class QueryCompilation implements QueryPlanner {
         rel = rules.apply(ColumnPruner.prune(rel));
         subqueries.planAll(rel);
         PhysicalPlanner planner = new PhysicalPlanner(statistics, estimator, sources.access(), cancellation);
-        return isResult ? planner.planResult(rel, sources.guards()) : planner.plan(rel);
+        return isResult ? planner.planResult(rel, sources.guards(), context.isCursor()) : planner.plan(rel);
     }
 
     /** Returns whether a test holds for a query, or for that of a common table expression that it reads. */
