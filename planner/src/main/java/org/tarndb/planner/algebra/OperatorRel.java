@@ -31,9 +31,12 @@ public final class OperatorRel extends AbstractRelNode {
     // These fields are assigned only in a new copy.
     private ImmutableBitSet partition = ImmutableBitSet.of();
     private @Nullable ImmutableBitSet readColumns;
-    private @Nullable List<SortKey> numbering;
+    private @Nullable Numbering numbering;
     private boolean repeatable = true;
     private boolean barrier;
+
+    /** The order in which rows are numbered. With ties, a row may have the number of its first peer. */
+    public record Numbering(List<SortKey> order, boolean withTies) {}
 
     /**
      * Creates a node.
@@ -117,7 +120,7 @@ public final class OperatorRel extends AbstractRelNode {
     }
 
     /** Returns a copy whose appended columns are known to number the rows of each partition in the given order. */
-    public OperatorRel withNumbering(@Nullable List<SortKey> order) {
+    public OperatorRel withNumbering(@Nullable Numbering order) {
         OperatorRel copy = copy(getTraitSet(), inputs);
         copy.numbering = order;
         return copy;
@@ -151,7 +154,7 @@ public final class OperatorRel extends AbstractRelNode {
         return readColumns;
     }
 
-    public @Nullable List<SortKey> numbering() {
+    public @Nullable Numbering numbering() {
         return numbering;
     }
 

@@ -28,7 +28,6 @@ import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.exec.modify.LockRows;
 import org.tarndb.planner.exec.setop.DistinctOn;
 import org.tarndb.planner.exec.sort.SortKey;
-import org.tarndb.planner.exec.sort.TopN;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Lists;
@@ -226,13 +225,7 @@ final class ResultClauses {
         }
         List<SortKey> tieKeys =
                 keys.subList(0, Math.min(keys.size(), clauses.orderBy().size()));
-        return OperatorRel.blocking(
-                        input,
-                        Rels.types(input),
-                        offset == null ? List.of(fetch) : List.of(offset, fetch),
-                        plan -> TopN.of(plan, tieKeys, 0, offset, fetch, true, plan.estimatedRows()))
-                .withReadColumns(
-                        ImmutableBitSet.of(tieKeys.stream().map(SortKey::column).toList()));
+        return Rels.limitWithTies(input, tieKeys, offset, fetch);
     }
 
     private @Nullable Expr rowCount(@Nullable Expression node, String clause) {

@@ -216,7 +216,12 @@ final class SelectPipeline {
             types.add(call.type());
             offsets.addAll(Objects.requireNonNull(call.window()).frame().offsets());
         }
-        boolean numbersRows = windowCalls.stream().allMatch(call -> call.function() == WindowFunction.ROW_NUMBER);
+        boolean ranks = !order.isEmpty() && Lists.anyMatch(windowCalls, call -> call.function() == WindowFunction.RANK);
+        boolean numbersRows = Lists.allMatch(
+                windowCalls,
+                call -> call.function() == WindowFunction.ROW_NUMBER
+                        || (ranks && call.function() == WindowFunction.RANK));
+        List<SortKey> numbered = ranks ? order : sortKeys.subList(partition.size(), sortKeys.size());
         rel = OperatorRel.blocking(
                         Rels.project(rel, input.expressions()),
                         types,
@@ -226,7 +231,7 @@ final class SelectPipeline {
                                 : new Window(new Sort(plan, sortKeys), partition, order, windowCalls, true))
                 .withPartition(ImmutableBitSet.of(partition))
                 .withReadColumns(read.build())
-                .withNumbering(numbersRows ? sortKeys.subList(partition.size(), sortKeys.size()) : null);
+                .withNumbering(numbersRows ? new OperatorRel.Numbering(numbered, ranks) : null);
     }
 
     /** Joins the rows of the set-returning calls in some expressions. Calls of equal nesting depth advance in lockstep. */

@@ -22,7 +22,6 @@ import org.tarndb.planner.algebra.OperatorRel;
 import org.tarndb.planner.algebra.RelMap;
 import org.tarndb.planner.algebra.Rexes;
 import org.tarndb.planner.exec.modify.LockRows;
-import org.tarndb.planner.exec.sort.SortKey;
 import org.tarndb.planner.expr.AnyElement;
 import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.expr.Case;
@@ -298,10 +297,10 @@ public final class LogicalRules {
         return safe ? Lists.allMatch(Exprs.children(expr), LogicalRules::isLeakproof) : !Exprs.usesColumns(expr);
     }
 
-    /** Limits the input of {@code row_number()} if there is only one partition and a filter bounds the number. */
+    /** Limits the input of {@code row_number()} or {@code rank()} if there is only one partition and a filter bounds the number. */
     private static @Nullable RelNode limitRowNumbers(LogicalFilter filter, OperatorRel window) {
-        List<SortKey> order = window.numbering();
-        if (order == null) {
+        OperatorRel.Numbering numbering = window.numbering();
+        if (numbering == null) {
             return null;
         }
         RelNode input = window.getInput(0);
@@ -315,8 +314,10 @@ public final class LogicalRules {
                 Expr count = bound instanceof Literal literal && literal.value() instanceof Long value
                         ? new Literal(SqlType.BIGINT, Math.max(0, value))
                         : new Case(List.of(new Case.When(positive, bound)), zero, SqlType.BIGINT);
-                RelNode limited = window.withNumbering(null)
-                        .copy(window.getTraitSet(), List.of(Rels.sort(input, order, null, count)));
+                RelNode first = numbering.withTies()
+                        ? Rels.limitWithTies(input, numbering.order(), null, count)
+                        : Rels.sort(input, numbering.order(), null, count);
+                RelNode limited = window.withNumbering(null).copy(window.getTraitSet(), List.of(first));
                 return filter.copy(filter.getTraitSet(), List.of(limited));
             }
         }

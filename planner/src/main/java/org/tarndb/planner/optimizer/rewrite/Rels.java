@@ -49,6 +49,7 @@ import org.tarndb.planner.algebra.TypeMapping;
 import org.tarndb.planner.algebra.VirtualTable;
 import org.tarndb.planner.exec.aggregate.AggregateCall;
 import org.tarndb.planner.exec.sort.SortKey;
+import org.tarndb.planner.exec.sort.TopN;
 import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
@@ -131,6 +132,16 @@ public final class Rels {
             nodes[i] = Rexes.reference(index, row.get(index).getType());
         }
         return new ProjectRel(input, ImmutableList.copyOf(nodes));
+    }
+
+    /** Sorts rows, and returns the first ones and the peers of the last of those. */
+    public static RelNode limitWithTies(RelNode input, List<SortKey> keys, @Nullable Expr offset, Expr fetch) {
+        return OperatorRel.blocking(
+                        input,
+                        types(input),
+                        offset == null ? List.of(fetch) : List.of(offset, fetch),
+                        plan -> TopN.of(plan, keys, 0, offset, fetch, true, plan.estimatedRows()))
+                .withReadColumns(ImmutableBitSet.of(Lists.map(keys, SortKey::column)));
     }
 
     public static RelNode firstColumns(RelNode input, int count) {
