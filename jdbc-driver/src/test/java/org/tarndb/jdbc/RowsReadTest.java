@@ -11,10 +11,13 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests of statements that must not read a whole table, as they do not in PostgreSQL. */
@@ -116,6 +119,137 @@ class RowsReadTest {
         assertReadsFewRows("""
                 SELECT id FROM item a WHERE id = 5
                 AND EXISTS (SELECT FROM item b JOIN item c ON c.sku = b.id WHERE lower(b.name) = lower(a.name))""", 5);
+    }
+
+    /** A plan that compares all pairs of rows reads them from memory or a spill file, so only the plan can show it. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            item b WHERE b.name::bigint = a.id AND b.name <> 'old'                | 30000
+            item b WHERE b.name ~ '^[0-9]+$' AND b.name::bigint = a.id            | 30000
+            item b WHERE b.shop = a.shop AND b.id::text = a.name                  | 30000
+            item b JOIN item c ON c.name = b.id::text WHERE b.sku + c.sku = a.sku | 10000
+            item b WHERE b.name = md5(a.name)                                     | 0""")
+    void existsJoinsOnKeyThatCanFail(String subquery, long count) throws SQLException {
+        run(connection, "UPDATE item SET name = id WHERE id > 10000; SET work_mem = '256kB'");
+        String query = "SELECT count(*) FROM item a WHERE EXISTS (SELECT FROM " + subquery + ")";
+        String plan = column(connection, "EXPLAIN " + query).toString();
+        assertTrue(plan.contains("on error Correlate"), plan);
+        assertEquals(List.of(count), column(connection, query));
+        assertEquals(List.of(40000 - count), column(connection, query.replace("EXISTS", "NOT EXISTS")));
+    }
+
+    @Test
+    void subplanHashesKeyThatFailsOnlyForExcludedRows() throws SQLException {
+        run(connection, "UPDATE item SET name = id WHERE id > 10");
+        String plan = column(connection, """
+                EXPLAIN ANALYZE SELECT EXISTS (SELECT FROM item b WHERE b.name ~ '^[0-9]+$' AND b.name::int = -a.id)
+                FROM item a WHERE id <= 20""").toString();
+        Matcher rows = Pattern.compile("HashLookup .*?actual rows=(\\d+)").matcher(plan);
+        assertTrue(rows.find(), plan);
+        assertEquals("40000", rows.group(1), plan); // Only the first run returns the whole table.
+    }
+
+    /** Comparing 20 billion pairs of rows would take minutes. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            (sku, name) NOT IN (SELECT sku + 10, name FROM item)                | 10
+            (sku, name) NOT IN (SELECT sku + 10, nullif(name, 'new') FROM item) | 10
+            id = 1 OR (sku, name) IN (SELECT -sku, name FROM item)              | 1""")
+    void inOnSeveralColumnsHashesSubquery(String condition, long count) throws SQLException {
+        run(connection, """
+                INSERT INTO item SELECT i, 1, i, 'old' FROM generate_series(40001, 150000) i;
+                UPDATE item SET name = 'new' WHERE id = 150000; SET statement_timeout = '30s'""");
+        assertEquals(
+                List.of(count),
+                column(connection, "SELECT count(*) FROM item WHERE name = 'old' AND (" + condition + ")"));
+    }
+
+    @Test
+    void cursorFavorsFirstRows() throws SQLException {
+        run(connection, "INSERT INTO item SELECT i, 1, i, 'old' FROM generate_series(40001, 150000) i; BEGIN");
+        long before = rowsRead();
+        run(connection, "DECLARE c CURSOR FOR SELECT id, name FROM item ORDER BY sku DESC");
+        assertEquals(List.of(150000, 149999), column(connection, "FETCH 2 FROM c"));
+        run(connection, "COMMIT");
+        assertTrue(rowsRead() - before < 100);
+    }
+
+    @Test
+    void boundOnRankReadsOnlyFirstRowsAndTheirPeers() throws SQLException {
+        run(connection, "UPDATE item SET sku = 3 WHERE id IN (4, 5)");
+        assertReadsFewRows(
+                "SELECT count(name) FROM (SELECT name, rank() OVER (ORDER BY sku) r FROM item) t WHERE r <= 3", 5L);
+    }
+
+    private void assertScans(boolean scans, String ddl) throws SQLException {
+        long before = rowsRead();
+        run(connection, ddl);
+        assertEquals(scans ? 40000 : 0, rowsRead() - before);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            (sku IS NOT NULL)                  | false
+            (id > 0 AND NOT sku IS NULL)       | false
+            (sku IS NOT NULL) NOT VALID        | true
+            (sku > 0)                          | true
+            (sku IS NOT NULL OR name IS NULL)  | true""")
+    void checkSavesScanOfSetNotNull(String check, boolean scans) throws SQLException {
+        run(connection, "ALTER TABLE item ADD CHECK " + check);
+        assertScans(scans, "ALTER TABLE item ALTER sku SET NOT NULL");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            RANGE (id)  | FROM (1) TO (50000)            | (id >= 1 AND id < 50000)                            | false
+            RANGE (id)  | FROM (1) TO (MAXVALUE)         | (id BETWEEN 1 AND 40000)                            | false
+            RANGE (id)  | FROM (1) TO (50000)            | (id BETWEEN 1 AND 50000)                            | true
+            RANGE (id)  | FROM (1) TO (50000)            | (id >= 1 AND id < 50000) NOT VALID                  | true
+            RANGE (id)  | FROM (1) TO (50000)            | (id >= 1 AND id < 50000 OR sku = 0)                 | true
+            RANGE (sku) | FROM (1) TO (50000)            | (sku >= 1 AND sku < 50000)                          | true
+            RANGE (sku) | FROM (1) TO (50000)            | (sku IS NOT NULL AND sku >= 1 AND sku < 50000)      | false
+            LIST (name) | IN ('old', 'new')              | (name = 'old')                                      | true
+            LIST (name) | IN ('old', NULL)               | (name = 'old')                                      | false
+            LIST (name) | IN ('old', NULL)               | (name IN ('old', NULL))                             | true
+            HASH (id)   | WITH (MODULUS 1, REMAINDER 0)  | (id > 0)                                            | true""")
+    void checkSavesScanOfAttach(String key, String bound, String check, boolean scans) throws SQLException {
+        run(connection, "CREATE TABLE items (name text, sku int, shop int, id int) PARTITION BY " + key);
+        run(connection, "ALTER TABLE item ADD CHECK " + check);
+        assertScans(scans, "ALTER TABLE items ATTACH PARTITION item FOR VALUES " + bound);
+    }
+
+    @Test
+    void checkSavesScanOfDefaultPartition() throws SQLException {
+        run(connection, """
+                CREATE TABLE items (LIKE item) PARTITION BY RANGE (sku);
+                ALTER TABLE items ATTACH PARTITION item DEFAULT""");
+        assertScans(true, "CREATE TABLE a PARTITION OF items FOR VALUES FROM (-9) TO (0)");
+        run(connection, "ALTER TABLE item ADD CHECK (sku < 50000 OR sku >= 60000)");
+        assertScans(false, "CREATE TABLE b PARTITION OF items FOR VALUES FROM (50000) TO (59000)");
+        assertScans(true, "CREATE TABLE c PARTITION OF items FOR VALUES FROM (59000) TO (60001)");
+    }
+
+    @Test
+    void attachAlsoNeedsProofOfBoundsOfAncestors() throws SQLException {
+        run(connection, """
+                CREATE TABLE items (LIKE item) PARTITION BY LIST (shop);
+                CREATE TABLE second PARTITION OF items FOR VALUES IN (2) PARTITION BY RANGE (id);
+                ALTER TABLE item ADD CHECK (id > 0)""");
+        assertState(
+                "23514",
+                () -> run(connection, "ALTER TABLE second ATTACH PARTITION item FOR VALUES FROM (0) TO (MAXVALUE)"));
+    }
+
+    @Test
+    void attachFollowsUncommittedChangesToChecks() throws SQLException {
+        String attach = "ALTER TABLE items ATTACH PARTITION item FOR VALUES FROM (0) TO (MAXVALUE)";
+        run(connection, """
+                CREATE TABLE items (LIKE item) PARTITION BY RANGE (id);
+                BEGIN; ALTER TABLE item ADD CONSTRAINT positive CHECK (id > 0); SAVEPOINT s;
+                ALTER TABLE item DROP CONSTRAINT positive; INSERT INTO item VALUES (-1)""");
+        assertState("23514", () -> run(connection, attach));
+        run(connection, "ROLLBACK TO s");
+        assertScans(false, attach);
     }
 
     @Test
