@@ -425,6 +425,11 @@ CREATE TABLE picked (kind int, id int)
 INSERT INTO picked SELECT 1, id FROM tags WHERE (owner, nullif(id, 0)) NOT IN (SELECT id, id FROM orders)
 INSERT INTO picked SELECT 2, t.id FROM tags t LEFT JOIN orders o ON (t.owner = o.id) IS NOT FALSE WHERE t.id < 25
 
+-- NOT IN on several columns, of which one is not null
+-- before: ALTER TABLE orders ALTER n SET NOT NULL
+CREATE TABLE picked (id int)
+INSERT INTO picked SELECT id FROM users WHERE (id, age) NOT IN (SELECT n, total FROM orders)
+
 -- TRUNCATE between DDL
 ALTER TABLE tags ALTER owner TYPE bigint
 CREATE INDEX ON tags (name)
