@@ -87,11 +87,14 @@ public abstract class ArchitectureSuite {
                 .check(classes);
     }
 
-    /** Calcite's loader is exempt: no other thread can use the cache that it locks until it has finished. */
+    /**
+     * Calcite's loader is exempt: no other thread can use the cache that it locks until it has finished. So is
+     * {@code RowExpr.TRUE}, which compiles only a literal and never reaches the subqueries in the call graph.
+     */
     @Test
     @Tag("strict")
     void virtualThreadsDoNotWaitWhilePinned() throws IOException {
-        PinnedWaits.assertNone(root, "CalciteLoader.<clinit>");
+        PinnedWaits.assertNone(root, "CalciteLoader.<clinit>", "RowExpr.<clinit>");
     }
 
     @Test
