@@ -41,10 +41,10 @@ class RandomDdlTest {
 
     /**
      * Statements with placeholders: {@code $n} is a new name, and {@code $s} a schema. The others choose an existing
-     * table, relation, view, materialized view, sequence, enum, domain, type, composite type, row type, function or index. {@code $c} and
-     * {@code $k} are a column and a constraint of the
-     * latest table or relation. {@code $R} and {@code $C} repeat the latest relation and column.
-     * {@code $G} is a trigger function, and {@code $p} a policy with its table.
+     * table, relation, view, materialized view, sequence, enum, domain, type, composite type, row type, function or
+     * index. {@code $c} and {@code $k} are a column and a constraint of the latest table or relation. {@code $R} and
+     * {@code $C} repeat the latest relation and column. {@code $G} is a trigger function, and {@code $p} a policy with
+     * its table.
      */
     private static final List<String> TEMPLATES = """
             CREATE SCHEMA $n

@@ -1060,7 +1060,8 @@ public final class Transaction {
     }
 
     /**
-     * Prepares the commit, first checking any foreign keys that were added since the rows were written. Returns the commit to wait for, if any.
+     * Prepares the commit, first checking any foreign keys that were added since the rows were written. Returns the
+     * commit to wait for, if any.
      */
     private @Nullable PendingCommit prepare(Cancellation cancellation) {
         try {

@@ -85,7 +85,10 @@ public class TarnDialect extends PostgreSQLDialect {
         return true;
     }
 
-    /** Creates the type, or adds the missing labels in a schema update, which ignores the failure of the first command. Omits the casts from and to {@code varchar}, because the driver's string parameters are untyped. */
+    /**
+     * Creates the type, or adds the missing labels in a schema update, which ignores the failure of the first command.
+     * Omits the casts from and to {@code varchar}, because the driver's string parameters are untyped.
+     */
     @Override
     public String[] getCreateEnumTypeCommand(String name, String[] values) {
         List<String> commands = new ArrayList<>();

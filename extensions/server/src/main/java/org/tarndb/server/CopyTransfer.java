@@ -24,7 +24,10 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TextStyle;
 
-/** The data transfer of one COPY statement. It begins when the statement first uses STDIN or STDOUT, so that earlier errors precede it. */
+/**
+ * The data transfer of one COPY statement. It begins when the statement first uses STDIN or STDOUT, so that earlier
+ * errors precede it.
+ */
 final class CopyTransfer {
     private final MessageReader in;
     private final MessageWriter out;

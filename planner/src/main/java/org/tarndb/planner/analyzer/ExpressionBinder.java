@@ -157,7 +157,8 @@ public final class ExpressionBinder {
     }
 
     /**
-     * Records the conversions of the arguments of a built-in function. Also gives the untyped arguments of a polymorphic one the domain of the others, in {@code bound}.
+     * Records the conversions of the arguments of a built-in function. Also gives the untyped arguments of a
+     * polymorphic one the domain of the others, in {@code bound}.
      */
     public void resolveArguments(ResolvedCall call, List<Expression> nodes, List<Expr> bound) {
         List<DomainDef.@Nullable Use> domains = domainsOf(nodes);

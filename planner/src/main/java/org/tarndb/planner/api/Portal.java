@@ -13,6 +13,9 @@ public interface Portal {
     @Nullable
     Rows nextRow();
 
-    /** Returns the command tag after a number of rows were fetched, such as {@code INSERT 0 1}. It is empty for an empty statement. */
+    /**
+     * Returns the command tag after a number of rows were fetched, such as {@code INSERT 0 1}. It is empty for an empty
+     * statement.
+     */
     String tag(long fetchedRows);
 }

@@ -10,7 +10,10 @@ public interface ScrollableRows extends Rows {
     }
 
     long size();
-    /** Moves to a 0-based row index and returns whether that row exists. If not, the cursor stops before the first row or after the last. */
+    /**
+     * Moves to a 0-based row index and returns whether that row exists. If not, the cursor stops before the first row
+     * or after the last.
+     */
     boolean moveTo(long row);
 
     @Override

@@ -34,7 +34,10 @@ import org.tarndb.txn.view.ReadView;
 import org.tarndb.txn.view.RowCursor;
 import org.tarndb.txn.view.TableView;
 
-/** The compiled check constraints of a table, and the checks that its unique indexes need in a session. Immutable and thread-safe. */
+/**
+ * The compiled check constraints of a table, and the checks that its unique indexes need in a session. Immutable and
+ * thread-safe.
+ */
 public final class TableChecks {
     /** @param condition null for a NOT NULL constraint */
     private record Check(CheckDef def, @Nullable CompiledRowExpression condition) {}

@@ -163,7 +163,8 @@ public record Deparser(PgNames names, ZoneId zone, TextStyle style, Supplier<Pla
     }
 
     /**
-     * Binds and prints a statement. Returns null if it reads a table snapshot, whose columns are not in the catalog. It is then shown as it is stored.
+     * Binds and prints a statement. Returns null if it reads a table snapshot, whose columns are not in the catalog. It
+     * is then shown as it is stored.
      */
     private @Nullable String print(
             SchemaObject owner,

@@ -12,7 +12,8 @@ abstract class Output extends SqlPrinter {
      *
      * @param pretty whether to omit the parentheses that precedence makes unnecessary
      * @param indents whether to print several lines
-     * @param wrap the width at which select and FROM lists wrap. 0 puts each item on its own line, and a negative one never wraps.
+     * @param wrap the width at which select and FROM lists wrap. 0 puts each item on its own line, and a negative one
+     *     never wraps.
      */
     record Layout(boolean pretty, boolean indents, int wrap) {}
 

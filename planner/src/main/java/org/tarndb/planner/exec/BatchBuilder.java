@@ -8,7 +8,10 @@ import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.planner.vector.ObjectVector;
 import org.tarndb.storage.type.SqlType;
 
-/** A growable buffer of rows in column vectors, which tracks its heap size. A row's number is its vector position. Not thread-safe. */
+/**
+ * A growable buffer of rows in column vectors, which tracks its heap size. A row's number is its vector position. Not
+ * thread-safe.
+ */
 public final class BatchBuilder {
     private static final int INITIAL_ROWS = 8;
     /** The size of a vector element and its null flag, with an allowance for unused capacity. */

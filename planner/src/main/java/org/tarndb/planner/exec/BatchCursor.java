@@ -58,7 +58,10 @@ public final class BatchCursor implements Operator {
         row += rows.size();
         return rows;
     }
-    /** Consumes rows of one batch while their last column, a BIGINT, is at most {@code bound}. Returns them without that column, or null if there are none. */
+    /**
+     * Consumes rows of one batch while their last column, a BIGINT, is at most {@code bound}. Returns them without that
+     * column, or null if there are none.
+     */
     public @Nullable Batch nextUpTo(long bound) {
         if (!hasRow()) {
             return null;

@@ -7,7 +7,10 @@ import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.txn.memory.Reservation;
 
-/** The memory for the values that an operator's expressions compute. Their size is unknown in advance, so the operator starts with one row and evaluates more rows at a time while the values stay small. Not thread-safe. */
+/**
+ * The memory for the values that an operator's expressions compute. Their size is unknown in advance, so the operator
+ * starts with one row and evaluates more rows at a time while the values stay small. Not thread-safe.
+ */
 public final class ExpressionMemory {
     private static final int GROWTH = 16;
 

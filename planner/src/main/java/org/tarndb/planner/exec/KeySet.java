@@ -8,7 +8,10 @@ import org.tarndb.storage.sort.SpillSet;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.memory.Reservation;
 
-/** A set of keys that answers each lookup immediately. Keys that do not fit in memory go to a hash table on disk. Not thread-safe. */
+/**
+ * A set of keys that answers each lookup immediately. Keys that do not fit in memory go to a hash table on disk. Not
+ * thread-safe.
+ */
 public final class KeySet implements AutoCloseable {
     private final ExecutionContext context;
     private final Reservation memory;

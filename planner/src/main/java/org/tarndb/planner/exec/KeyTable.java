@@ -10,7 +10,10 @@ import org.tarndb.planner.vector.ObjectVector;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.memory.Reservation;
 
-/** An in-memory hash table that assigns consecutive numbers, starting at 0, to distinct keys. NULL is treated as an ordinary value. Not thread-safe. */
+/**
+ * An in-memory hash table that assigns consecutive numbers, starting at 0, to distinct keys. NULL is treated as an
+ * ordinary value. Not thread-safe.
+ */
 public final class KeyTable {
     public static final int ABSENT = -1;
 

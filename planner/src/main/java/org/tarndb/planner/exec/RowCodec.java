@@ -15,7 +15,10 @@ import org.tarndb.storage.format.Varint;
 import org.tarndb.storage.type.Representation;
 import org.tarndb.storage.type.SqlType;
 
-/** The encoding of rows in temporary files. Unlike the format of table rows, it supports every expression type. Not thread-safe. */
+/**
+ * The encoding of rows in temporary files. Unlike the format of table rows, it supports every expression type. Not
+ * thread-safe.
+ */
 public final class RowCodec {
     private static final int INITIAL_BYTES = 256;
     private static final int MAX_PRIMITIVE_BYTES = 1 + Long.BYTES;

@@ -15,7 +15,10 @@ import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.memory.QueryMemory;
 import org.tarndb.txn.memory.Reservation;
 
-/** An append-only sequence of rows that can be read repeatedly and in any order. Rows are grouped into pages, which move to a temporary file when memory runs short. Not thread-safe. */
+/**
+ * An append-only sequence of rows that can be read repeatedly and in any order. Rows are grouped into pages, which move
+ * to a temporary file when memory runs short. Not thread-safe.
+ */
 public final class RowSpool implements AutoCloseable {
     private static final int PAGE_INDEX_BYTES = 3 * Long.BYTES;
 

@@ -3,7 +3,10 @@ package org.tarndb.planner.exec;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
 
-/** A test on one column that an operator derives during execution, such as the threshold of a top-N sort. A scan can apply it before it decodes other columns. */
+/**
+ * A test on one column that an operator derives during execution, such as the threshold of a top-N sort. A scan can
+ * apply it before it decodes other columns.
+ */
 @FunctionalInterface
 public interface RuntimeFilter {
     /** Returns the rows that may affect the operator's result. */

@@ -9,7 +9,10 @@ import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.planner.vector.DecimalVector;
 import org.tarndb.storage.type.SqlType;
 
-/** Decimal addition, subtraction and multiplication on unscaled longs. A batch with a value that does not fit falls back to BigDecimal. */
+/**
+ * Decimal addition, subtraction and multiplication on unscaled longs. A batch with a value that does not fit falls back
+ * to BigDecimal.
+ */
 final class DecimalArithmetic extends FunctionEvaluator {
     private final Intrinsic operator;
 

@@ -266,7 +266,10 @@ public final class Exprs {
         return Literal.TRUE.equals(condition) ? List.of() : List.of(condition);
     }
 
-    /** Rewrites {@code (a AND b) OR (a AND c)} to the conjuncts {@code a} and {@code b OR c}, so that a join or scan can use {@code a}. */
+    /**
+     * Rewrites {@code (a AND b) OR (a AND c)} to the conjuncts {@code a} and {@code b OR c}, so that a join or scan can
+     * use {@code a}.
+     */
     public static List<Expr> factor(Expr condition) {
         if (!(condition instanceof Logical or) || or.kind() != Logical.Kind.OR || isVolatile(or)) {
             return List.of(condition);

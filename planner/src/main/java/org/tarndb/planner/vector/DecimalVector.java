@@ -5,7 +5,10 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.type.Representation;
 
-/** A column of decimals that have the same scale and whose unscaled values fit in longs. It can stand in for an {@link ObjectVector} of {@link BigDecimal}, and lets arithmetic, comparisons and sums avoid allocation. */
+/**
+ * A column of decimals that have the same scale and whose unscaled values fit in longs. It can stand in for an
+ * {@link ObjectVector} of {@link BigDecimal}, and lets arithmetic, comparisons and sums avoid allocation.
+ */
 public final class DecimalVector extends ColumnVector {
     /** The number of digits that always fit in a long, which is also the largest scale. */
     public static final int MAX_DIGITS = 18;
@@ -18,7 +21,10 @@ public final class DecimalVector extends ColumnVector {
         this.values = new long[capacity];
         this.scale = scale;
     }
-    /** Converts the selected values of a decimal vector. Returns null if their scales differ or a value is too large or not finite. */
+    /**
+     * Converts the selected values of a decimal vector. Returns null if their scales differ or a value is too large or
+     * not finite.
+     */
     public static @Nullable DecimalVector tryConvert(ColumnVector vector, Batch rows) {
         if (vector instanceof DecimalVector decimals) {
             return decimals;

@@ -88,7 +88,10 @@ public final class PlanRunner {
                 CURRENT);
     }
 
-    /** Returns all rows of a plan. Also checks that spilling does not change them, that no batch is empty and that closing releases all memory. */
+    /**
+     * Returns all rows of a plan. Also checks that spilling does not change them, that no batch is empty and that
+     * closing releases all memory.
+     */
     public static List<List<@Nullable Object>> run(Plan plan) {
         List<List<@Nullable Object>> rows = run(plan, context());
         if (!sorted(rows).equals(sorted(run(plan, context(SPILLING_LIMIT_BYTES))))) {

@@ -9,7 +9,10 @@ import org.jspecify.annotations.Nullable;
 public interface RowReader {
     boolean isNull(byte[] row, int column);
 
-    /** Reads a non-null column whose type is represented as a long, or the unscaled value of a fixed-width NUMERIC in the current schema, which can be {@link org.tarndb.storage.type.Numbers#UNSCALED_NAN}. */
+    /**
+     * Reads a non-null column whose type is represented as a long, or the unscaled value of a fixed-width NUMERIC in
+     * the current schema, which can be {@link org.tarndb.storage.type.Numbers#UNSCALED_NAN}.
+     */
     long getLong(byte[] row, int column);
 
     /** Reads a non-null REAL or DOUBLE PRECISION column. */

@@ -4,7 +4,10 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.format.Varint;
 
-/** A temporary file of sorted entries, encoded as in {@link SortBuffer}. It is written once and then read once. Not thread-safe. */
+/**
+ * A temporary file of sorted entries, encoded as in {@link SortBuffer}. It is written once and then read once. Not
+ * thread-safe.
+ */
 final class SortedRun implements SortedEntries {
     private static final byte[] EMPTY = {};
 

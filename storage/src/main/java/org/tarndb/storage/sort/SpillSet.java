@@ -5,7 +5,9 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
 /**
- * A set of byte strings in a temporary file, for lookups that cannot be deferred and sorted. It is a hash table of 128-bit SHA-256 prefixes, whose collisions are far less likely than a hardware error. A lookup reads one bucket, and the table doubles when a bucket is full. Methods fail like those of {@link SpillFile}. Not thread-safe.
+ * A set of byte strings in a temporary file, for lookups that cannot be deferred and sorted. It is a hash table of
+ * 128-bit SHA-256 prefixes, whose collisions are far less likely than a hardware error. A lookup reads one bucket, and
+ * the table doubles when a bucket is full. Methods fail like those of {@link SpillFile}. Not thread-safe.
  */
 public final class SpillSet implements AutoCloseable {
     private static final int DIGEST_BYTES = 16;

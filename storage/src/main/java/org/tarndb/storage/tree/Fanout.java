@@ -3,9 +3,9 @@ package org.tarndb.storage.tree;
 /**
  * The node capacities of a tree. They affect only speed and memory use.
  *
- * <p>A removal keeps nodes at least one-third full, except on the left and right edges of the tree, where one entry or two children
- * suffice. Sequential inserts therefore leave full leaves, and sequential deletes drop whole leaves without
- * rebalancing.
+ * <p>A removal keeps nodes at least one-third full, except on the left and right edges of the tree, where one entry or
+ * two children suffice. Sequential inserts therefore leave full leaves, and sequential deletes drop whole leaves
+ * without rebalancing.
  *
  * @param leaf the maximum number of entries in a leaf
  * @param inner the maximum number of children of an inner node

@@ -29,7 +29,10 @@ public final class ResultSize {
         result.append(text);
     }
 
-    /** Checks the estimated heap size of an array or a JSON tree. The limit is the memory that building the longest string takes. */
+    /**
+     * Checks the estimated heap size of an array or a JSON tree. The limit is the memory that building the longest
+     * string takes.
+     */
     public static void checkHeapBytes(long bytes) {
         check(bytes / 4);
     }

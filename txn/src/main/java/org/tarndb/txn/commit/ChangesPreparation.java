@@ -140,8 +140,10 @@ public final class ChangesPreparation implements Preparation {
      *
      * @param reads the read set to validate against the tip, or null
      * @param checkedCatalog the catalog whose foreign keys the changes were checked against, or null
-     * @throws org.tarndb.storage.error.TarnException SERIALIZATION_FAILURE, UNIQUE_VIOLATION, SCHEMA_CHANGED, or an error of {@link CommitPipeline#prepare(Preparation, ActiveTransaction)}
-     * @throws ConcurrentRegistrations.MissedException if the tip enforces additional foreign keys on the changed tables; nothing is prepared
+     * @throws org.tarndb.storage.error.TarnException SERIALIZATION_FAILURE, UNIQUE_VIOLATION, SCHEMA_CHANGED, or an
+     *     error of {@link CommitPipeline#prepare(Preparation, ActiveTransaction)}
+     * @throws ConcurrentRegistrations.MissedException if the tip enforces additional foreign keys on the changed
+     *     tables; nothing is prepared
      */
     public static PendingCommit prepare(
             CommitPipeline pipeline,

@@ -93,7 +93,10 @@ abstract sealed class LargeValueChanges {
         }
     }
 
-    /** Changes that become layers of runs. A transaction's own values arrive in key order. The deleted keys, and the values that a backfill copies, are sorted first. */
+    /**
+     * Changes that become layers of runs. A transaction's own values arrive in key order. The deleted keys, and the
+     * values that a backfill copies, are sorted first.
+     */
     static final class Spilled extends LargeValueChanges implements AutoCloseable {
         private final SortSpace sorts;
         private final StoreSpace space;

@@ -195,12 +195,18 @@ public final class MemoryAccount {
             spilledStatements.incrementAndGet();
         }
     }
-    /** Returns the size up to which an operator may grow: twice the memory that is still free for queries. An operator therefore leaves a third of what it found to the operators that start later. */
+    /**
+     * Returns the size up to which an operator may grow: twice the memory that is still free for queries. An operator
+     * therefore leaves a third of what it found to the operators that start later.
+     */
     long operatorShareBytes() {
         long free = Math.min(limitBytes / 2, limitBytes - transactionBytes.get()) - queryBytes.get();
         return Math.max(MIN_OPERATOR_BYTES, 2 * Math.min(free, freeWorkBytes()));
     }
-    /** Returns the query memory that competes with transactions and history. Queries cannot displace more than half of the pool. */
+    /**
+     * Returns the query memory that competes with transactions and history. Queries cannot displace more than half of
+     * the pool.
+     */
     private long competingQueryBytes() {
         return Math.min(queryBytes.get(), limitBytes / 2);
     }

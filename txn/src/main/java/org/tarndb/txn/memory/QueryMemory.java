@@ -4,7 +4,10 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.run.Pin;
 import org.tarndb.storage.sort.SortFiles;
 
-/** The memory and temporary files of one statement. A statement that needs little memory never touches shared state. Not thread-safe. */
+/**
+ * The memory and temporary files of one statement. A statement that needs little memory never touches shared state. Not
+ * thread-safe.
+ */
 public final class QueryMemory implements AutoCloseable {
     private final SessionMemory session;
     private final MemoryAccount account;

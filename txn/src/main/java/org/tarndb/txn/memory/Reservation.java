@@ -1,6 +1,9 @@
 package org.tarndb.txn.memory;
 
-/** The pool memory of one data structure of a query. Its owner records each row that it keeps, and spills when the reservation is exhausted. Not thread-safe. */
+/**
+ * The pool memory of one data structure of a query. Its owner records each row that it keeps, and spills when the
+ * reservation is exhausted. Not thread-safe.
+ */
 public final class Reservation {
     /** The pool is updated only after a change of this size, to limit contention. */
     private static final long STEP_BYTES = 16 << 10;

@@ -8,7 +8,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.tarndb.storage.run.Pin;
 import org.tarndb.storage.sort.SortFiles;
 
-/** A session's access to the memory pool and to temporary files. It reclaims both from results that the application never closes. Not thread-safe. */
+/**
+ * A session's access to the memory pool and to temporary files. It reclaims both from results that the application
+ * never closes. Not thread-safe.
+ */
 public final class SessionMemory implements AutoCloseable {
     private final MemoryAccount account;
     private final SortFiles files;

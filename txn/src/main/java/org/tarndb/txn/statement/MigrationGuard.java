@@ -47,7 +47,10 @@ import org.tarndb.txn.view.VersionReadView;
  * thread-safe.
  */
 public final class MigrationGuard implements VersionReadView.Guard {
-    /** The lock mode for reads. It also excludes other migrations, because two that read and then write a history table would deadlock. */
+    /**
+     * The lock mode for reads. It also excludes other migrations, because two that read and then write a history table
+     * would deadlock.
+     */
     private static final LockMode READ_MODE = LockMode.SHARE_ROW_EXCLUSIVE;
 
     private static final long WRITER_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(20);

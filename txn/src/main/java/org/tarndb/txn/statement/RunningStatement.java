@@ -468,7 +468,10 @@ public final class RunningStatement {
                 || lock(key, mode, LockWait.SKIP_LOCKED);
     }
 
-    /** Locks a row for an insert after {@link #tryLockKey} has failed. If only locking queries block that, first runs a check for a duplicate. */
+    /**
+     * Locks a row for an insert after {@link #tryLockKey} has failed. If only locking queries block that, first runs a
+     * check for a duplicate.
+     */
     public void waitToInsert(LockKey row, Runnable duplicateCheck) {
         int lockCount = transaction.owner().heldCount();
         if (lock(row, LockMode.KEY_CHECK, LockWait.SKIP_LOCKED)) {

@@ -107,8 +107,8 @@ public final class StatementValues {
     }
 
     /**
-     * Replaces the large values of a new row with references, or returns null if it has none. A value that the old row also has keeps its reference,
-     * so it is not written again.
+     * Replaces the large values of a new row with references, or returns null if it has none. A value that the old row
+     * also has keeps its reference, so it is not written again.
      *
      * @param oldRow the replaced row with the same key, or null
      */

@@ -14,8 +14,8 @@ import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.TableVersion;
 
 /**
- * A transaction's row changes: the {@link TableWrites} of each table, and whether the table was truncated before these changes. Immutable, so a savepoint only needs to keep a reference. The stores of a
- * large write set have runs.
+ * A transaction's row changes: the {@link TableWrites} of each table, and whether the table was truncated before these
+ * changes. Immutable, so a savepoint only needs to keep a reference. The stores of a large write set have runs.
  */
 public final class WriteSet {
     /** The marker for a deleted row. Compared by reference. */

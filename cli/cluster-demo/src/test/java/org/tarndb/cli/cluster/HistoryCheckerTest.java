@@ -11,8 +11,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Checks histories with known anomalies, named as in A. Adya, "Weak Consistency" (1999). {@code x+1} appends and {@code x=12} reads
- * the list [1, 2]. Commas separate concurrent transactions, and semicolons consecutive ones.
+ * Checks histories with known anomalies, named as in A. Adya, "Weak Consistency" (1999). {@code x+1} appends and
+ * {@code x=12} reads the list [1, 2]. Commas separate concurrent transactions, and semicolons consecutive ones.
  */
 class HistoryCheckerTest {
     @ParameterizedTest(name = "{0}")

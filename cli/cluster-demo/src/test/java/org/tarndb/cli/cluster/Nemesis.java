@@ -7,7 +7,10 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Random;
 
-/** Injects a fault, lets it take effect, and removes it. A remaining majority must keep committing. The caller restarts killed nodes. */
+/**
+ * Injects a fault, lets it take effect, and removes it. A remaining majority must keep committing. The caller restarts
+ * killed nodes.
+ */
 record Nemesis(LocalCluster cluster, Network network, Clients clients, Random random) {
     static final long ELECTION_MILLIS = 1000;
 

@@ -10,7 +10,8 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
 /**
- * A reader of frontend messages, which decodes their fields in place. The buffer grows only as data arrives, never because of a declared length. CopyData is streamed. Not thread-safe.
+ * A reader of frontend messages, which decodes their fields in place. The buffer grows only as data arrives, never
+ * because of a declared length. CopyData is streamed. Not thread-safe.
  */
 public final class MessageReader {
     private static final int BUFFER_BYTES = 16 << 10;

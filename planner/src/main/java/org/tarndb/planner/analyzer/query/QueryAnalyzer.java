@@ -228,7 +228,10 @@ final class QueryAnalyzer implements QueryVisitor<AnalyzedQuery> {
         return columns;
     }
 
-    /** Analyzes the steps of a chain that have the same operator and types as one node, so that the stack does not limit its length. */
+    /**
+     * Analyzes the steps of a chain that have the same operator and types as one node, so that the stack does not limit
+     * its length.
+     */
     @Override
     public AnalyzedQuery visitSetOperation(SetOperation node) {
         inherited.rejectWith(SET_OPERATIONS);

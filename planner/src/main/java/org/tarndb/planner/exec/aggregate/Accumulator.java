@@ -25,7 +25,10 @@ public abstract class Accumulator {
     public abstract void clear(int group);
     /** Adds the rows of one group to another. They count as later rows. Requires {@link #isMergeable}. */
     public abstract void merge(int target, int source);
-    /** Returns whether the state consists of the rows themselves. Each result can then be written only once, in group order and after the last row. */
+    /**
+     * Returns whether the state consists of the rows themselves. Each result can then be written only once, in group
+     * order and after the last row.
+     */
     public boolean isBuffering() {
         return false;
     }
@@ -34,7 +37,10 @@ public abstract class Accumulator {
         return true;
     }
 
-    /** Adds the selected rows of a batch. {@code groups} maps each vector position to a group number. Common accumulators repeat this loop so that the JIT compiler can inline their {@link #add}. */
+    /**
+     * Adds the selected rows of a batch. {@code groups} maps each vector position to a group number. Common
+     * accumulators repeat this loop so that the JIT compiler can inline their {@link #add}.
+     */
     void addAll(Batch rows, ColumnVector[] arguments, int[] groups) {
         for (int row = 0; row < rows.size(); row++) {
             int position = rows.position(row);

@@ -48,7 +48,10 @@ abstract class BufferingAccumulator extends Accumulator {
         this.sorted = new BatchCursor(sort);
         this.groupRows = new RowSpool(types, context.memory(), 2);
     }
-    /** Computes the result from the sorted rows of a group, of which there may be none. The list may be on disk and must not be copied. */
+    /**
+     * Computes the result from the sorted rows of a group, of which there may be none. The list may be on disk and must
+     * not be copied.
+     */
     abstract @Nullable Object result(List<@Nullable Object[]> rows);
     /** Returns whether a row does not count as input. */
     abstract boolean ignores(ColumnVector[] row, int position);

@@ -17,7 +17,10 @@ import org.tarndb.planner.vector.LongVector;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.memory.Reservation;
 
-/** The hash table for one grouping set, with the aggregate state of each group. When memory is exhausted, the rows of new groups go to partitions, which are aggregated after the table has been emitted. */
+/**
+ * The hash table for one grouping set, with the aggregate state of each group. When memory is exhausted, the rows of
+ * new groups go to partitions, which are aggregated after the table has been emitted.
+ */
 final class GroupTable implements AutoCloseable {
     private static final long STATE_BYTES = 64;
 

@@ -87,7 +87,10 @@ final class StatisticsAccumulator extends Accumulator {
             }
         }
 
-        /** Combines two sets of moments (Chan, Golub and LeVeque, "Updating Formulae and a Pairwise Algorithm for Computing Sample Variances", 1979). */
+        /**
+         * Combines two sets of moments (Chan, Golub and LeVeque, "Updating Formulae and a Pairwise Algorithm for
+         * Computing Sample Variances", 1979).
+         */
         void merge(Moments other) {
             if (count > 0 && other.count > 0) {
                 double weight = count * other.count / (count + other.count);

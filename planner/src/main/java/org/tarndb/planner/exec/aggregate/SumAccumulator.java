@@ -93,7 +93,10 @@ abstract class SumAccumulator extends Accumulator {
         }
         return sum instanceof Interval interval ? interval.divide((double) count) : (Double) sum / count;
     }
-    /** Sums of integers or decimals. Each is kept in a long, and carried into a BigDecimal when it would overflow or change its scale. */
+    /**
+     * Sums of integers or decimals. Each is kept in a long, and carried into a BigDecimal when it would overflow or
+     * change its scale.
+     */
     private static final class ExactSum extends SumAccumulator {
         private long[] sums = new long[0];
         private byte[] scales = new byte[0];

@@ -15,7 +15,10 @@ import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.planner.vector.LongVector;
 
-/** The operator for hash joins and nested loop joins. It loads the right input, and chooses how to continue if that does not fit in memory: a hash join partitions both inputs, and a nested loop join makes several passes. */
+/**
+ * The operator for hash joins and nested loop joins. It loads the right input, and chooses how to continue if that does
+ * not fit in memory: a hash join partitions both inputs, and a nested loop join makes several passes.
+ */
 final class JoinOperator implements Operator {
     private final JoinSpec join;
     private final boolean ordered;

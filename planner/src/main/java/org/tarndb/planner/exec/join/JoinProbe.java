@@ -17,9 +17,13 @@ import org.tarndb.planner.vector.BooleanVector;
 import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.storage.type.SqlType;
 
-/** The probe phase of a join. It tests candidate pairs one batch at a time, and copies the columns that the condition does not use only for matches.
+/**
+ * The probe phase of a join. It tests candidate pairs one batch at a time, and copies the columns that the condition
+ * does not use only for matches.
  *
- * <p>If the table holds only part of the right input, the left rows are stored and probed once for each part. The operator does not own the inputs or the table. */
+ * <p>If the table holds only part of the right input, the left rows are stored and probed once for each part. The
+ * operator does not own the inputs or the table.
+ */
 final class JoinProbe implements Operator {
     private static final int INITIAL_PAIRS = 32;
 
@@ -180,7 +184,10 @@ final class JoinProbe implements Operator {
         }
     }
 
-    /** Records and returns the matching pairs. Returns null for semi and anti joins, whose rows are emitted by {@link #finish}. */
+    /**
+     * Records and returns the matching pairs. Returns null for semi and anti joins, whose rows are emitted by
+     * {@link #finish}.
+     */
     private @Nullable Batch matchPairs(Batch current) {
         ColumnVector[] columns = newColumns();
         Batch all = Batch.of(columns, pairs);

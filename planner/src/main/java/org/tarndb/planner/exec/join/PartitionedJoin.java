@@ -8,7 +8,10 @@ import org.tarndb.planner.exec.sort.HashPartitions;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
 
-/** A hash join whose right input exceeds memory. It partitions both inputs by hash code and joins each pair of partitions. It does not own the inputs or the table. */
+/**
+ * A hash join whose right input exceeds memory. It partitions both inputs by hash code and joins each pair of
+ * partitions. It does not own the inputs or the table.
+ */
 final class PartitionedJoin implements Operator {
     private final JoinSpec join;
     private final Operator left;

@@ -10,7 +10,10 @@ import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.memory.Reservation;
 
-/** A filter that passes the first row with each key. When its hash table is full, it defers the rows with unknown keys until the input ends. Not thread-safe. */
+/**
+ * A filter that passes the first row with each key. When its hash table is full, it defers the rows with unknown keys
+ * until the input ends. Not thread-safe.
+ */
 public final class Deduplicator implements AutoCloseable {
     private final List<SqlType> types;
     private final int[] keyColumns;

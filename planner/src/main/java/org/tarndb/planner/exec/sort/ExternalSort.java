@@ -19,7 +19,10 @@ import org.tarndb.storage.sort.SortedEntries;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.memory.Reservation;
 
-/** A stable sort of any number of rows. It keeps them in vectors while they fit in memory, and otherwise encodes them for an {@link EntrySorter}. Add all rows before reading the first batch. Not thread-safe. */
+/**
+ * A stable sort of any number of rows. It keeps them in vectors while they fit in memory, and otherwise encodes them
+ * for an {@link EntrySorter}. Add all rows before reading the first batch. Not thread-safe.
+ */
 public final class ExternalSort implements Operator {
     private static final KeyPart ROW_NUMBER = new KeyPart(SqlType.BIGINT, false, false, false);
     /** The minimum number of rows that a top-N sort discards at a time. */

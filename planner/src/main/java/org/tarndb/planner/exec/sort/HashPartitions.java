@@ -10,7 +10,11 @@ import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.LongVector;
 import org.tarndb.storage.type.SqlType;
 
-/** The overflow of a hash table. Rows are sorted by hash code and read back in partitions of about one batch, so no partition needs to be split again. Rows with equal keys are in the same partition, in their original order. Not thread-safe. */
+/**
+ * The overflow of a hash table. Rows are sorted by hash code and read back in partitions of about one batch, so no
+ * partition needs to be split again. Rows with equal keys are in the same partition, in their original order. Not
+ * thread-safe.
+ */
 public final class HashPartitions implements AutoCloseable {
     private final ExternalSort sort;
     private final BatchCursor sorted;

@@ -12,7 +12,10 @@ import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.memory.Reservation;
 
-/** An evaluator for an aggregate over window frames. It takes constant amortized time per row, except for DISTINCT and collecting aggregates. */
+/**
+ * An evaluator for an aggregate over window frames. It takes constant amortized time per row, except for DISTINCT and
+ * collecting aggregates.
+ */
 final class FrameAggregate implements CallEvaluator {
     /** The accumulator group that holds the current frame. */
     private static final int RESULT = 0;

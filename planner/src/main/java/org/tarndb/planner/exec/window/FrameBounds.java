@@ -145,9 +145,9 @@ final class FrameBounds {
     /**
      * An {@code offset PRECEDING} or {@code offset FOLLOWING} bound of a RANGE frame.
      *
-     * <p>The offset is applied to the current row's sort key, and the boundary is found by moving from the previous row's boundary. If the sort key
-     * is NULL, the boundary is the edge of the row's peer group. If the arithmetic overflows, the boundary lies beyond all
-     * non-NULL keys.
+     * <p>The offset is applied to the current row's sort key, and the boundary is found by moving from the previous
+     * row's boundary. If the sort key is NULL, the boundary is the edge of the row's peer group. If the arithmetic
+     * overflows, the boundary lies beyond all non-NULL keys.
      */
     private static final class RangeBound {
         private final SortKey key;

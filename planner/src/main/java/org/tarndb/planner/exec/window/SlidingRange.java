@@ -3,9 +3,14 @@ package org.tarndb.planner.exec.window;
 import java.util.function.IntUnaryOperator;
 import org.tarndb.planner.exec.aggregate.Accumulator;
 
-/** The aggregate of a range of rows whose ends move forward, by the Two-Stacks algorithm (Tangwongsan, Hirzel and Schneider, "Low-Latency Sliding-Window Aggregation in Worst-Case Constant Time", DEBS 2017).
+/**
+ * The aggregate of a range of rows whose ends move forward, by the Two-Stacks algorithm (Tangwongsan, Hirzel and
+ * Schneider, "Low-Latency Sliding-Window Aggregation in Worst-Case Constant Time", DEBS 2017).
  *
- * <p>A split point divides the range. One state covers the rows after it, and each row before it has a state for the suffix from that row to the split. To save memory, suffix states exist only for the first row of each block and for the rows of the current block. */
+ * <p>A split point divides the range. One state covers the rows after it, and each row before it has a state for the
+ * suffix from that row to the split. To save memory, suffix states exist only for the first row of each block and for
+ * the rows of the current block.
+ */
 final class SlidingRange {
     private static final int BLOCK_ROWS = 256;
     private static final int BACK = 0;

@@ -25,7 +25,8 @@ import org.tarndb.storage.type.SqlType;
 
 /**
  * The rewrite that decides the parts of a condition that do not depend on the row. For example, {@code ? IS NULL OR c =
- * ?} becomes either TRUE or {@code c = ?}, which can use an index. It also removes wrappers such as {@code = TRUE}, and moves NOT inward.
+ * ?} becomes either TRUE or {@code c = ?}, which can use an index. It also removes wrappers such as {@code = TRUE}, and
+ * moves NOT inward.
  */
 public final class ConstantConditions {
     private final PlanGuards guards;

@@ -20,7 +20,11 @@ import org.tarndb.planner.expr.ParameterRef;
 import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.storage.type.SqlType;
 
-/** A rewrite that extracts what all branches of an OR in a join condition imply. Common conjuncts, such as a join key, move out of the OR. From {@code (a.x = 1 AND b.y = 2) OR (a.x = 3 AND b.y = 4)}, it also derives {@code a.x = 1 OR a.x = 3} and {@code b.y = 2 OR b.y = 4}, which can then be pushed down to the tables. */
+/**
+ * A rewrite that extracts what all branches of an OR in a join condition imply. Common conjuncts, such as a join key,
+ * move out of the OR. From {@code (a.x = 1 AND b.y = 2) OR (a.x = 3 AND b.y = 4)}, it also derives {@code a.x = 1 OR
+ * a.x = 3} and {@code b.y = 2 OR b.y = 4}, which can then be pushed down to the tables.
+ */
 public final class JoinDisjunctions {
     private JoinDisjunctions() {}
     /** Returns the same object if no join condition has an OR. */
@@ -43,7 +47,10 @@ public final class JoinDisjunctions {
         }
         return Rels.join(join.getLeft(), join.getRight(), Logical.and(List.copyOf(conjuncts)), join.getJoinType());
     }
-    /** Adds a condition for each joined relation that every branch restricts. {@code offset} is the first field of {@code rel}. */
+    /**
+     * Adds a condition for each joined relation that every branch restricts. {@code offset} is the first field of
+     * {@code rel}.
+     */
     private static void addImplied(Logical or, RelNode rel, int offset, Set<Expr> conjuncts) {
         if (rel instanceof Join join && join.getJoinType() == JoinRelType.INNER) {
             addImplied(or, join.getLeft(), offset, conjuncts);
@@ -58,7 +65,10 @@ public final class JoinDisjunctions {
             conjuncts.add(Logical.or(branches));
         }
     }
-    /** Returns whether an expression only compares constants and fields in a range. Anything else could fail for a row that the original condition never evaluates it for. */
+    /**
+     * Returns whether an expression only compares constants and fields in a range. Anything else could fail for a row
+     * that the original condition never evaluates it for.
+     */
     private static boolean isSimpleTest(Expr expr, int from, int to) {
         if (expr instanceof ColumnRef column) {
             return column.index() >= from && column.index() < to;

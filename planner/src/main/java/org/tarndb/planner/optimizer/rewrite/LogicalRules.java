@@ -297,7 +297,10 @@ public final class LogicalRules {
         return safe ? Lists.allMatch(Exprs.children(expr), LogicalRules::isLeakproof) : !Exprs.usesColumns(expr);
     }
 
-    /** Limits the input of {@code row_number()} or {@code rank()} if there is only one partition and a filter bounds the number. */
+    /**
+     * Limits the input of {@code row_number()} or {@code rank()} if there is only one partition and a filter bounds the
+     * number.
+     */
     private static @Nullable RelNode limitRowNumbers(LogicalFilter filter, OperatorRel window) {
         OperatorRel.Numbering numbering = window.numbering();
         if (numbering == null) {

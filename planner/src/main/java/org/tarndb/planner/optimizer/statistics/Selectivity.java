@@ -229,7 +229,10 @@ final class Selectivity {
         });
     }
 
-    /** Estimates the number of values that two joined columns take before any filter. A column without an index is assumed to reference one that has an index. */
+    /**
+     * Estimates the number of values that two joined columns take before any filter. A column without an index is
+     * assumed to reference one that has an index.
+     */
     private static double distinctKeys(JoinColumn a, JoinColumn b) {
         JoinColumn larger = a.maxValues > b.maxValues ? a : b;
         JoinColumn smaller = larger == a ? b : a;
