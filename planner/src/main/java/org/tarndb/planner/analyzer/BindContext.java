@@ -687,7 +687,7 @@ public final class BindContext {
                 parameters().requireType(arguments.get(i));
             }
         }
-        if (call.definition().extension() != null) {
+        if (call.definition().extension() != null || call.definition().ordersArguments()) {
             Coercer.rejectCollatedLiterals(arguments);
         }
         if (name.equals("record_send") && arguments.stream().anyMatch(coercer::hasUntypedField)) {
