@@ -93,11 +93,18 @@ final class ServerCommand extends BaseCommand {
     private void watch(Connection connection, CountDownLatch stop) throws InterruptedException, SQLException {
         boolean replicated = url().has("node");
         String reported = "";
-        while (!stop.await(POLL_MILLIS, TimeUnit.MILLISECONDS) && connection.isValid(0)) {
-            String role = replicated ? describeRole(connection) : "";
-            if (!role.isEmpty() && !role.equals(reported)) {
-                console().println("%s %s", Instant.now().truncatedTo(ChronoUnit.MILLIS), role);
-                reported = role;
+        while (true) {
+            try {
+                if (stop.await(POLL_MILLIS, TimeUnit.MILLISECONDS) || !connection.isValid(0)) {
+                    return;
+                }
+                String role = replicated ? describeRole(connection) : "";
+                if (!role.isEmpty() && !role.equals(reported)) {
+                    console().println("%s %s", Instant.now().truncatedTo(ChronoUnit.MILLIS), role);
+                    reported = role;
+                }
+            } catch (OutOfMemoryError e) {
+                Thread.yield(); // A client has filled the heap. Leaving the loop would close the database.
             }
         }
     }

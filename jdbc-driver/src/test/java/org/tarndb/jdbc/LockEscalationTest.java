@@ -8,6 +8,7 @@ import static org.tarndb.jdbc.Sql.run;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -52,6 +53,27 @@ class LockEscalationTest {
         run(a, "UPDATE part SET id = id + 1");
         run(b, beforeFetch);
         assertState("40001", () -> column(b, "FETCH c"));
+    }
+
+    @Test
+    void manyLoadsShareThePool() throws SQLException {
+        List<Connection> loaders = new ArrayList<>();
+        try {
+            for (int i = 0; i < 16; i++) {
+                loaders.add(DriverManager.getConnection(URL));
+                run(loaders.get(i), "CREATE TABLE t" + i + " (v text)");
+                run(loaders.get(i), "BEGIN");
+            }
+            for (int step = 0; step < 16 * 100; step++) {
+                run(loaders.get(step % 16), "INSERT INTO t" + step % 16 + " VALUES (repeat('x', 1000))");
+            }
+            run(loaders.get(0), "COMMIT");
+            assertEquals(List.of(100L), column(a, "SELECT count(*) FROM t0"));
+        } finally {
+            for (Connection loader : loaders) {
+                loader.close();
+            }
+        }
     }
 
     @Test

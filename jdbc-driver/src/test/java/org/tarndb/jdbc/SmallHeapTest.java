@@ -62,6 +62,35 @@ class SmallHeapTest {
         runChild(LargeRows.class, "-XX:+ExitOnOutOfMemoryError", directory);
     }
 
+    @Test
+    @Tag("slow")
+    void openCursorsNeverExhaustHeap(@TempDir Path directory) throws Exception {
+        runChild(OpenCursors.class, "-XX:+ExitOnOutOfMemoryError", directory);
+    }
+
+    /** A program that keeps opening cursors on wide rows, even after it has reached the limit. */
+    static final class OpenCursors {
+        public static void main(String[] args) throws Exception {
+            try (Connection connection = DriverManager.getConnection(args[0]);
+                    Statement statement = connection.createStatement()) {
+                statement.execute("CREATE TABLE t AS SELECT repeat(md5(i::text), 120) v FROM generate_series(1, 99) i");
+                statement.execute("BEGIN");
+                int opened = 0;
+                for (int i = 0; i < 1000; i++) {
+                    try {
+                        statement.execute("DECLARE c" + i + " NO SCROLL CURSOR FOR SELECT v || 1, v || 2 FROM t");
+                        statement.execute("FETCH c" + i);
+                        opened++;
+                    } catch (SQLException e) {
+                        assertEquals("54000", e.getSQLState());
+                    }
+                }
+                statement.execute("FETCH c0");
+                System.out.println(opened >= 10 ? "done" : opened + " cursors");
+            }
+        }
+    }
+
     /** A program whose single rows and savepoints need more memory than its heap has. */
     static final class LargeRows {
         private static final String VALUE = "greatest(" + "repeat(v, 1900000), ".repeat(40) + "'')";

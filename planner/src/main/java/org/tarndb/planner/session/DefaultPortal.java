@@ -33,8 +33,13 @@ import org.tarndb.txn.view.ReadView;
 
 /** The implementation of {@link Portal}, created by DECLARE or by the protocol's Bind message. */
 final class DefaultPortal implements Portal {
-    /** A rough estimate of the batches that an open query holds. */
+    /** A rough estimate of the operators of an open query. */
     private static final long QUERY_BYTES = 16 << 10;
+
+    /** A running query holds about this many rows in its first batches, whose size is limited. */
+    private static final int BATCHED_ROWS = 64;
+
+    private static final long MAX_BATCHED_BYTES = 1 << 20;
 
     /** The event that closes a portal. */
     enum Lifetime {
@@ -57,6 +62,7 @@ final class DefaultPortal implements Portal {
     private long updateCount;
     private LongSupplier effectCount = () -> 0;
     private boolean fetchHadEffects;
+    private @Nullable Runnable onFirstRow;
 
     /** The plan of a SELECT, which its statement may since have replaced. Null for other statements. */
     private @Nullable PlannedStatement query;
@@ -157,8 +163,18 @@ final class DefaultPortal implements Portal {
         return failed;
     }
 
+    /** Sets the action that runs once the {@link #footprint} includes the rows of a running query. */
+    void onFirstRow(Runnable action) {
+        onFirstRow = action;
+    }
+
     Footprint footprint() {
-        long bytes = QUERY_BYTES;
+        long rowBytes = 0;
+        for (int i = 0; current != null && i < current.columns().size(); i++) {
+            Object value = current.get(i);
+            rowBytes += value == null ? 0 : current.columns().get(i).type().heapBytes(value);
+        }
+        long bytes = QUERY_BYTES + Math.max(rowBytes, Math.min(MAX_BATCHED_BYTES, BATCHED_ROWS * rowBytes));
         for (int i = 0; i < parameters.count(); i++) {
             Object value = parameters.value(i);
             boolean isTable = value instanceof Iterable && SqlType.UNKNOWN.equals(parameters.type(i));
@@ -261,6 +277,17 @@ final class DefaultPortal implements Portal {
     public @Nullable Rows nextRow() {
         current = null;
         current = readRow();
+        if (onFirstRow != null && current != null && current.isStreaming()) {
+            try {
+                onFirstRow.run();
+                onFirstRow = null;
+            } catch (TarnException e) {
+                failed = true;
+                current = null;
+                closeRows();
+                throw e;
+            }
+        }
         RowTracker tracker = tracker();
         if (tracker != null) {
             tracker.afterFetch();

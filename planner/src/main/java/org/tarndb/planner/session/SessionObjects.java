@@ -155,7 +155,10 @@ final class SessionObjects {
             throw new TarnException(ErrorCode.DUPLICATE_CURSOR, "cursor \"" + name + "\" already exists");
         }
         reserve(name, portal, portal.footprint());
-
+        portal.onFirstRow(() -> {
+            unreserve(name, portal);
+            reserve(name, portal, portal.footprint());
+        });
         portals.put(name, portal);
         origins.put(portal, new Origin(sql, clock.now(), fromSql, ++lastPortalNumber));
     }
@@ -339,6 +342,10 @@ final class SessionObjects {
 
     private void release(String name, Object object) {
         origins.remove(object);
+        unreserve(name, object);
+    }
+
+    private void unreserve(String name, Object object) {
         Footprint size = reservations.remove(object);
         if (size != null) {
             retained.release(size);

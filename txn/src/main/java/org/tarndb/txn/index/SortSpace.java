@@ -43,10 +43,14 @@ public record SortSpace(SortFiles files, MemoryAccount memory, StoreManager stor
         return SortMemory.reserve(memory, Math.min(sortBytes, useful));
     }
 
-    /** Returns the heap size above which a transaction moves its changes to LSM tables to runs. */
+    /**
+     * Returns the heap size above which a transaction moves its changes to LSM tables to runs. It shrinks once
+     * transactions hold half of the pool, so that many of them can load rows at the same time.
+     */
     public long spillBytes() {
-        return Math.max(
-                MIN_SPILL_BYTES, Math.min(stores.memtableBytes() / 4, memory.limitBytes() / SPILL_SHARE_DIVISOR));
+        long usual = Math.min(stores.memtableBytes() / 4, memory.limitBytes() / SPILL_SHARE_DIVISOR);
+        long share = (memory.limitBytes() / 4 * 3 - memory.transactionBytes()) / 4;
+        return Math.max(MIN_SPILL_BYTES, Math.max(usual / SPILL_SHARE_DIVISOR, Math.min(usual, share)));
     }
 
     /** Returns the heap size above which each auxiliary structure of a transaction spills. */
