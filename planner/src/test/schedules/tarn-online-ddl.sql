@@ -772,6 +772,7 @@ m: CREATE UNIQUE INDEX ON t (a) ONLINE; INSERT INTO t VALUES (4, 3)
 w: SELECT DISTINCT a FROM t ORDER BY a
 --> w: [[1], [3]]
 m: CREATE TABLE other (id int)
+w: CREATE TEMPORARY TABLE own (id int)
 w: SELECT count(*) FROM t x LEFT JOIN t y ON y.a = x.id
 --> w: [[6]]
 w: SELECT id FROM t WHERE a = 3 ORDER BY id DESC

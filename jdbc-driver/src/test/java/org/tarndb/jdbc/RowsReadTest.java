@@ -149,6 +149,12 @@ class RowsReadTest {
         assertEquals("40000", rows.group(1), plan); // Only the first run returns the whole table.
     }
 
+    @Test
+    void notInSearchesColumnThatCannotBeNull() throws SQLException {
+        run(connection, "ALTER TABLE item ALTER sku SET NOT NULL");
+        assertReadsFewRows("SELECT id FROM shop WHERE id = 2 AND (id, id) NOT IN (SELECT sku, shop FROM item)", 2);
+    }
+
     /** Comparing 20 billion pairs of rows would take minutes. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """

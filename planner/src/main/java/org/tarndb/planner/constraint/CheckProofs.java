@@ -20,8 +20,8 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.type.SqlType;
 
 /**
- * Proofs from the validated constraints of a table, which save DDL a scan. A check also accepts NULL, so it is no premise.
- * Instead, a table has no row that satisfies a condition if the condition implies that some constraint is FALSE.
+ * Proofs from the validated constraints of a table, which let DDL skip a scan. A check also passes if it is NULL, so it
+ * cannot be used as a premise. Instead, no row satisfies a condition that implies that some constraint is FALSE.
  */
 public final class CheckProofs {
     private CheckProofs() {}
@@ -32,10 +32,12 @@ public final class CheckProofs {
 
     /** Returns whether all rows are within the bound of a partition or, if {@code inside} is false, none is. */
     public static boolean provesBound(TableDef table, Catalog catalog, TableDef partition, boolean inside) {
+        if (table.checks().isEmpty()) {
+            return false;
+        }
         String sql = PgPartitions.exactConstraint(catalog, partition, inside);
         Expr bound = sql == null ? null : bind(table, sql);
-        return bound != null
-                && ((inside && bound.equals(Literal.TRUE)) || excludes(table, withInnerNot(bound, inside)));
+        return bound != null && ((inside && bound.equals(Literal.TRUE)) || excludes(table, pushNotDown(bound, inside)));
     }
 
     private static boolean excludes(TableDef table, Expr condition) {
@@ -45,7 +47,7 @@ public final class CheckProofs {
                 violations.add(
                         check.notNull()
                                 ? isNull(table, check.column(table))
-                                : withInnerNot(bind(table, check.sql()), true));
+                                : pushNotDown(bind(table, check.sql()), true));
             }
         }
         // A result that depends on more than the row may have been different for its writer.
@@ -64,12 +66,12 @@ public final class CheckProofs {
     }
 
     /** Returns a condition or its negation, without NOT above AND and OR. */
-    private static Expr withInnerNot(Expr condition, boolean negate) {
+    private static Expr pushNotDown(Expr condition, boolean negate) {
         if (condition instanceof Call call && call.function() == Intrinsic.NOT) {
-            return withInnerNot(call.arguments().get(0), !negate);
+            return pushNotDown(call.arguments().get(0), !negate);
         }
         if (condition instanceof Logical logical) {
-            List<Expr> operands = Lists.map(logical.operands(), operand -> withInnerNot(operand, negate));
+            List<Expr> operands = Lists.map(logical.operands(), operand -> pushNotDown(operand, negate));
             return (logical.kind() == Logical.Kind.AND) == negate ? Logical.or(operands) : Logical.and(operands);
         }
         return negate ? Exprs.not(condition) : condition;

@@ -42,7 +42,7 @@ public final class AnyMatcher {
         return test.source();
     }
 
-    /** Returns whether the test equates each operand with its column of a candidate, which allows hashing. */
+    /** Returns whether the test has one equality for each operand, which the binder always puts on the left. */
     public boolean equatesRows() {
         List<Expr> parts = Exprs.conjuncts(test());
         return parts.size() == operandTypes.size()

@@ -584,16 +584,18 @@ final class JoinPlanner {
                 RelNode perRow = plain.cost() < correlated.cost()
                         ? Decorrelator.matchesOfRow(correlate, (Join) join)
                         : correlate.getRight();
-                candidates.add(hashExpressions(keyed, correlated, perRow, required));
+                candidates.add(hashExpressions(
+                        keyed, correlated, perRow, Math.min(plain.rows(), correlated.rows()), required));
             }
         }
         return cheapest(candidates, required);
     }
 
     /** Plans a semi or anti join on computed keys, with the same left input as its correlated form. */
-    private Candidate hashExpressions(Join keyed, Candidate correlated, RelNode perRow, RequiredProperties required) {
+    private Candidate hashExpressions(
+            Join keyed, Candidate correlated, RelNode perRow, double rows, RequiredProperties required) {
         var loop = (org.tarndb.planner.exec.join.Correlate) correlated.plan();
-        Request request = new Request(keyed, required, correlated.rows());
+        Request request = new Request(keyed, required, rows);
         Candidate plain = hash(request, false, loop.kind());
         int width = loop.outputTypes().size();
         List<Expr> leftKeys = keyed.getLeft() instanceof Project project

@@ -234,12 +234,11 @@ final class LookupPlanner {
             // A failure ends the hashing, and a stored function might never return for a row that a condition rejects.
             Predicate<Expr> isAllowed = term -> remaining.size() == 1 || !Exprs.contains(term, Exprs::isStoredCall);
             remaining.forEach(conjunct -> addKey(conjunct, isAllowed, terms, values));
-            // A row that fails the conditions on it alone needs no key.
-            List<Expr> guards = Lists.filter(
-                    remaining,
-                    conjunct -> !Exprs.contains(
-                            conjunct, part -> varies(part) || part instanceof Subquery || Exprs.isStoredCall(part)));
-            guard = Logical.and(guards);
+            // A row that fails the leading conditions on it alone needs no key.
+            guard = Logical.and(remaining.stream()
+                    .takeWhile(conjunct -> !Exprs.contains(
+                            conjunct, part -> varies(part) || part instanceof Subquery || Exprs.isStoredCall(part)))
+                    .toList());
         }
         if (terms.isEmpty()
                 || !Rels.isRepeatable(rel)

@@ -97,7 +97,7 @@ public final class ConstraintEditor {
         if (schema.defers(table, DdlPlan.Work.Kind.CHECK, table.name().name())) {
             schema.recorder().requireStages("A job cannot check the constraints of a domain or a partition.");
             schema.recorder().addCondition(table.id(), condition);
-        } else if (view(statement.tip(), table).scan(KeyRange.all(), false).next() // A new partition needs no proof.
+        } else if (hasRows(table) // A proof would cost more than the scan of an empty table.
                 && !(schema.trustsChecks(table) && followsFromChecks.test(statement.currentTable(table)))) {
             checkRows(statement.tip(), table, condition::reads, condition);
         }

@@ -41,9 +41,10 @@ final class ChangedCatalog {
      * Returns a catalog in which a unique index is UNCHECKED if the transaction wrote to its table before it became
      * active. Each catalog is compared with the previous result, because later writes are checked against that one.
      *
+     * @param committed the catalog without the transaction's own indexes, whose builds have checked its rows
      * @param first the catalog before the first write
      */
-    Catalog withUncheckedKeys(Catalog usable, Catalog first, WriteSet written) {
+    Catalog withUncheckedKeys(Catalog usable, Catalog committed, Catalog first, WriteSet written) {
         Catalog previous = lastReliable == null ? first : lastReliable;
         if (usable == lastUsable) {
             return previous;
@@ -51,10 +52,13 @@ final class ChangedCatalog {
         Catalog result = usable;
         for (int i = 0; i < written.tableCount(); i++) {
             TableDef before = previous.table(written.tableId(i));
+            TableDef stored = committed.table(written.tableId(i));
             result = result.withIndexState(written.tableId(i), IndexState.UNCHECKED, index -> {
                 IndexDef known = before == null ? null : before.index(index.id());
                 return index.isActive()
                         && index.isAlwaysUnique()
+                        && stored != null
+                        && stored.index(index.id()) != null
                         && (known == null || known.state() != IndexState.ACTIVE);
             });
         }

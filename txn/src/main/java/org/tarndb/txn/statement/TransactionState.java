@@ -451,15 +451,15 @@ public final class TransactionState extends ActiveTransaction {
     }
 
     private VersionReadView guardedView(DatabaseVersion version, Set<Long> stale) {
-        Catalog usable = version.usableCatalog();
+        Catalog catalog = viewCatalog(version, version.usableCatalog());
         if (firstCatalog != null && firstCatalog != version.catalog()) {
-            usable = catalogs()
-                    .read
-                    .withUncheckedKeys(usable, firstCatalog, changes().writeSet());
+            catalog = orSandbox(catalogs().read)
+                    .withUncheckedKeys(
+                            catalog, version.catalog(), firstCatalog, changes().writeSet());
         }
         return new VersionReadView(
                 version,
-                viewCatalog(version, usable),
+                catalog,
                 changes().writeSet(),
                 changes.writeSet().isEmpty() ? VersionReadView.NO_INDEXES : writeSetIndexes(),
                 reads,

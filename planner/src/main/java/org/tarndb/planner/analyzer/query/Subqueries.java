@@ -573,19 +573,12 @@ final class Subqueries {
         return Logical.and(parts);
     }
 
-    /**
-     * Returns whether a join for NOT IN on several columns could compare most pairs of rows, unlike the subplan. Its hash
-     * key has only the parts that cannot be NULL.
-     */
+    /** Returns whether a join for NOT IN on several columns would have no key, because every part can be NULL. */
     private static boolean needsHashedSubplan(Definition definition, Expr test) {
-        List<Expr> parts = Exprs.conjuncts(test);
-        List<Integer> key = Lists.filter(
-                Lists.range(parts.size()),
-                i -> parts.get(i) instanceof Call call && call.function() == Intrinsic.EQUAL);
-        return key.size() < parts.size()
+        return Lists.noneMatch(
+                        Exprs.conjuncts(test), part -> part instanceof Call call && call.function() == Intrinsic.EQUAL)
                 && !definition.runner.hasHiddenInputs()
-                && Objects.requireNonNull(definition.runner.matcher()).equatesRows()
-                && !ColumnFacts.isUnique(definition.rel, ImmutableBitSet.of(key));
+                && Objects.requireNonNull(definition.runner.matcher()).equatesRows();
     }
 
     /** Returns whether a subquery has the form {@code ? IN (...)}, for which a join can use an index. */

@@ -634,14 +634,11 @@ public final class TableLinks {
         // The value of IN depends only on the equal rows, unless a null makes it unknown.
         List<Column> operands = values.subList(runner.outerValues(), values.size());
         List<Column> both = Stream.concat(operands.stream(), result.stream()).toList();
-        for (Expr test : Exprs.conjuncts(compilation.subqueries().testOf(subquery))) {
-            if (test instanceof Call call
-                    && call.arguments().stream()
-                            .map(part -> part instanceof ColumnRef column ? both.get(column.index()) : null)
-                            .noneMatch(column ->
-                                    column == null || column.isOuter || column.terms.isEmpty() || isNullable(column))) {
-                restrict(test, both, operands.size(), false);
-            }
+        if (both.stream().noneMatch(column -> column.isOuter || column.terms.isEmpty() || isNullable(column))) {
+            Exprs.conjuncts(compilation.subqueries().testOf(subquery)).stream()
+                    .filter(test -> test instanceof Call call
+                            && call.arguments().stream().allMatch(part -> part instanceof ColumnRef))
+                    .forEach(test -> restrict(test, both, operands.size(), false));
         }
     }
 }

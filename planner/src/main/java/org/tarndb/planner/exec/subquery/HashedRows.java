@@ -21,7 +21,7 @@ import org.tarndb.storage.type.SqlType;
 
 /**
  * The distinct rows of a subquery for IN on several columns. A hash table decides the comparisons of rows without NULLs.
- * Only the others can be NULL, and they are tested one by one, as in PostgreSQL's hashed subplan.
+ * Comparisons that involve a NULL are tested one by one, as in PostgreSQL's hashed subplan.
  */
 final class HashedRows implements AnyMatcher.Candidates {
     private final AnyMatcher matcher;
