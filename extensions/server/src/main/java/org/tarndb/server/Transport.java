@@ -41,6 +41,9 @@ final class Transport implements AutoCloseable {
     private volatile boolean reading;
     private volatile boolean writing;
 
+    /** Whether reading ahead has failed. It may have consumed bytes, so no later input is valid. */
+    private volatile boolean inputLost;
+
     @GuardedBy("lock")
     private boolean readingAhead;
 
@@ -124,6 +127,9 @@ final class Transport implements AutoCloseable {
                 Thread.currentThread().interrupt();
                 throw new InterruptedIOException();
             }
+            if (inputLost && !ahead.hasRemaining()) {
+                throw new EOFException("connection to client lost");
+            }
             int count = Math.min(length, ahead.remaining());
             ahead.get(bytes, offset, count);
             return count;
@@ -137,7 +143,8 @@ final class Transport implements AutoCloseable {
         lock.lock();
         try {
             if (!reading && !readingAhead && ahead.remaining() < READ_AHEAD_BYTES) {
-                executor.execute(() -> readAhead(onDisconnect));
+                byte[] bytes = new byte[READ_AHEAD_BYTES]; // If this fails, the watchdog tries again.
+                executor.execute(() -> readAhead(bytes, onDisconnect));
                 readingAhead = true;
             }
         } finally {
@@ -145,10 +152,9 @@ final class Transport implements AutoCloseable {
         }
     }
 
-    private void readAhead(Runnable onDisconnect) {
+    private void readAhead(byte[] bytes, Runnable onDisconnect) {
         try {
-            byte[] bytes = new byte[READ_AHEAD_BYTES];
-            int count = input.read(bytes);
+            int count = inputLost ? -1 : input.read(bytes);
             if (count < 0) {
                 throw new EOFException();
             }
@@ -161,7 +167,8 @@ final class Transport implements AutoCloseable {
             } finally {
                 lock.unlock();
             }
-        } catch (IOException | OutOfMemoryError e) {
+        } catch (IOException | RuntimeException | Error e) {
+            inputLost = true;
             onDisconnect.run();
         } finally {
             lock.lock();
