@@ -105,6 +105,9 @@ final class QueryProcessor {
     private void process(char type) throws IOException {
         query = "";
         statementOffset = 0;
+        if (type != 'd' && in.pendingBodyBytes() > 0) {
+            in.receiveBody();
+        }
         switch (type) {
             case 'Q' -> simpleQuery();
             case 'P' -> parse();

@@ -18,6 +18,9 @@ public final class MessageReader {
     /** PostgreSQL's limit for startup packets and for messages without SQL or data. They fit in the initial buffer. */
     private static final int MAX_SMALL_MESSAGE_BYTES = 10_000;
 
+    /** PostgreSQL's limit for other messages. A greater length is taken as a sign of corrupt input. */
+    private static final int MAX_LARGE_MESSAGE_BYTES = (1 << 30) - 2;
+
     private static final int HEADER_BYTES = 1 + Integer.BYTES;
     private static final char REPLACEMENT_CHARACTER = 0xFFFD;
 
@@ -37,7 +40,9 @@ public final class MessageReader {
     /** The end of the received data. */
     private int limit;
 
-    private int unreadCopyBytes;
+    /** The bytes of the current message that follow {@link #end}. */
+    private int unreadBytes;
+
     private boolean broken;
     private volatile boolean partial;
 
@@ -74,10 +79,13 @@ public final class MessageReader {
         return int32();
     }
 
-    /** Reads the next message and returns its type, which must be one of the given characters. */
+    /**
+     * Reads the next message and returns its type, which must be one of the given characters. The body of a large
+     * message is left for {@link #receiveBody}, and is skipped if the caller does not ask for it.
+     */
     public char next(String allowedTypes) throws IOException {
-        while (unreadCopyBytes > 0) {
-            receiveCopyData(Integer.MAX_VALUE);
+        while (unreadBytes > 0) {
+            receivePart(Integer.MAX_VALUE);
         }
         if (reservedBytes > 0) {
             shrink();
@@ -90,16 +98,34 @@ public final class MessageReader {
         // During COPY, clients flush their buffers in the middle of a message and may then pause.
         receive(Integer.BYTES, type != 'd');
         if (type == 'd') {
-            unreadCopyBytes = readLength(Integer.MAX_VALUE);
+            unreadBytes = readLength(Integer.MAX_VALUE);
+            return type;
+        }
+        int length = readLength(
+                type == 'B' || type == 'P' || type == 'Q' ? MAX_LARGE_MESSAGE_BYTES : MAX_SMALL_MESSAGE_BYTES);
+        if (length > BUFFER_BYTES) {
+            unreadBytes = length;
         } else {
-            receive(
-                    readLength(
-                            type == 'B' || type == 'P' || type == 'Q'
-                                    ? memory.maxMessageBytes()
-                                    : MAX_SMALL_MESSAGE_BYTES),
-                    true);
+            receive(length, true);
         }
         return type;
+    }
+
+    /** Returns the size of the body that {@link #next} has left unread, or 0. Throws if it exceeds the limit. */
+    public int pendingBodyBytes() {
+        if (unreadBytes > maxMessageBytes()) {
+            throw new TarnException(ErrorCode.LIMIT_EXCEEDED, "statement or its parameters are too large")
+                    .withDetail(
+                            "The message has " + unreadBytes + " bytes, and the limit is " + maxMessageBytes() + ".")
+                    .withHint("Send smaller values, or increase the maximum heap size.");
+        }
+        return unreadBytes;
+    }
+
+    /** Reads the body of a large message. */
+    public void receiveBody() throws IOException {
+        receive(pendingBodyBytes(), true);
+        unreadBytes = 0;
     }
 
     /** Returns the size limit of a message that is not streamed. */
@@ -117,18 +143,18 @@ public final class MessageReader {
 
     /** Reads part of the current CopyData message. Returns -1 at its end. */
     public int readCopyData(byte[] bytes, int offset, int length) throws IOException {
-        if (unreadCopyBytes == 0) {
+        if (unreadBytes == 0) {
             return -1;
         }
-        receiveCopyData(length);
+        receivePart(length);
         buffer.get(position, bytes, offset, remaining());
         return remaining();
     }
 
-    private void receiveCopyData(int maxBytes) throws IOException {
+    private void receivePart(int maxBytes) throws IOException {
         receive(1, false);
-        end = position + Math.min(Math.min(maxBytes, unreadCopyBytes), limit - position);
-        unreadCopyBytes -= remaining();
+        end = position + Math.min(Math.min(maxBytes, unreadBytes), limit - position);
+        unreadBytes -= remaining();
     }
 
     /** Skips any unread fields and makes the next {@code count} bytes readable. */
