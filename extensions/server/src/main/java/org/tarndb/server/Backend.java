@@ -24,6 +24,7 @@ final class Backend {
     private final BackendGroup group;
     private final Gateway gateway;
     private final Transport transport;
+    private final RequestQueue.Permit permit;
     private final long connectedNanos;
     private final AtomicReference<@Nullable TarnException> termination = new AtomicReference<>();
     private final ThreadScope thread;
@@ -39,12 +40,13 @@ final class Backend {
     private long lastProgress = -1;
     private long lastProgressNanos;
 
-    Backend(Env env, BackendGroup group, Gateway gateway, Transport transport) {
+    Backend(Env env, BackendGroup group, Gateway gateway, Transport transport, RequestQueue.Permit permit) {
         this.group = group;
         this.thread = new ThreadScope(env, group::startThread);
         this.helpers = new ThreadScope(env);
         this.gateway = gateway;
         this.transport = transport;
+        this.permit = permit;
         this.connectedNanos = group.nanoTime();
     }
 
@@ -69,6 +71,7 @@ final class Backend {
         } catch (IOException | OutOfMemoryError e) {
             // The error cannot reach the client, which still sees the connection close.
         } finally {
+            permit.release();
             transport.in().release();
             transport.out().release();
             helpers.join();
@@ -117,6 +120,7 @@ final class Backend {
         QueryProcessor processor = new QueryProcessor(
                 opened,
                 transport,
+                permit,
                 new Notices(opened, transport, group::nanoTime),
                 task -> helpers.start(group.threadName("notifications"), task));
         queries = processor;
@@ -156,6 +160,9 @@ final class Backend {
         // Read after the state, so that an unchanged value proves that the state has lasted since the last check.
         long progress = transport.progress();
         long stalledNanos = nowNanos - lastProgressNanos;
+        if ((writing || reading) && permit.isHeld()) {
+            permit.countClientWait();
+        }
         if (termination.get() != null) {
             if ((writing || reading) && nowNanos - terminatedNanos > GRACE_NANOS) {
                 transport.close();

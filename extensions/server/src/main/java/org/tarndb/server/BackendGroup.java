@@ -32,6 +32,8 @@ final class BackendGroup {
             new MessageMemory(Runtime.getRuntime().maxMemory() / 8);
     private final MessageMemory outgoing =
             new MessageMemory(Runtime.getRuntime().maxMemory() / 4);
+    private final RequestQueue requests =
+            new RequestQueue(env, Runtime.getRuntime().maxMemory() / 64, TimeUnit.SECONDS.toNanos(30));
     private final Set<Backend> backends = ConcurrentHashMap.newKeySet();
     private final Signal closed = new Signal();
 
@@ -73,7 +75,7 @@ final class BackendGroup {
     Backend accept(Socket client, Gateway gateway) throws IOException {
         Backend backend = null;
         try {
-            backend = new Backend(env, this, gateway, new Transport(client, incoming, outgoing));
+            backend = new Backend(env, this, gateway, new Transport(client, incoming, outgoing), requests.new Permit());
             start(backend, "connection " + client.getPort());
             return backend;
         } catch (IOException | OutOfMemoryError e) {

@@ -44,6 +44,7 @@ final class QueryProcessor {
     private final Session session;
     private final MessageReader in;
     private final MessageWriter out;
+    private final RequestQueue.Permit permit;
     private final Notices notices;
     private final NotificationSender notifications;
     private boolean skipUntilSync;
@@ -58,12 +59,14 @@ final class QueryProcessor {
     private volatile long idleTimeoutNanos;
     private volatile boolean idleInTransaction;
 
-    QueryProcessor(RemoteSession remote, Transport transport, Notices notices, Executor threads) {
+    QueryProcessor(
+            RemoteSession remote, Transport transport, RequestQueue.Permit permit, Notices notices, Executor threads) {
         this.notifications = new NotificationSender(remote.session().notifications(), transport, threads);
         this.remote = remote;
         this.session = remote.session();
         this.in = transport.in();
         this.out = transport.out();
+        this.permit = permit;
         this.notices = notices;
     }
 
@@ -106,7 +109,7 @@ final class QueryProcessor {
         query = "";
         statementOffset = 0;
         if (type != 'd' && in.pendingBodyBytes() > 0) {
-            in.receiveBody();
+            receiveLargeMessage();
         }
         switch (type) {
             case 'Q' -> simpleQuery();
@@ -125,6 +128,15 @@ final class QueryProcessor {
             default -> {
                 // The client is still sending the data of a COPY that has failed.
             }
+        }
+    }
+
+    private void receiveLargeMessage() throws IOException {
+        int bytes = in.pendingBodyBytes();
+        permit.acquire(bytes, remote::beginMemoryWait);
+        in.receiveBody();
+        if (!permit.isHeld()) { // A slow client loses its permit.
+            permit.acquire(bytes, remote::beginMemoryWait);
         }
     }
 
@@ -169,6 +181,9 @@ final class QueryProcessor {
         query = "";
         notices.endQuery(remote.settingsVersion());
         State state = remote.state();
+        if (state != State.IN_TRANSACTION) { // A commit copies the values again.
+            permit.release();
+        }
         if (state == State.IDLE) {
             notifications.writeBacklog();
         }

@@ -5,6 +5,7 @@ import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
@@ -49,6 +50,9 @@ public interface RemoteSession extends AutoCloseable {
 
     /** Returns how long the client may stay idle in the current state, or 0 for no limit. */
     long idleTimeoutNanos();
+
+    /** Reports a wait for memory as the current step, and returns a token that is canceled like a statement's. */
+    Cancellation beginMemoryWait();
 
     /** Returns the non-empty statements of a query string. */
     List<StatementText> split(String sql);

@@ -150,6 +150,11 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
     }
 
     @Override
+    public Cancellation beginMemoryWait() {
+        return start("<waiting for memory>", session.newCancellation());
+    }
+
+    @Override
     public List<StatementText> split(String sql) {
         int semicolon = sql.indexOf(';');
         String stripped = sql.stripLeading();

@@ -23,9 +23,14 @@ public final class MessageMemory {
 
     void reserve(int bytes) {
         if (!available.tryAcquire(bytes)) {
-            throw new TarnException(ErrorCode.OUT_OF_MEMORY, "out of memory for large messages")
-                    .withHint("Retry when fewer clients transfer large values, or increase the maximum heap size.");
+            throw exhausted();
         }
+    }
+
+    /** Creates the error for a message that does not fit beside those of other connections. */
+    public static TarnException exhausted() {
+        return new TarnException(ErrorCode.OUT_OF_MEMORY, "out of memory for large messages")
+                .withHint("Retry when fewer clients transfer large values, or increase the maximum heap size.");
     }
 
     void release(int bytes) {
