@@ -133,10 +133,10 @@ final class QueryProcessor {
 
     private void receiveLargeMessage() throws IOException {
         int bytes = in.pendingBodyBytes();
-        permit.acquire(bytes, remote::beginMemoryWait);
+        boolean granted = permit.acquire(bytes, remote.mayHoldLocks(), remote::beginMemoryWait);
         in.receiveBody();
-        if (!permit.isHeld()) { // A slow client loses its permit.
-            permit.acquire(bytes, remote::beginMemoryWait);
+        if (granted && !permit.isHeld()) { // A slow client loses its permit.
+            permit.acquire(bytes, remote.mayHoldLocks(), remote::beginMemoryWait);
         }
     }
 

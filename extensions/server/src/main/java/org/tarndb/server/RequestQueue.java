@@ -3,6 +3,7 @@ package org.tarndb.server;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayDeque;
 import java.util.Queue;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.tarndb.server.protocol.MessageMemory;
 import org.tarndb.storage.env.Env;
@@ -16,6 +17,8 @@ import org.tarndb.storage.error.Cancellation;
 final class RequestQueue {
     /** The number of watchdog checks that may find a permit's holder waiting for its client. */
     private static final int MAX_CLIENT_WAITS = 5;
+
+    private static final long MAX_NANOS_WITH_LOCKS = TimeUnit.SECONDS.toNanos(2);
 
     private final Env env;
     private final long timeoutNanos;
@@ -74,27 +77,34 @@ final class RequestQueue {
         private Signal wakeUp = new Signal();
 
         /**
-         * Replaces the share with one for a message, unless the message is small. The wait has a time limit because the
-         * caller may hold a lock that another permit's holder needs.
+         * Replaces the share with one for a message, unless the message is small. Returns whether it did.
          *
+         * @param holdsLocks whether a permit's holder may be waiting for the caller, which then proceeds without a share
+         *     after a short wait. Any other caller fails at the time limit.
          * @param beginWait called only if the message must wait
          */
-        void acquire(int messageBytes, Supplier<Cancellation> beginWait) {
+        boolean acquire(int messageBytes, boolean holdsLocks, Supplier<Cancellation> beginWait) {
             if (messageBytes <= exemptBytes) {
-                return;
+                return false;
             }
             Signal signal = enqueue(this, Math.min(messageBytes, maxPermitBytes));
             if (signal.isSet()) {
-                return;
+                return true;
             }
+            long nanos = holdsLocks ? Math.min(timeoutNanos, MAX_NANOS_WITH_LOCKS) : timeoutNanos;
             try {
                 Cancellation cancellation = beginWait.get();
                 try (Cancellation.Registration link = cancellation.onCancel(signal::set)) {
-                    if (!env.waits().awaitUninterruptibly(signal, env.clock().deadlineAfter(timeoutNanos))) {
-                        throw MessageMemory.exhausted();
+                    if (!env.waits().awaitUninterruptibly(signal, env.clock().deadlineAfter(nanos))) {
+                        if (!holdsLocks) {
+                            throw MessageMemory.exhausted();
+                        }
+                        remove(this);
+                        return false;
                     }
                 }
                 cancellation.throwIfCancelled();
+                return true;
             } catch (RuntimeException | Error e) {
                 remove(this);
                 throw e;

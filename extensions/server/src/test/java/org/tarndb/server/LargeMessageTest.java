@@ -57,6 +57,21 @@ class LargeMessageTest {
     }
 
     @Test
+    void waitingTransactionDoesNotDeadlockWithRequestThatNeedsItsRow() throws Exception {
+        try (TestServer server = new TestServer("mem:;listen=0;lock_timeout=10min");
+                WireClient first = server.logIn();
+                WireClient second = server.logIn()) {
+            server.run("CREATE TABLE t AS SELECT 1 AS n");
+            second.query("BEGIN; UPDATE t SET n = 2");
+            first.run("SELECT $1 <> '' FROM t FOR UPDATE", value).send('S').flush();
+            server.await("1", "SELECT count(*) FROM pg_stat_activity WHERE wait_event_type = 'Lock'");
+            assertEquals("1 2 D(t) C(SELECT 1) Z(T)", startRequest(second).get());
+            second.query("COMMIT");
+            assertEquals(ONE_ROW, first.until('Z'));
+        }
+    }
+
+    @Test
     void endsWaitOnTimeoutCancellationAndTermination() throws Exception {
         try (TestServer server = new TestServer("mem:;listen=0;lock_timeout=10min");
                 WireClient first = server.logIn();

@@ -17,7 +17,7 @@ class RequestQueueTest {
 
     private RequestQueue.Permit acquire(int bytes) {
         RequestQueue.Permit permit = queue.new Permit();
-        permit.acquire(bytes, Cancellation::never);
+        permit.acquire(bytes, false, Cancellation::never);
         return permit;
     }
 
@@ -34,7 +34,7 @@ class RequestQueueTest {
         acquire(1600);
         assertTimesOut(101);
         assertFalse(acquire(100).isHeld());
-        largest.acquire(4800, Cancellation::never);
+        largest.acquire(4800, false, Cancellation::never);
         largest.release();
         largest.release();
         acquire(4800);
@@ -45,7 +45,7 @@ class RequestQueueTest {
     void grantsInOrderOfArrival() {
         RequestQueue.Permit first = acquire(4000);
         RequestQueue.Permit second = queue.new Permit();
-        second.acquire(4000, () -> {
+        second.acquire(4000, false, () -> {
             assertTimesOut(200);
             first.release();
             return Cancellation.never();

@@ -150,6 +150,11 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
     }
 
     @Override
+    public boolean mayHoldLocks() {
+        return transaction.mayHoldLocks();
+    }
+
+    @Override
     public Cancellation beginMemoryWait() {
         return start("<waiting for memory>", session.newCancellation());
     }
