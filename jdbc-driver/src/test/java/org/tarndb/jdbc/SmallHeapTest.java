@@ -75,6 +75,9 @@ class SmallHeapTest {
                     Statement statement = connection.createStatement()) {
                 statement.execute("CREATE TABLE t AS SELECT repeat(md5(i::text), 120) v FROM generate_series(1, 99) i");
                 statement.execute("BEGIN");
+                for (int i = 0; i < 50; i++) { // An exhausted cursor holds no rows.
+                    statement.execute("DECLARE done" + i + " CURSOR FOR TABLE t; MOVE ALL done" + i);
+                }
                 int opened = 0;
                 for (int i = 0; i < 1000; i++) {
                     try {

@@ -160,8 +160,8 @@ final class Backend {
         // Read after the state, so that an unchanged value proves that the state has lasted since the last check.
         long progress = transport.progress();
         long stalledNanos = nowNanos - lastProgressNanos;
-        if ((writing || reading) && permit.isHeld()) {
-            permit.countClientWait();
+        if (permit.isHeld()) {
+            permit.countCheck();
         }
         if (termination.get() != null) {
             if ((writing || reading) && nowNanos - terminatedNanos > GRACE_NANOS) {

@@ -108,8 +108,15 @@ final class QueryProcessor {
     private void process(char type) throws IOException {
         query = "";
         statementOffset = 0;
-        if (type != 'd' && in.pendingBodyBytes() > 0) {
-            receiveLargeMessage();
+        try {
+            if (type != 'd' && in.pendingBodyBytes() > 0) {
+                receiveLargeMessage();
+            }
+        } catch (TarnException e) {
+            if (type != 'B') { // The message may have been meant to replace the unnamed statement.
+                remote.closeStatement("");
+            }
+            throw e;
         }
         switch (type) {
             case 'Q' -> simpleQuery();
@@ -133,10 +140,10 @@ final class QueryProcessor {
 
     private void receiveLargeMessage() throws IOException {
         int bytes = in.pendingBodyBytes();
-        boolean granted = permit.acquire(bytes, remote.mayHoldLocks(), remote::beginMemoryWait);
+        permit.acquire(bytes, remote::beginMemoryWait);
         in.receiveBody();
-        if (granted && !permit.isHeld()) { // A slow client loses its permit.
-            permit.acquire(bytes, remote.mayHoldLocks(), remote::beginMemoryWait);
+        if (!permit.isHeld()) { // A slow client loses its permit.
+            permit.acquire(bytes, remote::beginMemoryWait);
         }
     }
 
@@ -181,9 +188,7 @@ final class QueryProcessor {
         query = "";
         notices.endQuery(remote.settingsVersion());
         State state = remote.state();
-        if (state != State.IN_TRANSACTION) { // A commit copies the values again.
-            permit.release();
-        }
+        permit.release();
         if (state == State.IDLE) {
             notifications.writeBacklog();
         }

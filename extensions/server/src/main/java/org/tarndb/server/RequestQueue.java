@@ -3,7 +3,6 @@ package org.tarndb.server;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayDeque;
 import java.util.Queue;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.tarndb.server.protocol.MessageMemory;
 import org.tarndb.storage.env.Env;
@@ -12,13 +11,12 @@ import org.tarndb.storage.error.Cancellation;
 
 /**
  * The queue that limits the total size of the large messages in progress. Decoding, executing and committing a message
- * takes many times its size, mostly outside the memory pool. Thread-safe.
+ * takes many times its size, mostly outside the memory pool. A permit expires after about a second, so that a slow client,
+ * a long statement or a lock wait delays the others only briefly, and cannot deadlock with them. Thread-safe.
  */
 final class RequestQueue {
-    /** The number of watchdog checks that may find a permit's holder waiting for its client. */
-    private static final int MAX_CLIENT_WAITS = 5;
-
-    private static final long MAX_NANOS_WITH_LOCKS = TimeUnit.SECONDS.toNanos(2);
+    /** The number of watchdog checks after which a permit expires. */
+    private static final int MAX_AGE = 10;
 
     private final Env env;
     private final long timeoutNanos;
@@ -41,9 +39,9 @@ final class RequestQueue {
     }
 
     private synchronized Signal enqueue(Permit permit, long bytes) {
-        permit.release(); // Waiting with a permit could deadlock.
+        permit.release();
         permit.bytes = bytes;
-        permit.clientWaits = 0;
+        permit.age = 0;
         permit.wakeUp = new Signal();
         waiting.add(permit);
         grant();
@@ -73,38 +71,30 @@ final class RequestQueue {
     final class Permit {
         private volatile boolean held;
         private long bytes;
-        private int clientWaits;
+        private int age;
         private Signal wakeUp = new Signal();
 
         /**
-         * Replaces the share with one for a message, unless the message is small. Returns whether it did.
+         * Replaces the share with one for a message, unless the message is small.
          *
-         * @param holdsLocks whether a permit's holder may be waiting for the caller, which then proceeds without a share
-         *     after a short wait. Any other caller fails at the time limit.
          * @param beginWait called only if the message must wait
          */
-        boolean acquire(int messageBytes, boolean holdsLocks, Supplier<Cancellation> beginWait) {
+        void acquire(int messageBytes, Supplier<Cancellation> beginWait) {
             if (messageBytes <= exemptBytes) {
-                return false;
+                return;
             }
             Signal signal = enqueue(this, Math.min(messageBytes, maxPermitBytes));
             if (signal.isSet()) {
-                return true;
+                return;
             }
-            long nanos = holdsLocks ? Math.min(timeoutNanos, MAX_NANOS_WITH_LOCKS) : timeoutNanos;
             try {
                 Cancellation cancellation = beginWait.get();
                 try (Cancellation.Registration link = cancellation.onCancel(signal::set)) {
-                    if (!env.waits().awaitUninterruptibly(signal, env.clock().deadlineAfter(nanos))) {
-                        if (!holdsLocks) {
-                            throw MessageMemory.exhausted();
-                        }
-                        remove(this);
-                        return false;
+                    if (!env.waits().awaitUninterruptibly(signal, env.clock().deadlineAfter(timeoutNanos))) {
+                        throw MessageMemory.exhausted();
                     }
                 }
                 cancellation.throwIfCancelled();
-                return true;
             } catch (RuntimeException | Error e) {
                 remove(this);
                 throw e;
@@ -121,10 +111,10 @@ final class RequestQueue {
             }
         }
 
-        /** Records that the connection is waiting for its client, and revokes the share if that happens too often. */
-        void countClientWait() {
+        /** Counts a check by the watchdog, and revokes the share once it has expired. */
+        void countCheck() {
             synchronized (RequestQueue.this) {
-                if (held && ++clientWaits >= MAX_CLIENT_WAITS) {
+                if (held && ++age >= MAX_AGE) {
                     release();
                 }
             }

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
-import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -14,7 +14,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The limits on large messages from clients. */
 class LargeMessageTest {
     private static final long HEAP_BYTES = Runtime.getRuntime().maxMemory();
-    private static final String WAITING = "SELECT count(*) FROM pg_stat_activity WHERE query = '<waiting for memory>'";
     private static final String ONE_ROW = "1 2 D(t) C(SELECT 1) Z(I)";
 
     /** The server cannot process two values of this size at once. */
@@ -25,6 +24,7 @@ class LargeMessageTest {
     void skipsOversizedMessage(char type) throws Exception {
         try (TestServer server = new TestServer();
                 WireClient client = server.logIn()) {
+            client.parse("", "SELECT 'previous'").sync();
             byte[] chunk = new byte[1 << 20];
             long chunks = HEAP_BYTES / 16 / chunk.length + 1;
             client.raw(type, (int) (chunks * chunk.length + 4)).flush();
@@ -35,63 +35,28 @@ class LargeMessageTest {
                     "E(54000) Z(I)",
                     type == 'Q' ? client.until('Z') : client.execute("", 0).sync());
             assertTrue(client.error.get('D').contains("the limit is " + HEAP_BYTES / 16), client.error.toString());
+            assertEquals(
+                    type == 'B' ? "2 Z(I)" : "E(26000) Z(I)",
+                    client.bind("", "").sync());
             assertEquals(ONE_ROW, client.run("SELECT true").sync());
         }
     }
 
     @Test
-    void queuesLargeRequestsButNotSmallOnes() throws Exception {
-        try (TestServer server = new TestServer("mem:;listen=0;lock_timeout=10min");
-                WireClient first = server.logIn();
-                WireClient second = server.logIn();
-                WireClient small = server.logIn()) {
-            startBlockedRequest(server, first);
-            CompletableFuture<String> reply = startRequest(second);
-            server.await("1", WAITING);
-            assertEquals(
-                    ONE_ROW, small.run("SELECT $1 <> ''", "x".repeat(20_000)).sync());
-            server.run("SELECT pg_advisory_unlock(1)");
-            assertEquals(ONE_ROW, first.until('Z'));
-            assertEquals(ONE_ROW, reply.get());
-        }
-    }
-
-    @Test
-    void waitingTransactionDoesNotDeadlockWithRequestThatNeedsItsRow() throws Exception {
+    void largeRequestWaitsUntilPermitOfBlockedOneExpires() throws Exception {
         try (TestServer server = new TestServer("mem:;listen=0;lock_timeout=10min");
                 WireClient first = server.logIn();
                 WireClient second = server.logIn()) {
-            server.run("CREATE TABLE t AS SELECT 1 AS n");
-            second.query("BEGIN; UPDATE t SET n = 2");
-            first.run("SELECT $1 <> '' FROM t FOR UPDATE", value).send('S').flush();
+            second.query("SELECT pg_advisory_lock(1)");
+            long start = System.nanoTime();
+            first.run("SELECT $1 <> '' FROM pg_advisory_lock(1)", value)
+                    .send('S')
+                    .flush();
             server.await("1", "SELECT count(*) FROM pg_stat_activity WHERE wait_event_type = 'Lock'");
-            assertEquals("1 2 D(t) C(SELECT 1) Z(T)", startRequest(second).get());
-            second.query("COMMIT");
+            assertEquals(ONE_ROW, startRequest(second).get());
+            assertTrue(System.nanoTime() - start > TimeUnit.MILLISECONDS.toNanos(500));
+            second.query("SELECT pg_advisory_unlock(1)");
             assertEquals(ONE_ROW, first.until('Z'));
-        }
-    }
-
-    @Test
-    void endsWaitOnTimeoutCancellationAndTermination() throws Exception {
-        try (TestServer server = new TestServer("mem:;listen=0;lock_timeout=10min");
-                WireClient first = server.logIn();
-                WireClient second = server.logIn();
-                WireClient timed = server.logIn()) {
-            startBlockedRequest(server, first);
-            CompletableFuture<String> reply = startRequest(second);
-            server.await("1", WAITING);
-            server.run("SELECT pg_cancel_backend(" + second.processId() + ")");
-            assertEquals("1 E(57014) Z(I)", reply.get());
-            assertEquals(ONE_ROW, second.run("SELECT true").sync());
-
-            reply = startRequest(second);
-            server.await("1", WAITING);
-            server.run("SELECT pg_terminate_backend(" + second.processId() + ")");
-            server.await("0", WAITING);
-            reply.handle((replies, writeFailure) -> replies).get();
-
-            timed.query("SET statement_timeout = '10ms'");
-            assertEquals("E(57014) Z(I)", timed.query("--" + value));
         }
     }
 
@@ -121,12 +86,6 @@ class LargeMessageTest {
     }
 
     /** Starts a large request that runs until the embedded connection releases advisory lock 1. */
-    private void startBlockedRequest(TestServer server, WireClient client) throws IOException, SQLException {
-        server.run("SELECT pg_advisory_lock(1)");
-        client.run("SELECT $1 <> '' FROM pg_advisory_lock(1)", value).send('S').flush();
-        server.await("1", "SELECT count(*) FROM pg_stat_activity WHERE wait_event_type = 'Lock'");
-    }
-
     /** Sends a large request on another thread, because the write blocks while the request waits. */
     private CompletableFuture<String> startRequest(WireClient client) {
         CompletableFuture<String> reply = new CompletableFuture<>();

@@ -17,7 +17,7 @@ class RequestQueueTest {
 
     private RequestQueue.Permit acquire(int bytes) {
         RequestQueue.Permit permit = queue.new Permit();
-        permit.acquire(bytes, false, Cancellation::never);
+        permit.acquire(bytes, Cancellation::never);
         return permit;
     }
 
@@ -34,7 +34,7 @@ class RequestQueueTest {
         acquire(1600);
         assertTimesOut(101);
         assertFalse(acquire(100).isHeld());
-        largest.acquire(4800, false, Cancellation::never);
+        largest.acquire(4800, Cancellation::never);
         largest.release();
         largest.release();
         acquire(4800);
@@ -42,10 +42,24 @@ class RequestQueueTest {
     }
 
     @Test
+    void cancellationEndsWaitWithoutLosingCapacity() {
+        RequestQueue patient = new RequestQueue(Env.system(), 6400, Long.MAX_VALUE / 2);
+        RequestQueue.Permit first = patient.new Permit();
+        first.acquire(4000, Cancellation::never);
+        Cancellation stop = new Cancellation();
+        stop.cancel(new TarnException(ErrorCode.QUERY_CANCELED, "canceled by the test"));
+        RequestQueue.Permit second = patient.new Permit();
+        assertThrows(TarnException.class, () -> second.acquire(4000, () -> stop));
+        first.release();
+        assertFalse(second.isHeld());
+        first.acquire(4800, Cancellation::never);
+    }
+
+    @Test
     void grantsInOrderOfArrival() {
         RequestQueue.Permit first = acquire(4000);
         RequestQueue.Permit second = queue.new Permit();
-        second.acquire(4000, false, () -> {
+        second.acquire(4000, () -> {
             assertTimesOut(200);
             first.release();
             return Cancellation.never();

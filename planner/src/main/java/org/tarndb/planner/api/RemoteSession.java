@@ -51,9 +51,6 @@ public interface RemoteSession extends AutoCloseable {
     /** Returns how long the client may stay idle in the current state, or 0 for no limit. */
     long idleTimeoutNanos();
 
-    /** Returns whether the current transaction has run a statement that may have locked something. */
-    boolean mayHoldLocks();
-
     /** Reports a wait for memory as the current step, and returns a token that is canceled like a statement's. */
     Cancellation beginMemoryWait();
 

@@ -3,6 +3,7 @@ package org.tarndb.planner.session;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.IntPredicate;
+import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -39,7 +40,7 @@ final class DefaultPortal implements Portal {
     /** A running query holds about this many rows in its first batches, whose size is limited. */
     private static final int BATCHED_ROWS = 64;
 
-    private static final long MAX_BATCHED_BYTES = 1 << 20;
+    private static final long MAX_BATCHED_BYTES = 512 << 10;
 
     /** The event that closes a portal. */
     enum Lifetime {
@@ -62,7 +63,8 @@ final class DefaultPortal implements Portal {
     private long updateCount;
     private LongSupplier effectCount = () -> 0;
     private boolean fetchHadEffects;
-    private @Nullable Runnable onFirstRow;
+    private @Nullable LongConsumer batchMemory;
+    private boolean holdsBatches;
 
     /** The plan of a SELECT, which its statement may since have replaced. Null for other statements. */
     private @Nullable PlannedStatement query;
@@ -137,6 +139,7 @@ final class DefaultPortal implements Portal {
                     .withHint("Declare the cursor NO SCROLL, or close it before the commit.");
         }
         buffered = true;
+        releaseBatches();
         if (rows != null && !failed) {
             failed = true;
             current = null;
@@ -163,18 +166,38 @@ final class DefaultPortal implements Portal {
         return failed;
     }
 
-    /** Sets the action that runs once the {@link #footprint} includes the rows of a running query. */
-    void onFirstRow(Runnable action) {
-        onFirstRow = action;
+    /** Sets the receiver of the estimated size of a running query's batches, which is 0 again once the query ends. */
+    void reportBatchesTo(LongConsumer receiver) {
+        batchMemory = receiver;
+    }
+
+    private void reserveBatches(Rows row, LongConsumer receiver) {
+        long bytes = 0;
+        List<ResultColumn> columns = row.columns();
+        for (int i = 0; i < columns.size(); i++) {
+            Object value = row.get(i);
+            bytes += value == null ? 0 : columns.get(i).type().heapBytes(value);
+        }
+        try {
+            receiver.accept(Math.max(bytes, Math.min(MAX_BATCHED_BYTES, BATCHED_ROWS * bytes)));
+            holdsBatches = true;
+        } catch (TarnException e) {
+            failed = true;
+            current = null;
+            closeRows();
+            throw e;
+        }
+    }
+
+    private void releaseBatches() {
+        if (holdsBatches) {
+            holdsBatches = false;
+            Objects.requireNonNull(batchMemory).accept(0);
+        }
     }
 
     Footprint footprint() {
-        long rowBytes = 0;
-        for (int i = 0; current != null && i < current.columns().size(); i++) {
-            Object value = current.get(i);
-            rowBytes += value == null ? 0 : current.columns().get(i).type().heapBytes(value);
-        }
-        long bytes = QUERY_BYTES + Math.max(rowBytes, Math.min(MAX_BATCHED_BYTES, BATCHED_ROWS * rowBytes));
+        long bytes = QUERY_BYTES;
         for (int i = 0; i < parameters.count(); i++) {
             Object value = parameters.value(i);
             boolean isTable = value instanceof Iterable && SqlType.UNKNOWN.equals(parameters.type(i));
@@ -277,16 +300,8 @@ final class DefaultPortal implements Portal {
     public @Nullable Rows nextRow() {
         current = null;
         current = readRow();
-        if (onFirstRow != null && current != null && current.isStreaming()) {
-            try {
-                onFirstRow.run();
-                onFirstRow = null;
-            } catch (TarnException e) {
-                failed = true;
-                current = null;
-                closeRows();
-                throw e;
-            }
+        if (batchMemory != null && !holdsBatches && !buffered && current != null && current.isStreaming()) {
+            reserveBatches(current, batchMemory);
         }
         RowTracker tracker = tracker();
         if (tracker != null) {
@@ -474,6 +489,7 @@ final class DefaultPortal implements Portal {
     private void closeRows() {
         try (Rows open = rows) {
             rows = null;
+            releaseBatches();
         }
     }
 }

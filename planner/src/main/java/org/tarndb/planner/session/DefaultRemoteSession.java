@@ -150,11 +150,6 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
     }
 
     @Override
-    public boolean mayHoldLocks() {
-        return transaction.mayHoldLocks();
-    }
-
-    @Override
     public Cancellation beginMemoryWait() {
         return start("<waiting for memory>", session.newCancellation());
     }

@@ -155,9 +155,12 @@ final class SessionObjects {
             throw new TarnException(ErrorCode.DUPLICATE_CURSOR, "cursor \"" + name + "\" already exists");
         }
         reserve(name, portal, portal.footprint());
-        portal.onFirstRow(() -> {
-            unreserve(name, portal);
-            reserve(name, portal, portal.footprint());
+        Object batches = new Object();
+        portal.reportBatchesTo(bytes -> {
+            release(name, batches);
+            if (bytes > 0) {
+                reserve(name, batches, new Footprint(bytes, null, 0));
+            }
         });
         portals.put(name, portal);
         origins.put(portal, new Origin(sql, clock.now(), fromSql, ++lastPortalNumber));
@@ -342,10 +345,6 @@ final class SessionObjects {
 
     private void release(String name, Object object) {
         origins.remove(object);
-        unreserve(name, object);
-    }
-
-    private void unreserve(String name, Object object) {
         Footprint size = reservations.remove(object);
         if (size != null) {
             retained.release(size);

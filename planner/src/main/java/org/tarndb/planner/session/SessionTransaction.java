@@ -358,11 +358,7 @@ final class SessionTransaction {
     }
 
     boolean isOpen() {
-        return block != Block.NONE || mayHoldLocks();
-    }
-
-    boolean mayHoldLocks() {
-        return open != null || locks.transactionLockCount() > 0;
+        return block != Block.NONE || open != null || locks.transactionLockCount() > 0;
     }
 
     /** Returns whether the client must end the current transaction. */
