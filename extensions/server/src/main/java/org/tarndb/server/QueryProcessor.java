@@ -49,6 +49,9 @@ final class QueryProcessor {
     private final NotificationSender notifications;
     private boolean skipUntilSync;
 
+    /** The size of the largest message in the current transaction, whose values the commit may copy again. */
+    private int largestMessageBytes;
+
     /** The name of the portal whose Describe message is answered during the next Execute, or null. */
     private @Nullable String undescribed;
 
@@ -140,6 +143,7 @@ final class QueryProcessor {
 
     private void receiveLargeMessage() throws IOException {
         int bytes = in.pendingBodyBytes();
+        largestMessageBytes = Math.max(largestMessageBytes, bytes);
         permit.acquire(bytes, remote::beginMemoryWait);
         in.receiveBody();
         if (!permit.isHeld()) { // A slow client loses its permit.
@@ -190,6 +194,7 @@ final class QueryProcessor {
         State state = remote.state();
         permit.release();
         if (state == State.IDLE) {
+            largestMessageBytes = 0;
             notifications.writeBacklog();
         }
         out.begin('Z')
@@ -409,6 +414,11 @@ final class QueryProcessor {
     }
 
     private void start(Portal portal, boolean last, boolean partial) throws IOException {
+        if (largestMessageBytes > 0
+                && !permit.isHeld()
+                && portal.statement().command().equals("COMMIT")) {
+            permit.acquire(largestMessageBytes, remote::beginMemoryWait);
+        }
         CopyFormat format = portal.statement().copyFormat();
         if (format == null) {
             remote.execute(portal, last, partial);

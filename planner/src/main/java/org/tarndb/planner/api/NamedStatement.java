@@ -11,6 +11,9 @@ import org.tarndb.storage.type.SqlType;
 public interface NamedStatement {
     String sql();
 
+    /** Returns the command tag without its row count. */
+    String command();
+
     /** Returns the result columns, which are empty if the statement returns no rows. */
     List<ResultColumn> columns();
 

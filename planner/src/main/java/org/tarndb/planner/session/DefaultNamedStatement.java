@@ -125,8 +125,8 @@ final class DefaultNamedStatement implements NamedStatement {
                 .execute(prepared, arguments, StatementExecutor.NO_TIMEOUT, cancellation, mode, null, 0);
     }
 
-    /** Returns the command tag without its row count. */
-    String command() {
+    @Override
+    public String command() {
         if (prepared == null) {
             return "";
         }
