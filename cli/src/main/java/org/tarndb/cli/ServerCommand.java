@@ -89,7 +89,7 @@ final class ServerCommand extends BaseCommand {
         return ExitCode.OK;
     }
 
-    /** Waits for a signal or SHUTDOWN. Reports a node's role meanwhile, because nobody can log in to ask until it has joined. */
+    /** Waits for a signal or SHUTDOWN. Reports a node's role meanwhile, because it accepts no login until it joins. */
     private void watch(Connection connection, CountDownLatch stop) throws InterruptedException, SQLException {
         boolean replicated = url().has("node");
         String reported = "";
