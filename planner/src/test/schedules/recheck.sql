@@ -1092,3 +1092,14 @@ b: UPDATE t SET n = 2 WHERE id IN (SELECT k FROM generate_series(1, 3) k GROUP B
 --> b waits
 a: COMMIT
 --> b: 1
+
+-- A recheck does not repeat a condition on the groups of a view or subquery either.
+a: CREATE TABLE t (id int PRIMARY KEY, n int); CREATE SEQUENCE q; INSERT INTO t VALUES (1, 0)
+--> a: 1
+a: CREATE VIEW v AS SELECT k FROM generate_series(1, 3) k GROUP BY k HAVING nextval('q') <= 3
+a: BEGIN; UPDATE t SET n = 1
+--> a: 1
+b: UPDATE t SET n = 2 WHERE id IN (SELECT k FROM v)
+--> b waits
+a: COMMIT
+--> b: 1

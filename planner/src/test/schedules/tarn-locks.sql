@@ -123,3 +123,15 @@ b: INSERT INTO c SELECT i FROM p
 a: SELECT 1 FROM pg_advisory_xact_lock(1)
 --> a: error 40P01
 --> b: 1
+
+-- A recheck draws another random number. With this seed, the first is below 0.3 and the second is not.
+a: CREATE TABLE t (id int PRIMARY KEY, n int); CREATE TABLE u (id int PRIMARY KEY); INSERT INTO t VALUES (1, 0); INSERT INTO u VALUES (1)
+--> a: 1
+a: BEGIN; UPDATE t SET n = 1
+--> a: 1
+b: SELECT 1 FROM setseed(0.9)
+--> b: [[1]]
+b: UPDATE t SET n = 2 WHERE id IN (SELECT id FROM u WHERE random() < 0.3)
+--> b waits
+a: COMMIT
+--> b: 0

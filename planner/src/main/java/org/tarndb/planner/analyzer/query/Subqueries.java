@@ -54,7 +54,6 @@ import org.tarndb.planner.expr.Logical;
 import org.tarndb.planner.expr.ParameterRef;
 import org.tarndb.planner.expr.Subquery;
 import org.tarndb.planner.function.Function.NullPolicy;
-import org.tarndb.planner.function.FunctionDefinition;
 import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.planner.optimizer.predicate.Sargable;
 import org.tarndb.planner.optimizer.predicate.TableTerms;
@@ -477,23 +476,16 @@ final class Subqueries {
                 flattened && isGuarded(rows) ? Volatility.VOLATILE : subquery.volatility());
     }
 
-    /**
-     * Returns whether a tree is volatile, but only in conditions that PostgreSQL flattens into the outer join tree.
-     * The clock and random numbers do not count, because their first results are as valid as later ones.
-     */
+    /** Returns whether a tree is volatile, but only in conditions that PostgreSQL flattens into the outer join tree. */
     private static boolean isGuarded(RelNode rel) {
-        return isRepeatableExceptConditions(rel)
-                && Rels.contains(
-                        rel,
-                        expr -> expr instanceof Call call
-                                ? call.function().hasSideEffects()
-                                        || (call.function() instanceof FunctionDefinition function
-                                                && function.routine() != null
-                                                && function.volatility() == Volatility.VOLATILE)
-                                : expr instanceof Subquery && Exprs.isVolatile(expr));
+        return !Rels.isRepeatable(rel) && isRepeatableExceptConditions(rel);
     }
 
+    /** Returns whether a tree would be repeatable without the conditions that PostgreSQL flattens. */
     private static boolean isRepeatableExceptConditions(RelNode rel) {
+        if (rel instanceof Filter && Rels.withoutCalculations(rel.getInput(0)) instanceof Aggregate) {
+            return Rels.isRepeatable(rel); // PostgreSQL evaluates a condition on groups inside their subquery.
+        }
         return rel instanceof Filter
                         || rel instanceof Join
                         || rel instanceof Correlate
