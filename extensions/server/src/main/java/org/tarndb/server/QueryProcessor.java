@@ -26,6 +26,7 @@ import org.tarndb.planner.api.ValueEncoder;
 import org.tarndb.server.protocol.MessageReader;
 import org.tarndb.server.protocol.MessageWriter;
 import org.tarndb.server.protocol.ValueReader;
+import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
@@ -417,7 +418,11 @@ final class QueryProcessor {
         if (largestMessageBytes > 0
                 && !permit.isHeld()
                 && portal.statement().command().equals("COMMIT")) {
-            permit.acquire(largestMessageBytes, remote::beginMemoryWait);
+            try {
+                permit.acquire(largestMessageBytes, Cancellation::never);
+            } catch (TarnException timeout) {
+                // An error here would leave the transaction block open, which no client expects after COMMIT.
+            }
         }
         CopyFormat format = portal.statement().copyFormat();
         if (format == null) {

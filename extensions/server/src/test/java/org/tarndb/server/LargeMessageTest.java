@@ -58,8 +58,8 @@ class LargeMessageTest {
                     .flush();
             server.await("1", "SELECT count(*) FROM pg_stat_activity WHERE wait_event_type = 'Lock'");
             assertEquals(
-                    commit ? "C(COMMIT) Z(I)" : ONE_ROW,
-                    commit ? second.query("COMMIT") : startRequest(second).get());
+                    commit ? "1 2 C(COMMIT) Z(I)" : ONE_ROW,
+                    commit ? second.run("COMMIT").sync() : startRequest(second).get());
             assertTrue(System.nanoTime() - start > TimeUnit.MILLISECONDS.toNanos(500));
             second.query("SELECT pg_advisory_unlock(1)");
             assertEquals(ONE_ROW, first.until('Z'));

@@ -142,7 +142,7 @@ public final class OperatorRel extends AbstractRelNode {
 
     /** Returns whether this is a row lock below which conditions can move. Its expressions are those conditions. */
     public boolean isFilterableLock() {
-        return !repeatable && !partition.isEmpty() && readColumns == null; // A lock needs all columns.
+        return !repeatable && !partition.isEmpty() && readColumns == null; // Unlike WITH, a lock reads all columns.
     }
 
     public ImmutableBitSet partition() {

@@ -166,7 +166,7 @@ final class DefaultPortal implements Portal {
         return failed;
     }
 
-    /** Sets the receiver of the estimated size of a running query's batches, which is 0 again once the query ends. */
+    /** Sets a callback that receives the estimated bytes of the query's batches at its first row, and 0 at its end. */
     void reportBatchesTo(LongConsumer receiver) {
         batchMemory = receiver;
     }
