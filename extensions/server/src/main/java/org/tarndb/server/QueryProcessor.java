@@ -26,7 +26,6 @@ import org.tarndb.planner.api.ValueEncoder;
 import org.tarndb.server.protocol.MessageReader;
 import org.tarndb.server.protocol.MessageWriter;
 import org.tarndb.server.protocol.ValueReader;
-import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
@@ -418,11 +417,8 @@ final class QueryProcessor {
         if (largestMessageBytes > 0
                 && !permit.isHeld()
                 && portal.statement().command().equals("COMMIT")) {
-            try {
-                permit.acquire(largestMessageBytes, Cancellation::never);
-            } catch (TarnException timeout) {
-                // An error here would leave the transaction block open, which no client expects after COMMIT.
-            }
+            permit.acquireAtOnce(largestMessageBytes); // The holders of other permits may be waiting for its locks.
+            largestMessageBytes = 0;
         }
         CopyFormat format = portal.statement().copyFormat();
         if (format == null) {

@@ -101,6 +101,19 @@ final class RequestQueue {
             }
         }
 
+        /** Takes a share without waiting, even beyond the capacity. Later messages then wait until it is released. */
+        void acquireAtOnce(int messageBytes) {
+            if (messageBytes > exemptBytes) {
+                synchronized (RequestQueue.this) {
+                    release();
+                    bytes = Math.min(messageBytes, maxPermitBytes);
+                    age = 0;
+                    held = true;
+                    availableBytes -= bytes;
+                }
+            }
+        }
+
         boolean isHeld() {
             return held;
         }

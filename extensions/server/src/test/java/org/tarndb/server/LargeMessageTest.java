@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -41,25 +42,18 @@ class LargeMessageTest {
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void largeRequestOrItsCommitWaitsUntilPermitOfBlockedOneExpires(boolean commit) throws Exception {
+    @Test
+    void largeRequestWaitsUntilPermitOfBlockedOneExpires() throws Exception {
         try (TestServer server = new TestServer("mem:;listen=0;lock_timeout=10min");
                 WireClient first = server.logIn();
                 WireClient second = server.logIn()) {
             second.query("SELECT pg_advisory_lock(1)");
-            if (commit) {
-                second.query("BEGIN");
-                startRequest(second).get();
-            }
             long start = System.nanoTime();
             first.run("SELECT $1 <> '' FROM pg_advisory_lock(1)", value)
                     .send('S')
                     .flush();
             server.await("1", "SELECT count(*) FROM pg_stat_activity WHERE wait_event_type = 'Lock'");
-            assertEquals(
-                    commit ? "1 2 C(COMMIT) Z(I)" : ONE_ROW,
-                    commit ? second.run("COMMIT").sync() : startRequest(second).get());
+            assertEquals(ONE_ROW, startRequest(second).get());
             assertTrue(System.nanoTime() - start > TimeUnit.MILLISECONDS.toNanos(500));
             second.query("SELECT pg_advisory_unlock(1)");
             assertEquals(ONE_ROW, first.until('Z'));
@@ -91,7 +85,6 @@ class LargeMessageTest {
         }
     }
 
-    /** Starts a large request that runs until the embedded connection releases advisory lock 1. */
     /** Sends a large request on another thread, because the write blocks while the request waits. */
     private CompletableFuture<String> startRequest(WireClient client) {
         CompletableFuture<String> reply = new CompletableFuture<>();

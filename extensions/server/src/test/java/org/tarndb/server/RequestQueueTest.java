@@ -42,6 +42,18 @@ class RequestQueueTest {
     }
 
     @Test
+    void commitExceedsCapacityAndDelaysLaterMessages() {
+        RequestQueue.Permit blocked = acquire(4800);
+        RequestQueue.Permit commit = queue.new Permit();
+        commit.acquireAtOnce(4800);
+        blocked.release();
+        assertTimesOut(1601);
+        commit.release();
+        acquire(4800);
+        acquire(1600);
+    }
+
+    @Test
     void cancellationEndsWaitWithoutLosingCapacity() {
         RequestQueue patient = new RequestQueue(Env.system(), 6400, Long.MAX_VALUE / 2);
         RequestQueue.Permit first = patient.new Permit();
