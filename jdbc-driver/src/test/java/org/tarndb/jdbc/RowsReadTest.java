@@ -138,6 +138,18 @@ class RowsReadTest {
         assertEquals(List.of(40000 - count), column(connection, query.replace("EXISTS", "NOT EXISTS")));
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            count((SELECT max(b.id) FROM item b WHERE b.name = a.id::text)) FROM item a                           | 30000
+            count(c.id) FROM item a, LATERAL (SELECT b.id FROM item b WHERE b.name = (a.id + 1)::text) c          | 30000
+            count(*) FROM item a LEFT JOIN LATERAL (SELECT FROM item b WHERE b.name = md5(a.name)) c ON true      | 40000""")
+    void correlatedSubqueryHashesComputedKey(String query, long count) throws SQLException {
+        run(connection, "UPDATE item SET name = id WHERE id > 10000");
+        String plan = column(connection, "EXPLAIN SELECT " + query).toString();
+        assertTrue(plan.contains("HashLookup"), plan);
+        assertEquals(List.of(count), column(connection, "SELECT " + query));
+    }
+
     @Test
     void subplanHashesKeyThatFailsOnlyForExcludedRows() throws SQLException {
         run(connection, "UPDATE item SET name = id WHERE id > 10");

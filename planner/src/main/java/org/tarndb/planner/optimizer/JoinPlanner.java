@@ -23,6 +23,7 @@ import org.tarndb.planner.algebra.Rexes;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.join.GroupJoin;
 import org.tarndb.planner.exec.join.HashJoin;
+import org.tarndb.planner.exec.join.HashLookup;
 import org.tarndb.planner.exec.join.JoinKind;
 import org.tarndb.planner.exec.join.NestedLoopJoin;
 import org.tarndb.planner.exec.scan.KeyLookup;
@@ -576,11 +577,23 @@ final class JoinPlanner {
             }
             Candidate plain = planner.plan(join, required);
             Join keyed = Decorrelator.withKeyColumns(correlate, join);
+            Candidate correlated = candidates.get(0);
             if (keyed == null || JoinCondition.of(keyed).keys().isEmpty()) {
-                candidates.add(plain);
+                if (Rels.withoutCalculations(join) instanceof Join pairs
+                        && JoinCondition.of(pairs).keys().isEmpty()
+                        && hasHashLookup(correlated.plan().inputs().get(1))) {
+                    // The correlated form's cost counts its input for each run, although the runs share a hash table.
+                    candidates.set(
+                            0,
+                            new Candidate(
+                                    correlated.plan(),
+                                    Math.min(correlated.cost(), plain.cost()),
+                                    correlated.ordered()));
+                } else {
+                    candidates.add(plain);
+                }
             } else {
                 // The fallback raises no error that the best plan without computed keys would avoid.
-                Candidate correlated = candidates.get(0);
                 RelNode perRow = plain.cost() < correlated.cost()
                         ? Decorrelator.matchesOfRow(correlate, (Join) join)
                         : correlate.getRight();
@@ -589,6 +602,11 @@ final class JoinPlanner {
             }
         }
         return cheapest(candidates, required);
+    }
+
+    /** Returns whether a subquery reads all its rows through a hash table. */
+    private static boolean hasHashLookup(Plan plan) {
+        return plan instanceof HashLookup || (plan instanceof Plan.Unary unary && hasHashLookup(unary.input()));
     }
 
     /** Plans a semi or anti join on computed keys, with the same left input as its correlated form. */
