@@ -38,33 +38,43 @@ final class ChangedCatalog {
     private @Nullable Catalog lastReliable;
 
     /**
-     * Returns a catalog in which a unique index is UNCHECKED if the transaction wrote to its table before it became
-     * active. Each catalog is compared with the previous result, because later writes are checked against that one.
+     * Returns a catalog in which a unique index is UNCHECKED if the transaction may have written to its table while it
+     * was not enforced: before it became active, or after it was dropped. Each catalog is compared with the previous
+     * result, because later writes are checked against that one.
      *
      * @param committed the catalog without the transaction's own indexes, whose builds have checked its rows
      * @param first the catalog before the first write
+     * @param newest the catalog against which rows are written, which can be newer than a read snapshot
      */
-    Catalog withUncheckedKeys(Catalog usable, Catalog committed, Catalog first, WriteSet written) {
+    Catalog withUncheckedKeys(Catalog usable, Catalog committed, Catalog first, Catalog newest, WriteSet written) {
         Catalog previous = lastReliable == null ? first : lastReliable;
-        if (usable == lastUsable) {
+        if (usable == lastUsable && newest == committed) {
             return previous;
         }
-        Catalog result = usable;
+        Catalog result = usable == lastUsable ? previous : usable;
         for (int i = 0; i < written.tableCount(); i++) {
-            TableDef before = previous.table(written.tableId(i));
-            TableDef stored = committed.table(written.tableId(i));
-            result = result.withIndexState(written.tableId(i), IndexState.UNCHECKED, index -> {
-                IndexDef known = before == null ? null : before.index(index.id());
-                return index.isActive()
-                        && index.isAlwaysUnique()
-                        && stored != null
-                        && stored.index(index.id()) != null
-                        && (known == null || known.state() != IndexState.ACTIVE);
-            });
+            for (TableDef level = committed.table(written.tableId(i));
+                    level != null;
+                    level = committed.parentOf(level)) {
+                TableDef stored = level;
+                result = result.withIndexState(
+                        level.id(),
+                        IndexState.UNCHECKED,
+                        index -> index.isActive()
+                                && index.isAlwaysUnique()
+                                && stored.index(index.id()) != null
+                                && !(isEnforced(previous, stored, index) && isEnforced(newest, stored, index)));
+            }
         }
         lastUsable = usable;
         lastReliable = result;
         return result;
+    }
+
+    private static boolean isEnforced(Catalog catalog, TableDef table, IndexDef index) {
+        TableDef found = catalog.table(table.id());
+        IndexDef known = found == null ? null : found.index(index.id());
+        return known != null && known.state() == IndexState.ACTIVE;
     }
 
     Catalog of(Catalog newBase, List<CatalogChange> changes) {

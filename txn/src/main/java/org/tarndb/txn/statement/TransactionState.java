@@ -452,10 +452,16 @@ public final class TransactionState extends ActiveTransaction {
 
     private VersionReadView guardedView(DatabaseVersion version, Set<Long> stale) {
         Catalog catalog = viewCatalog(version, version.usableCatalog());
-        if (firstCatalog != null && firstCatalog != version.catalog()) {
+        Catalog newest =
+                snapshot == null ? version.catalog() : context.pipeline.tip().catalog();
+        if (firstCatalog != null && (firstCatalog != version.catalog() || newest != version.catalog())) {
             catalog = orSandbox(catalogs().read)
                     .withUncheckedKeys(
-                            catalog, version.catalog(), firstCatalog, changes().writeSet());
+                            catalog,
+                            version.catalog(),
+                            firstCatalog,
+                            newest,
+                            changes().writeSet());
         }
         return new VersionReadView(
                 version,
