@@ -794,3 +794,66 @@ w: SELECT idx_scan FROM pg_stat_user_indexes WHERE indexrelname = 'u'
 w: SELECT indisvalid FROM pg_constraint JOIN pg_index ON indexrelid = conindid WHERE conname = 'u'
 --> w: [[true]]
 w: COMMIT
+
+-- A read snapshot still has a dropped unique index, but the transaction's own rows need not obey it.
+m: CREATE TABLE t (id int PRIMARY KEY, a int NOT NULL); CREATE UNIQUE INDEX u ON t (a); INSERT INTO t VALUES (1, 1)
+--> m: 1
+m: CREATE TABLE p (a int NOT NULL) PARTITION BY LIST (a); CREATE TABLE p1 PARTITION OF p DEFAULT
+m: CREATE UNIQUE INDEX v ON p (a); CREATE TABLE other (id int); INSERT INTO p VALUES (1)
+--> m: 1
+w: BEGIN ISOLATION LEVEL REPEATABLE READ; INSERT INTO other VALUES (1)
+--> w: 1
+m: DROP INDEX u; DROP INDEX v
+w: SELECT DISTINCT a FROM t
+--> w: [[1]]
+w: INSERT INTO t VALUES (2, 1); SELECT DISTINCT a FROM t
+--> w: [[1]]
+w: INSERT INTO p VALUES (1); SELECT DISTINCT a FROM p
+--> w: [[1]]
+w: COMMIT
+
+-- A backfill covers the partitions of every operand of an OR.
+m: CREATE TABLE p (id int PRIMARY KEY) PARTITION BY RANGE (id); CREATE TABLE bad (id int PRIMARY KEY)
+m: CREATE TABLE low PARTITION OF p FOR VALUES FROM (0) TO (10); CREATE TABLE high PARTITION OF p DEFAULT
+m: INSERT INTO bad VALUES (6), (15); INSERT INTO p VALUES (5), (6), (7), (15), (16), (17)
+--> m: 6
+m: SET online_ddl = require; BEGIN; ALTER TABLE p ADD n int; DELETE FROM p WHERE id = 5 OR id IN (SELECT id FROM bad)
+--> m: 3
+w: INSERT INTO bad VALUES (16)
+--> w: 1
+m: COMMIT; SELECT id FROM p ORDER BY id
+--> m: [[7], [17]]
+
+-- A sequence from which only a repair draws keeps its counter, and another sequence causes no cut-over.
+m: CREATE SEQUENCE other; CREATE TABLE t (id int PRIMARY KEY, n bigint); INSERT INTO t VALUES (1, -1)
+--> m: 1
+m: SET online_ddl = require; BEGIN; CREATE SEQUENCE s AS int; UPDATE t SET n = coalesce(n, nextval('s'::regclass))
+--> m: 1
+m: ALTER SEQUENCE s AS bigint; SELECT nextval('other')
+--> m: [[1]]
+w: INSERT INTO t VALUES (2, NULL)
+--> w: 1
+m: COMMIT; SELECT nextval('s') > max(n), count(n) FROM t
+--> m: [[true, 2]]
+
+-- The same holds for a sequence in a trigger.
+m: CREATE TABLE t (id int PRIMARY KEY, n bigint); INSERT INTO t VALUES (1, -1)
+--> m: 1
+m: SET online_ddl = require; BEGIN; CREATE SEQUENCE s AS int
+m: CREATE FUNCTION f() RETURNS trigger LANGUAGE plpgsql AS $$BEGIN NEW.n = coalesce(NEW.n, nextval('s'));RETURN NEW;END$$
+m: CREATE TRIGGER f BEFORE UPDATE ON t FOR EACH ROW EXECUTE FUNCTION f(); UPDATE t SET n = n
+--> m: 1
+m: ALTER SEQUENCE s AS bigint
+w: INSERT INTO t VALUES (2, NULL)
+--> w: 1
+m: COMMIT; SELECT nextval('s') > max(n), count(n) FROM t
+--> m: [[true, 2]]
+
+-- It also holds for a serial column that is added while the table is empty.
+m: CREATE TABLE t (id int PRIMARY KEY)
+m: SET online_ddl = require; BEGIN; ALTER TABLE t ADD a int; UPDATE t SET a = id
+m: ALTER TABLE t ADD n serial; ALTER SEQUENCE t_n_seq AS bigint
+w: INSERT INTO t VALUES (1)
+--> w: 1
+m: COMMIT; SELECT nextval('t_n_seq') > max(n) FROM t
+--> m: [[true]]

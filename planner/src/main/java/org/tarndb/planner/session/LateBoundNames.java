@@ -1,16 +1,27 @@
 package org.tarndb.planner.session;
 
 import java.util.HashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.expr.ColumnRef;
+import org.tarndb.planner.expr.CorrelationRef;
+import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.ExprCompiler;
+import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Lists;
+import org.tarndb.planner.expr.Subquery;
+import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
+import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.job.StatementJob;
@@ -23,11 +34,13 @@ import org.tarndb.txn.job.StatementJob;
 final class LateBoundNames {
     private static final Pattern WORD = Pattern.compile("(?U)[\\w$]+|\"(?=([^\"]+)\")");
     private static final Pattern SEQUENCE = Pattern.compile("(?i)nextval\\s*\\(\\s*'([^']*)'");
+    private static final Pattern COMPUTED_SEQUENCE = Pattern.compile("(?i)nextval\\s*\\(\\s*+(?!'[^']*'\\s*(\\)|::))");
 
     private final SearchPath path;
     private final Set<String> names = new HashSet<>();
     private final Set<RoutineDef> routines = new HashSet<>();
     private boolean mayChangePath;
+    private boolean computesSequence;
     private Catalog checked;
 
     /** Starts with the names in a statement's text. The first check compares their meaning with that in a catalog. */
@@ -43,6 +56,7 @@ final class LateBoundNames {
             return false;
         }
         names.addAll(wordsOf(routine.body().text()));
+        computesSequence |= COMPUTED_SEQUENCE.matcher(routine.body().text()).find();
         if (!mayChangePath && (routine.attributes().changesSession() || names.contains("search_path"))) {
             mayChangePath = true;
             routines.retainAll(Set.of(routine)); // The names in the others can now refer to more objects.
@@ -56,6 +70,41 @@ final class LateBoundNames {
                 .filter(object -> mayChangePath
                         || names.contains(object.name().schema())
                         || path.includes(object.name().schema()));
+    }
+
+    /**
+     * Returns the sequences from which the statement may draw values, or null if it computes the name of one.
+     *
+     * @param arguments the names that the plan passes to {@code nextval}, including those in defaults and views
+     */
+    @Nullable
+    List<SchemaObject> sequences(List<Expr> arguments, Catalog catalog, EvaluationContext context) {
+        if (computesSequence || !Lists.allMatch(arguments, LateBoundNames::isConstant)) {
+            return null;
+        }
+        Set<String> words = new HashSet<>(names);
+        try {
+            for (Expr argument : arguments) {
+                words.addAll(
+                        wordsOf(String.valueOf(ExprCompiler.compile(argument).value(context))));
+            }
+        } catch (TarnException e) {
+            return null; // The statement reports the error if a row reaches the call.
+        }
+        return words.stream()
+                .flatMap(name -> catalog.objectsWithName(name).stream())
+                .filter(SequenceDef.class::isInstance)
+                .toList();
+    }
+
+    private static boolean isConstant(Expr expr) {
+        return !Exprs.isVolatile(expr)
+                && !Exprs.contains(
+                        expr,
+                        part -> part instanceof ColumnRef
+                                || part instanceof CorrelationRef
+                                || part instanceof Subquery
+                                || Exprs.isStoredCall(part));
     }
 
     /** Returns the words of a text, folded like identifiers. */

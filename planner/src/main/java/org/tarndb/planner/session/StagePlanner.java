@@ -253,6 +253,7 @@ final class StagePlanner {
             boolean inserts = data.kind() == DataStatement.Kind.INSERT;
             body.hasUnits = !inserts || data.sources().get(0).own() != null;
             body.mustNotDraw = inserts && body.hasUnits && links.isOrdered();
+            body.sequences = names.sequences(links.sequenceNames(), view.catalog(), context);
             return data;
         } finally {
             context.close();
@@ -270,6 +271,7 @@ final class StagePlanner {
         private final String sql;
         private final Parameters parameters;
         private final LateBoundNames names;
+        private @Nullable List<SchemaObject> sequences;
         private boolean hasUnits;
         private long count;
         /** Whether the values of a sequence would have to follow the order of rows that a repair does not see. */
@@ -285,6 +287,11 @@ final class StagePlanner {
             this.planned = planned;
             this.sql = sql;
             this.parameters = parameters;
+        }
+
+        @Override
+        public @Nullable List<SchemaObject> sequences() {
+            return sequences;
         }
 
         @Override

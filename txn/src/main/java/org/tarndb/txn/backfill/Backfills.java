@@ -12,7 +12,6 @@ import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
@@ -261,9 +260,7 @@ public final class Backfills {
         if (recorder.explains()) {
             return 0;
         }
-        if (data.kind() == Kind.INSERT) {
-            statement.catalog().sequencesOf(target).forEach(transaction.migration()::onStageUses);
-        }
+        transaction.migration().onStageMayUse(data.body().sequences());
         Inputs inputs = new Inputs(transaction.changes(), statement.catalog());
         Set<Long> watchedIds = Stream.concat(actions.stream(), checks.stream())
                 .flatMap(key -> Stream.of(key.table().id(), key.key().referencedTableId()))
@@ -277,10 +274,6 @@ public final class Backfills {
         if (target.isPartitioned()) {
             PartitionStage.Routes routes = new PartitionStage.Routes(inputs.catalog(), levels.get(0), stage);
             leaves.forEach(leaf -> add(round, new PartitionStage(inputs, leaf, routes)));
-        }
-        if (stage.writtenRows() == 0
-                && !IntStream.range(0, target.columns().size()).allMatch(data.stable())) {
-            transaction.migration().onStageMayUseAnySequence();
         }
         actions.forEach(key -> add(round, new ReferenceStage(inputs, key, stage, true)));
         for (ForeignKeyReference key : checks) {
@@ -540,7 +533,12 @@ public final class Backfills {
         }
         if (!added.isEmpty() && !recorder.explains()) {
             Round round = roundBefore(statement, inputs);
-            added.forEach(stage -> add(round, stage));
+            for (Stage stage : added) {
+                add(round, stage);
+                if (stage instanceof SchemaStage schema && schema.hasUnknownSequences()) {
+                    transaction.migration().onStageMayUse(null);
+                }
+            }
             hideOwnRows(round);
         }
     }

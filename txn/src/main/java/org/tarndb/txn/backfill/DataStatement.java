@@ -3,6 +3,7 @@ package org.tarndb.txn.backfill;
 import java.util.List;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.TarnException;
 
@@ -39,6 +40,10 @@ public record DataStatement(
     /** The session's part of the work. Its methods run in the statement's sandbox. */
     public interface Body {
         Counts execute();
+
+        /** Returns the sequences from which any run may draw values, or null if they are unknown. */
+        @Nullable
+        List<SchemaObject> sequences();
 
         /** Throws INSUFFICIENT_PRIVILEGE unless the statement's user may still run it. */
         void authorize();

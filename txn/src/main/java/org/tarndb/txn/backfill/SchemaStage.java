@@ -102,6 +102,14 @@ final class SchemaStage extends Stage {
                 || after.indexes().stream().anyMatch(index -> before.index(index.id()) == null);
     }
 
+    /** Returns whether a conversion draws from a sequence, but no row has shown yet which one. */
+    boolean hasUnknownSequences() {
+        return writtenRows() == 0
+                && rewrites.stream()
+                        .map(rewrite -> rewrite.step().using())
+                        .anyMatch(sql -> sql != null && sql.contains("nextval"));
+    }
+
     @Override
     boolean replacesRows() {
         return !rewrites.isEmpty();

@@ -512,7 +512,7 @@ public final class MigrationGuard implements VersionReadView.Guard {
         long id = sequence.id();
         if (transaction.isInSandbox()) {
             transaction.checkSandbox(sequence, changes);
-            onStageUses(sequence);
+            ddl().stageSequenceIds.add(id);
             return sequence;
         }
         opens++;
@@ -554,15 +554,13 @@ public final class MigrationGuard implements VersionReadView.Guard {
         return used == null ? null : used.copy;
     }
 
-    /** Records that the repairs of a stage may draw values from a sequence. */
-    public void onStageUses(SequenceDef sequence) {
-
-        ddl().stageSequenceIds.add(sequence.id());
-    }
-
-    /** Records that a stage has volatile values but no rows, so that its sequences are unknown. */
-    public void onStageMayUseAnySequence() {
-        ddl().stagesMayUseAnySequence = true;
+    /** Records the sequences from which the repairs of a stage may draw values. Null stands for all sequences. */
+    public void onStageMayUse(@Nullable List<SchemaObject> sequences) {
+        if (sequences == null) {
+            ddl().stagesMayUseAnySequence = true;
+        } else {
+            sequences.forEach(sequence -> ddl().stageSequenceIds.add(sequence.id()));
+        }
     }
 
     public boolean isUsedByStage(SequenceDef sequence) {

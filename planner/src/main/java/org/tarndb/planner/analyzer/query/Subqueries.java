@@ -171,7 +171,10 @@ final class Subqueries {
         for (Expr conjunct : others) {
             compilation.countRelation();
             RelNode join = decidesLocks(input, conjunct) ? gate(rel, conjunct) : semiJoin(rel, conjunct);
-            if (join == null && !Exprs.contains(simplified, CorrelationRef.class::isInstance)) {
+            // A stage needs one reference to its target, whose filters hold for all the rows that it changes.
+            if (join == null
+                    && compilation.tieBreaker() == null
+                    && !Exprs.contains(simplified, CorrelationRef.class::isInstance)) {
                 join = union(rel, conjunct);
             }
             if (join == null) {

@@ -135,6 +135,7 @@ public final class TableLinks {
     private final QueryCompilation compilation;
     private final List<Reference> references = new ArrayList<>();
     private final List<Link> links = new ArrayList<>();
+    private final List<Expr> sequenceNames = new ArrayList<>();
     private final Map<Integer, List<Column>> outerRows = new HashMap<>();
     private final List<Column> output;
     private @Nullable String blockingReason;
@@ -209,6 +210,11 @@ public final class TableLinks {
     /** Returns whether a built-in function, such as {@code nextval}, depends on the order of its calls. */
     public boolean hasOrderDependentCall() {
         return hasOrderDependentCall;
+    }
+
+    /** Returns the arguments of the calls that draw values from a sequence. */
+    public List<Expr> sequenceNames() {
+        return sequenceNames;
     }
 
     /** Returns whether the query ends in DISTINCT. */
@@ -594,7 +600,9 @@ public final class TableLinks {
         } else {
             if (expr instanceof Call call && !call.function().isRandom()) {
                 hasOrderDependentCall |= call.function().input() == Function.Input.LEADER;
-                if (call.function().hasSideEffects() && !call.function().onlyDrawsValues()) {
+                if (call.function().onlyDrawsValues()) {
+                    sequenceNames.add(call.arguments().get(0));
+                } else if (call.function().hasSideEffects()) {
                     blockingReason = "Function " + call.function().sqlName() + " has side effects.";
                 }
             }
