@@ -150,7 +150,10 @@ final class Comparison {
         Measurement tarn = results.get(Engine.TARN);
         if (tarn != null && engine != Engine.TARN) {
             double advantage = tarn.advantageOver(result);
-            text += advantage < 1 ? " (**" + format(advantage) + "x**)" : " (" + format(advantage) + "x)";
+            String ratio = format(advantage) + "x";
+            if (Double.isFinite(advantage)) {
+                text += advantage < 1 && !ratio.equals("1.00x") ? " (**" + ratio + "**)" : " (" + ratio + ")";
+            }
         }
         return isOutvoted(result, results.values()) ? text + ", different answer" : text;
     }
