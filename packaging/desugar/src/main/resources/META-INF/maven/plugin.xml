@@ -7,6 +7,22 @@
   <goalPrefix>desugar</goalPrefix>
   <mojos>
     <mojo>
+      <goal>trim-parser</goal>
+      <implementation>org.tarndb.desugar.TrimParserMojo</implementation>
+      <language>java</language>
+      <instantiationStrategy>per-lookup</instantiationStrategy>
+      <threadSafe>true</threadSafe>
+      <parameters>
+        <parameter>
+          <name>sources</name>
+          <type>java.io.File</type>
+        </parameter>
+      </parameters>
+      <configuration>
+        <sources default-value="${project.build.directory}/generated-sources/antlr4"/>
+      </configuration>
+    </mojo>
+    <mojo>
       <goal>invalidate</goal>
       <implementation>org.tarndb.desugar.InvalidateMojo</implementation>
       <language>java</language>

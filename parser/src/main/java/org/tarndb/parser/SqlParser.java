@@ -1,15 +1,12 @@
 package org.tarndb.parser;
 
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.antlr.v4.runtime.BailErrorStrategy;
 import org.antlr.v4.runtime.Parser;
 import org.antlr.v4.runtime.RecognitionException;
 import org.antlr.v4.runtime.Token;
 import org.antlr.v4.runtime.atn.PredictionMode;
-import org.antlr.v4.runtime.misc.ParseCancellationException;
 import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.plpgsql.Program;
@@ -111,8 +108,8 @@ public final class SqlParser {
             Parser parser, Supplier<T> production, SourceText source, Function<Token, ParseException> syntaxError) {
         try {
             return parseTwoStage(parser, production);
-        } catch (ParseCancellationException e) {
-            throw syntaxError.apply(((RecognitionException) Objects.requireNonNull(e.getCause())).getOffendingToken());
+        } catch (RecognitionException e) {
+            throw syntaxError.apply(e.getOffendingToken());
         } catch (NestingException e) {
             throw ParseException.tooComplex(source.position(e.token()));
         } catch (StackOverflowError e) {
@@ -124,12 +121,10 @@ public final class SqlParser {
     /** Uses ANTLR's two-stage strategy: fast SLL prediction first, and full LL prediction only if that fails. */
     private static <T> T parseTwoStage(Parser parser, Supplier<T> production) {
         parser.setInterpreter(new LookaheadPredictor(parser));
-        parser.removeErrorListeners();
-        parser.setErrorHandler(new BailErrorStrategy());
         parser.getInterpreter().setPredictionMode(PredictionMode.SLL);
         try {
             return production.get();
-        } catch (ParseCancellationException e) {
+        } catch (RecognitionException e) {
             parser.reset();
             parser.getInterpreter().setPredictionMode(PredictionMode.LL);
             return production.get();

@@ -51,15 +51,20 @@ public final class SqlTokens {
     /** Adds a token and returns its type. */
     private int add(Token token, int previous) {
         int type = token.getType();
-        if (previous == TarnLexer.DOT && Keywords.isKeyword(type)) {
-            ((WritableToken) token).setType(TarnLexer.IDENTIFIER);
+        switch (type) {
+            case TarnLexer.IDENTIFIER, TarnLexer.DOT, TarnLexer.COMMA -> {}
+            case TarnLexer.STRING, TarnLexer.EXACT_NUMBER -> hasLiterals = true;
+            case TarnLexer.QUESTION, TarnLexer.NUMBERED_PARAMETER -> hasParameters = true;
+            case TarnLexer.LPAREN -> hasParentheses = true;
+            default -> {
+                if (previous == TarnLexer.DOT && Keywords.isKeyword(type)) {
+                    ((WritableToken) token).setType(TarnLexer.IDENTIFIER);
+                } else if (error == null) {
+                    error = SyntaxErrors.ofToken(source, token);
+                }
+            }
         }
-        if (error == null) {
-            error = SyntaxErrors.ofToken(source, token);
-        }
-        hasLiterals |= type == TarnLexer.STRING || type == TarnLexer.EXACT_NUMBER;
-        hasParameters |= type == TarnLexer.QUESTION || type == TarnLexer.NUMBERED_PARAMETER;
-        hasParentheses |= type == TarnLexer.LPAREN;
+        ((WritableToken) token).setTokenIndex(tokens.size());
         tokens.add(token);
         return type;
     }

@@ -51,15 +51,26 @@ public record StatementShape(String text, List<Object> values) {
 
         @Nullable
         StatementShape scan(SqlTokens tokens) {
-            for (Token token : tokens.list()) {
-
-                if (preventsSharing(token.getType())) {
+            List<Token> list = tokens.list();
+            for (int i = 0, size = list.size(); i < size; i++) {
+                int type = list.get(i).getType();
+                // After one name or dot, another changes nothing.
+                if (isPartOfName(type) && isPartOfName(previous)) {
+                    continue;
+                }
+                if (preventsSharing(type)) {
                     return null;
                 }
-                collect(token);
-                track(token.getType());
+                if (type == TarnLexer.STRING || type == TarnLexer.EXACT_NUMBER) {
+                    collect(list.get(i));
+                }
+                track(type);
             }
             return values.isEmpty() ? null : new StatementShape(withParameters(tokens), values);
+        }
+
+        private static boolean isPartOfName(int type) {
+            return type == TarnLexer.IDENTIFIER || type == TarnLexer.DOT;
         }
 
         private String withParameters(SqlTokens tokens) {
@@ -101,9 +112,6 @@ public record StatementShape(String text, List<Object> values) {
         }
 
         private void collect(Token token) {
-            if (token.getType() != TarnLexer.STRING && token.getType() != TarnLexer.EXACT_NUMBER) {
-                return;
-            }
             boolean isQuotedId = previous == TarnLexer.LPAREN
                     && QUOTED_ID.matcher(token.getText()).matches();
             Object value = isOperand() || isQuotedId ? valueOf(token) : null;

@@ -9,12 +9,11 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
-import org.antlr.v4.runtime.BailErrorStrategy;
 import org.antlr.v4.runtime.Parser;
 import org.antlr.v4.runtime.ParserRuleContext;
+import org.antlr.v4.runtime.RecognitionException;
 import org.antlr.v4.runtime.Token;
 import org.antlr.v4.runtime.atn.PredictionMode;
-import org.antlr.v4.runtime.misc.ParseCancellationException;
 import org.antlr.v4.runtime.tree.ParseTree;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -131,11 +130,9 @@ class ShortcutTest {
             parser.setInterpreter(new LookaheadPredictor(parser));
         }
         parser.getInterpreter().setPredictionMode(mode);
-        parser.removeErrorListeners();
-        parser.setErrorHandler(new BailErrorStrategy());
         try {
             return print(rule.get(), new StringBuilder()).toString();
-        } catch (ParseCancellationException e) {
+        } catch (RecognitionException e) {
             return null;
         }
     }

@@ -7,7 +7,6 @@ import org.antlr.v4.runtime.tree.ParseTree;
 import org.antlr.v4.runtime.tree.TerminalNode;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
-import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.grammar.Keywords;
 import org.tarndb.parser.grammar.TarnLexer;
@@ -62,14 +61,13 @@ final class NameBuilder {
     }
 
     QualifiedName qualified(QualifiedNameContext context) {
-        Position position = source.position(context);
         Identifier[] parts = new Identifier[(context.getChildCount() + 1) / 2];
         for (int i = 0; i < parts.length; i++) {
             ParseTree part = context.getChild(2 * i);
             parts[i] = identifier(
                     part instanceof TerminalNode name ? name.getSymbol() : ((ParserRuleContext) part).getStart());
         }
-        return new QualifiedName(List.of(parts), position);
+        return new QualifiedName(List.of(parts), parts[0].position());
     }
 
     List<QualifiedName> qualified(List<QualifiedNameContext> contexts) {

@@ -43,7 +43,8 @@ final class PrimaryBuilder extends TarnParserBaseVisitor<Expression> {
 
     @Override
     public Expression visitPrimary(TarnParser.PrimaryContext context) {
-        return indirection(context.getChild(0).accept(this), context);
+        Expression operand = context.getChild(0).accept(this);
+        return context.getChildCount() == 1 ? operand : indirection(operand, context);
     }
 
     /** Applies the subscripts and field selections that follow the first child of a rule. */
@@ -179,9 +180,10 @@ final class PrimaryBuilder extends TarnParserBaseVisitor<Expression> {
 
     @Override
     public Expression visitColumnReference(TarnParser.ColumnReferenceContext context) {
-        Position position = source.position(context);
-        QualifiedName name = builders.names.qualified(context.qualifiedName());
-        return context.STAR() == null ? new ColumnReference(name, position) : new WholeRow(name, position);
+        QualifiedName name = builders.names.qualified((TarnParser.QualifiedNameContext) context.getChild(0));
+        return context.getChildCount() == 1
+                ? new ColumnReference(name, name.position())
+                : new WholeRow(name, name.position());
     }
 
     @Override

@@ -5,7 +5,6 @@ import org.antlr.v4.runtime.RuleContext;
 import org.antlr.v4.runtime.Token;
 import org.antlr.v4.runtime.TokenSource;
 import org.antlr.v4.runtime.TokenStream;
-import org.antlr.v4.runtime.WritableToken;
 import org.antlr.v4.runtime.misc.Interval;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.grammar.NestingLimitedParser.NestingException;
@@ -15,7 +14,6 @@ public final class BoundedTokenStream implements TokenStream {
     private static final int READS_PER_TOKEN = 32;
 
     private final Token[] tokens;
-    private final int[] types;
     private final Runnable poll;
     private long remainingReads;
     private int index;
@@ -23,11 +21,6 @@ public final class BoundedTokenStream implements TokenStream {
     /** Creates a stream of visible tokens, the last of which is EOF. It calls {@code poll} every few reads. */
     public BoundedTokenStream(List<Token> tokens, Runnable poll) {
         this.tokens = tokens.toArray(new Token[0]);
-        this.types = new int[this.tokens.length];
-        for (int i = 0; i < types.length; i++) {
-            ((WritableToken) this.tokens[i]).setTokenIndex(i);
-            types[i] = this.tokens[i].getType();
-        }
         this.poll = poll;
         this.remainingReads = (long) READS_PER_TOKEN * tokens.size();
     }
@@ -55,8 +48,9 @@ public final class BoundedTokenStream implements TokenStream {
 
     @Override
     public int LA(int offset) {
-        int position = offset > 0 ? index + offset - 1 : index + offset;
-        return position < 0 ? Token.INVALID_TYPE : position < types.length ? types[position] : Token.EOF;
+        return offset > 0
+                ? get(index + offset - 1).getType()
+                : index + offset >= 0 ? get(index + offset).getType() : Token.INVALID_TYPE;
     }
 
     @Override
@@ -116,8 +110,9 @@ public final class BoundedTokenStream implements TokenStream {
         return text.toString();
     }
 
-    /** Returns the next token, like {@code LT(1)}. */
-    Token current() {
+    /** Consumes a token other than EOF, and returns the next one. */
+    Token advance() {
+        consume();
         return tokens[index];
     }
 }

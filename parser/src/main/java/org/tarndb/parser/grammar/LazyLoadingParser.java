@@ -23,8 +23,6 @@ abstract class LazyLoadingParser<C> extends Parser {
     }
 
     final void enterOuterAlt(C context, int alternative) {
-        if (context != _ctx) {
-            enterOuterAlt((ParserRuleContext) context, alternative);
-        }
+        enterOuterAlt((ParserRuleContext) context, alternative);
     }
 }

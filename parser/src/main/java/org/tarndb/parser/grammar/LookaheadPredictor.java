@@ -28,9 +28,6 @@ public final class LookaheadPredictor extends ParserATNSimulator {
 
     private static final int MAX_LOOKAHEAD = 12;
 
-    /** The tokens that an alternative must match beyond the end of all others. With fewer, the stage often fails. */
-    private static final int LEAD = 2;
-
     /** The limit for inner nodes below the roots, which take 2 KB each. Beyond it, ANTLR decides. */
     private static final int MAX_BRANCHES = 2048;
 
@@ -70,11 +67,9 @@ public final class LookaheadPredictor extends ParserATNSimulator {
 
     @Override
     public int adaptivePredict(TokenStream input, int decision, ParserRuleContext context) {
-        int alternative = getPredictionMode() == PredictionMode.SLL ? lookUp(input, decision) : ATN.INVALID_ALT_NUMBER;
-        return alternative != ATN.INVALID_ALT_NUMBER ? alternative : super.adaptivePredict(input, decision, context);
-    }
-
-    private int lookUp(TokenStream input, int decision) {
+        if (getPredictionMode() != PredictionMode.SLL) {
+            return super.adaptivePredict(input, decision, context);
+        }
         Node node = trees[decision];
         if (node == null) {
             node = newBranch();
@@ -89,7 +84,9 @@ public final class LookaheadPredictor extends ParserATNSimulator {
             }
             node = child;
         }
-        return node.alternative;
+        return node.alternative != ATN.INVALID_ALT_NUMBER
+                ? node.alternative
+                : super.adaptivePredict(input, decision, context);
     }
 
     private Node newBranch() {
@@ -126,13 +123,21 @@ public final class LookaheadPredictor extends ParserATNSimulator {
                 firstEnd = end;
             } else if (!firstMatches && !matches && end == firstEnd) {
                 continue; // Both end at the same token, as for a type name that is a keyword, so the first wins.
-            } else if (matches || !firstMatches || length < end + LEAD) {
+            } else if (matches || !firstMatches || length < end + lead(tokens[end])) {
                 return firstMatches && length < MAX_LOOKAHEAD && reserveBranch()
                         ? newBranch()
                         : leaf(ATN.INVALID_ALT_NUMBER);
             }
         }
         return leaf(first);
+    }
+
+    /**
+     * Returns the number of tokens that an alternative must match beyond the end of all others, given the first of them.
+     * With fewer, the stage often fails: a keyword may start the next clause, whereas a name rarely does.
+     */
+    private static int lead(int type) {
+        return type == TarnLexer.IDENTIFIER || type == TarnLexer.QUOTED_IDENTIFIER ? 1 : 2;
     }
 
     /** Returns whether some path from a state matches all remaining tokens, and updates {@link #end}. */

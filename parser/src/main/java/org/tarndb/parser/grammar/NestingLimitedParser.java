@@ -2,7 +2,11 @@ package org.tarndb.parser.grammar;
 
 import java.util.HashMap;
 import java.util.Map;
+import org.antlr.v4.runtime.BailErrorStrategy;
+import org.antlr.v4.runtime.InputMismatchException;
+import org.antlr.v4.runtime.Parser;
 import org.antlr.v4.runtime.ParserRuleContext;
+import org.antlr.v4.runtime.RecognitionException;
 import org.antlr.v4.runtime.Token;
 import org.antlr.v4.runtime.TokenStream;
 import org.antlr.v4.runtime.tree.TerminalNodeImpl;
@@ -10,7 +14,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The base class of the generated parsers, which limits rule nesting to prevent stack overflow. It always builds a
- * tree, and omits ANTLR's steps for parse listeners and error recovery, which would run for every rule and token.
+ * tree, and throws a {@link RecognitionException} at the first error.
+ *
+ * <p>ANTLR's steps for parse listeners and error recovery would run for every rule and token, so this class omits them.
+ * The build's {@code ParserTrimmer} removes them from the generated code, which then uses the members declared here.
  */
 public abstract class NestingLimitedParser extends LazyLoadingParser<CompactContext> {
 
@@ -18,44 +25,72 @@ public abstract class NestingLimitedParser extends LazyLoadingParser<CompactCont
     static final int MAX_DEPTH = 1_200;
 
     private final BoundedTokenStream tokens;
+    private final Map<Token, Integer> markers = new HashMap<>();
+    private Token next;
     private @Nullable Token consumed;
     private int depth;
-    private final Map<Token, Integer> markers = new HashMap<>();
+
+    /** The type of the next token. */
+    int nextType;
 
     protected NestingLimitedParser(TokenStream input) {
         super(input);
         this.tokens = (BoundedTokenStream) input;
+        this.next = tokens.get(0);
+        this.nextType = next.getType();
+        setErrorHandler(new BailErrorStrategy() {
+            @Override
+            public void recover(Parser parser, RecognitionException error) {
+                throw error;
+            }
+
+            @Override
+            public Token recoverInline(Parser parser) {
+                throw new InputMismatchException(parser);
+            }
+        });
+        removeErrorListeners();
+    }
+
+    /** Returns the digit for a token type in a table whose first character stands for EOF, or 0 beyond its end. */
+    static int lookUp(String table, int tokenType) {
+        return tokenType + 1 < table.length() ? table.charAt(tokenType + 1) - '0' : 0;
+    }
+
+    /** Returns the number of the alternative to take. */
+    final int predict(int decision) {
+        return _interp.adaptivePredict(tokens, decision, _ctx);
     }
 
     @Override
     public void enterRule(ParserRuleContext context, int state, int ruleIndex) {
-        if (depth == 0) {
-            markers.clear();
-        }
         if (++depth > MAX_DEPTH) {
-            throw new NestingException(getCurrentToken());
+            throw new NestingException(next);
         }
-        if (context instanceof TarnParser.ParameterContext && tokens.LA(1) == TarnLexer.QUESTION) {
-            markers.put(getCurrentToken(), markers.size());
+        if (nextType == TarnLexer.QUESTION && context instanceof TarnParser.ParameterContext) {
+            markers.put(next, markers.size());
         }
-        setState(state);
-        context.start = tokens.current();
-        if (context.parent instanceof ParserRuleContext parent) {
-            parent.addAnyChild(context);
+        context.start = next;
+        if (_ctx != null) {
+            _ctx.addAnyChild(context);
         }
         _ctx = context;
     }
 
     @Override
     public Token match(int type) {
-        return type != Token.EOF && tokens.LA(1) == type ? consume() : super.match(type);
+        if (nextType != type) {
+            throw new InputMismatchException(this);
+        }
+        return consume();
     }
 
     @Override
     public Token consume() {
-        Token token = tokens.current();
-        if (tokens.LA(1) != Token.EOF) {
-            tokens.consume();
+        Token token = next;
+        if (nextType != Token.EOF) {
+            next = tokens.advance();
+            nextType = next.getType();
         }
         TerminalNodeImpl node = new TerminalNodeImpl(token);
         node.parent = _ctx;
@@ -73,16 +108,21 @@ public abstract class NestingLimitedParser extends LazyLoadingParser<CompactCont
     public void exitRule() {
         depth--;
         _ctx.stop = consumed;
-        setState(_ctx.invokingState);
         _ctx = (ParserRuleContext) _ctx.parent;
     }
 
     @Override
     public void reset() {
-        depth = 0;
-
-        consumed = null;
         super.reset();
+        // The constructor of Parser calls this method before the fields are assigned.
+        if (tokens != null) {
+            setState(-1);
+            markers.clear();
+            next = tokens.get(0);
+            nextType = next.getType();
+            consumed = null;
+            depth = 0;
+        }
     }
 
     /** Thrown when the input is nested too deeply to parse with bounded stack and time. */
