@@ -672,9 +672,12 @@ public final class BindContext {
     }
 
     private ResolvedCall checked(ResolvedCall call, List<Expr> arguments, List<String> argumentNames) {
-        if (call.function() instanceof Intrinsic operator && operator.isComparison()) {
-            return call;
-        }
+        return call.function() instanceof Intrinsic operator && operator.isComparison()
+                ? call
+                : checkedFunction(call, arguments, argumentNames);
+    }
+
+    private ResolvedCall checkedFunction(ResolvedCall call, List<Expr> arguments, List<String> argumentNames) {
         String name = call.definition().sqlName();
         if (call.resultType().baseType().kind() == TypeKind.ROW && !name.equals("nullif")) {
             for (int i = 0; i < arguments.size() && argumentNames.isEmpty(); i++) {

@@ -110,30 +110,7 @@ public final class Coercer {
 
     private Expr convert(Expr expr, SqlType type) {
         if (type.baseType().kind() == TypeKind.OID_ALIAS) {
-            TypeKind from = expr.type().baseType().kind();
-            SqlType source = from.isInteger() || from == TypeKind.OID_ALIAS ? SqlType.OID : SqlType.TEXT;
-            Expr name = coerce(expr, type.kind() == TypeKind.ARRAY ? SqlType.array(source) : source);
-            if (isUnknown(expr) && expr instanceof Literal literal && literal.value() instanceof String text) {
-                tree().literal(text).literalType = type;
-                if (context.hasCheckedNames()) {
-                    return Call.of("$" + type.shortName(), name); // This variant needs no USAGE on the schema.
-                }
-                boolean isRelation = type.baseType().equals(OidAlias.REGCLASS.type());
-                for (Object element : name instanceof Literal parsed && parsed.value() instanceof List<?> array
-                        ? array
-                        : List.of(text)) {
-                    if (element instanceof String written) {
-                        context.requireSchemaUsage(
-                                isRelation
-                                        ? written
-                                        : LEADING_NAME.matcher(written).replaceFirst("$1"));
-                    }
-                }
-            }
-            boolean namesOnly = type.baseType().equals(OidAlias.REGCLASS.type())
-                    && from.isCharacter()
-                    && Coercions.isAllowed(expr.type(), type, Coercions.Context.IMPLICIT);
-            return Call.of(namesOnly ? "$relation" : type.shortName(), name);
+            return convertToOidAlias(expr, type);
         }
         if (isUnknown(expr) && expr instanceof ParameterRef parameter) {
             return coerce(parameters.infer(parameter.index(), type), type);
@@ -153,6 +130,30 @@ public final class Coercer {
                 ? relativeTime(text, type)
                 : null;
         return relative != null ? relative : NormalForm.foldCast(new CastExpr(expr, type));
+    }
+
+    private Expr convertToOidAlias(Expr expr, SqlType type) {
+        TypeKind from = expr.type().baseType().kind();
+        SqlType source = from.isInteger() || from == TypeKind.OID_ALIAS ? SqlType.OID : SqlType.TEXT;
+        Expr name = coerce(expr, type.kind() == TypeKind.ARRAY ? SqlType.array(source) : source);
+        if (isUnknown(expr) && expr instanceof Literal literal && literal.value() instanceof String text) {
+            tree().literal(text).literalType = type;
+            if (context.hasCheckedNames()) {
+                return Call.of("$" + type.shortName(), name); // This variant needs no USAGE on the schema.
+            }
+            boolean isRelation = type.baseType().equals(OidAlias.REGCLASS.type());
+            for (Object element :
+                    name instanceof Literal parsed && parsed.value() instanceof List<?> array ? array : List.of(text)) {
+                if (element instanceof String written) {
+                    context.requireSchemaUsage(
+                            isRelation ? written : LEADING_NAME.matcher(written).replaceFirst("$1"));
+                }
+            }
+        }
+        boolean namesOnly = type.baseType().equals(OidAlias.REGCLASS.type())
+                && from.isCharacter()
+                && Coercions.isAllowed(expr.type(), type, Coercions.Context.IMPLICIT);
+        return Call.of(namesOnly ? "$relation" : type.shortName(), name);
     }
 
     /** Converts the name of a sequence to text, and checks the privilege on its schema as {@code regclass} does. */
@@ -183,10 +184,12 @@ public final class Coercer {
         boolean hasOid = false;
         for (int i = 0; i < values.size(); i++) {
             SqlType type = values.get(i).type();
-            if (type.kind().isNamedOid() && named != null && !type.equals(named)) {
-                return Lists.map(values, value -> coerce(value, SqlType.OID));
+            if (type.kind().isNamedOid()) {
+                if (named != null && !type.equals(named)) {
+                    return Lists.map(values, value -> coerce(value, SqlType.OID));
+                }
+                named = type;
             }
-            named = type.kind().isNamedOid() ? type : named;
             hasOid |= type.equals(SqlType.OID);
         }
         if (!hasOid) {
@@ -402,9 +405,13 @@ public final class Coercer {
      */
     Expr requireConstructor(Expr value, SqlType type, Coercions.Context context) {
         SqlType record = value.type();
-        if (record.kind() != TypeKind.ROW || !record.isPseudoType() || type.compositeDef() == null) {
-            return value;
-        }
+        return record.kind() == TypeKind.ROW && record.isPseudoType() && type.compositeDef() != null
+                ? checkRecord(value, type, context)
+                : value;
+    }
+
+    private Expr checkRecord(Expr value, SqlType type, Coercions.Context context) {
+        SqlType record = value.type();
         if (!(wholeRows.getOrDefault(value, value) instanceof RowValue row)) {
             throw Casts.cannotCast(record, type);
         }

@@ -90,13 +90,16 @@ public final class DomainBinder {
      */
     public static void requireSameArrays(
             String operator, List<Expr> values, List<DomainDef.@Nullable Use> domains, BindContext context) {
-        boolean hasArray = false;
-        for (Expr value : values) {
-            hasArray |= value.type().kind() == TypeKind.ARRAY;
+        for (int i = 0; i < values.size(); i++) {
+            if (values.get(i).type().kind() == TypeKind.ARRAY) {
+                compareArrayTypes(operator, values, domains, context);
+                return;
+            }
         }
-        if (!hasArray) {
-            return;
-        }
+    }
+
+    private static void compareArrayTypes(
+            String operator, List<Expr> values, List<DomainDef.@Nullable Use> domains, BindContext context) {
         Map<Long, String> types = new LinkedHashMap<>();
         for (int i = 0; i < values.size() && types.size() < 2; i++) {
             SqlType type = values.get(i).type();

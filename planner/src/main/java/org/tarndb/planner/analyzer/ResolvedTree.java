@@ -227,7 +227,7 @@ public final class ResolvedTree {
 
     /** Prevents dropping or retyping a column, without reading it. */
     public void dependOn(OutputColumn column) {
-        ObjectAddress address = addressOf(column);
+        ObjectAddress address = isComplete() ? addressOf(column) : null;
         if (address != null) {
             uses.add(address);
         }

@@ -507,8 +507,11 @@ public final class RowScope implements Scope {
 
     @Nullable
     OutputColumn systemColumn(QualifiedName name) {
-        OutputColumn systemColumn = systemColumns.isEmpty() ? null : find(systemColumns, name.last());
-        QualifiedName qualifier = systemColumn == null ? null : name.qualifier();
+        if (systemColumns.isEmpty()) {
+            return null;
+        }
+        OutputColumn systemColumn = find(systemColumns, name.last());
+        QualifiedName qualifier = name.qualifier();
         return systemColumn != null
                         && (qualifier == null || relations.get(0).matches(qualifier))
                         && find(relations.get(0).columns, name.last()) == null
@@ -559,7 +562,7 @@ public final class RowScope implements Scope {
         OutputColumn found = null;
         String text = name.text();
         for (int i = 0, size = columns.size(); i < size; i++) {
-            if (text.equals(columns.get(i).label())) {
+            if (text.equals(columns.get(i).column().label())) {
                 if (found != null) {
                     throw errorAt(name, ErrorCode.AMBIGUOUS_COLUMN, "column reference \"" + name + "\" is ambiguous");
                 }

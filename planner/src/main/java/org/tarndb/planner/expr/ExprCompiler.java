@@ -30,7 +30,9 @@ public final class ExprCompiler {
     private ExprCompiler() {}
 
     public static CompiledExpr compile(Expr expr) {
-        return hoist(expr, compileNode(expr));
+        return expr instanceof ColumnRef column
+                ? new ColumnRef.ColumnEvaluator(column)
+                : hoist(expr, compileNode(expr));
     }
 
     public static @Nullable CompiledExpr compileOptional(@Nullable Expr expr) {
@@ -85,9 +87,6 @@ public final class ExprCompiler {
     private static CompiledExpr compileNode(Expr expr) {
         if (expr instanceof Literal literal) {
             return new ConstantEvaluator(literal, expr.type().representation(), context -> literal.value());
-        }
-        if (expr instanceof ColumnRef column) {
-            return new ColumnRef.ColumnEvaluator(column);
         }
         if (expr instanceof ParameterRef parameter) {
             return new ConstantEvaluator(expr, expr.type().representation(), parameter::value);

@@ -35,9 +35,10 @@ public final class Exprs {
         if (expr instanceof Call call) {
             return call.arguments();
         }
-        if (isLeaf(expr)) {
-            return List.of();
-        }
+        return isLeaf(expr) ? List.of() : operands(expr);
+    }
+
+    private static List<Expr> operands(Expr expr) {
         if (expr instanceof CompositeExpr composite) {
             return composite.children();
         }
@@ -51,9 +52,7 @@ public final class Exprs {
             return coalesce.operands();
         }
         if (expr instanceof InSet in) {
-            List<Expr> children = new ArrayList<>(List.of(in.operand()));
-            children.addAll(in.items());
-            return children;
+            return Lists.concat(List.of(in.operand()), in.items());
         }
         if (expr instanceof Case caseExpr) {
             List<Expr> children = new ArrayList<>();

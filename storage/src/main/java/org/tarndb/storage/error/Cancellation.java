@@ -79,13 +79,17 @@ public final class Cancellation {
 
     /** Returns whether this token or an ancestor is canceled. Costs one volatile read per nesting level. */
     public boolean isCancelled() {
-        return reason != null || (parent != null && parent.isCancelled());
+        return reason() != null;
     }
 
     /** Returns the reason for cancellation, or null if the token is not canceled. */
     public @Nullable TarnException reason() {
-        TarnException ownReason = reason;
-        return ownReason != null || parent == null ? ownReason : parent.reason();
+        for (Cancellation token = this; token != null; token = token.parent) {
+            if (token.reason != null) {
+                return token.reason;
+            }
+        }
+        return null;
     }
 
     /**
@@ -94,11 +98,9 @@ public final class Cancellation {
      * @throws TarnException a copy of the reason with the calling thread's stack trace
      */
     public void throwIfCancelled() {
-        if (isCancelled()) {
-            TarnException cause = reason();
-            if (cause != null) {
-                throw cause.wrap(cause.code(), cause.primaryMessage());
-            }
+        TarnException cause = reason();
+        if (cause != null) {
+            throw cause.wrap(cause.code(), cause.primaryMessage());
         }
     }
 

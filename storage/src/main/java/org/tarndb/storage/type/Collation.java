@@ -211,8 +211,7 @@ public record Collation(
 
     /** Returns the collation of a string or string array type, or DEFAULT for any other type. */
     public static Collation of(SqlType type) {
-        SqlType base = type.baseType();
-        return base.equals(SqlType.NAME) ? C : base instanceof TextType text ? text.collation : DEFAULT;
+        return type.baseType() instanceof TextType text ? (text.equals(SqlType.NAME) ? C : text.collation) : DEFAULT;
     }
 
     /** Returns the collation of an operation. Throws COLLATION_MISMATCH if two COLLATE clauses conflict. */
