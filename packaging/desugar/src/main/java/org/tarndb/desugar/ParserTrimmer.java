@@ -1,6 +1,7 @@
 package org.tarndb.desugar;
 
 import java.util.HashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.regex.MatchResult;
@@ -16,6 +17,8 @@ final class ParserTrimmer {
     private static final int MIN_TABLE_LABELS = 12;
 
     private static final Pattern TOKEN_TYPE = Pattern.compile("\\b([A-Z]\\w*)=(\\d+)[,;]");
+
+    private static final Pattern CHILD_ACCESS = Pattern.compile("getRuleContext(s?)\\((\\w)(\\w*)Context\\.class");
 
     /** A switch on the next token. Its labels and its closing brace have the same indentation as its first line. */
     private static final Pattern SWITCH =
@@ -46,12 +49,20 @@ final class ParserTrimmer {
                 .replaceAll("if \\( _input\\.LA\\(1\\)==Token\\.EOF \\) matchedEOF = true;\\s*", "")
                 .replace("\ttry {", "\t{")
                 .replaceAll("catch \\(RecognitionException re\\) \\{[^}]*\\}\\s*finally \\{\\s*(\\S+)\\s*\\}", "$1")
-                // Only a labeled alternative replaces the context of its rule.
-                .replaceAll("(?<!Context\\(_localctx\\);\\s{1,16})enterOuterAlt\\(_localctx, \\d+\\);\\s*", "")
+                // The verifier and class literals would load the context classes of rules that are never entered.
+                .replaceAll("enterRule\\(_localctx, \\d+, ", "enter(_localctx, ")
+                .replaceAll("(new \\w+\\(_localctx\\));\\s*enterOuterAlt\\(.*", "enterAlternative($1);")
+                .replaceAll("enterOuterAlt\\(_localctx, \\d+\\);\\s*", "")
                 .replace("_input.LA(1)", "nextType")
                 .replaceAll("getInterpreter\\(\\)\\.adaptivePredict\\(_input,(\\d+),_ctx\\)", "predict($1)");
+        trimmed = CHILD_ACCESS.matcher(trimmed).replaceAll(ParserTrimmer::replaceChildAccess);
         return new ParserTrimmer(source)
                 .replaceSwitches(MASKS.matcher(trimmed).replaceAll(ParserTrimmer::replaceMasks));
+    }
+
+    private static String replaceChildAccess(MatchResult call) {
+        String rule = "RULE_" + call.group(2).toLowerCase(Locale.ROOT) + call.group(3);
+        return call.group(1).isEmpty() ? "child(" + rule : "children(" + rule;
     }
 
     private static String replaceMasks(MatchResult masks) {

@@ -35,8 +35,7 @@ class ParserTrimmerTest {
                 \t{
                 _alt = predict(16);
                 match(NOT);
-                _localctx = new CastContext(_localctx);
-                enterOuterAlt(_localctx, 2);
+                _localctx = enterAlternative(new CastContext(_localctx));
                 setState(3);
                 ((CastContext)_localctx).type = typeName();
                 setState(4);
@@ -44,6 +43,13 @@ class ParserTrimmerTest {
                 }
                 exitRule();
                 """);
+    }
+
+    @Test
+    void refersToRulesByIndex() {
+        assertTrims("enterRule(_localctx, 70, RULE_typeName);", "enter(_localctx, RULE_typeName);");
+        assertTrims("return getRuleContext(TypeNameContext.class,i);", "return child(RULE_typeName,i);");
+        assertTrims("return getRuleContexts(TypeNameContext.class);", "return children(RULE_typeName);");
     }
 
     @Test

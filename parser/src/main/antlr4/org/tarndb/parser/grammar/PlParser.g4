@@ -6,6 +6,7 @@ parser grammar PlParser;
 
 options {
     superClass = NestingLimitedParser;
+    contextSuperClass = CompactContext;
 }
 
 tokens {

@@ -162,7 +162,7 @@ final class DmlBuilder {
     }
 
     List<Expression> assignables(List<AssignableContext> contexts) {
-        return contexts.stream().map(builders.expressions::assignable).toList();
+        return AstBuilder.each(contexts, builders.expressions::assignable);
     }
 
     Update update(UpdateContext context) {

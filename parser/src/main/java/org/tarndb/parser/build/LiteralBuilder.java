@@ -63,6 +63,18 @@ final class LiteralBuilder {
     }
 
     private static Literal number(String token, Position position) {
+        long value = 0;
+        for (int i = 0; i < token.length(); i++) {
+            char digit = token.charAt(i);
+            if (digit < '0' || digit > '9' || value >= Long.MAX_VALUE / 10) {
+                return generalNumber(token, position);
+            }
+            value = 10 * value + (digit - '0');
+        }
+        return new Literal.ExactNumber(BigDecimal.valueOf(value), true, position);
+    }
+
+    private static Literal generalNumber(String token, Position position) {
         String text = token.replace("_", "").toLowerCase(Locale.ROOT);
         int radix = text.startsWith("0x") ? 16 : text.startsWith("0o") ? 8 : text.startsWith("0b") ? 2 : 10;
         int exponent = radix == 10 ? text.indexOf('e') : -1;

@@ -1,6 +1,7 @@
 package org.tarndb.parser.build;
 
 import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -436,19 +437,22 @@ final class QueryBuilder {
 
     /** Builds a grouping set. Unlike {@code ROW(a, b)}, {@code (a, b)} is a list of keys. */
     private GroupingElement.GroupingSet groupingSet(@Nullable ExpressionContext context, Position position) {
-        if (context == null) {
-            return new GroupingElement.GroupingSet(List.of(), position);
+        List<Expression> keys = new ArrayList<>();
+        if (context != null) {
+            flatten(context, keys);
         }
-        return new GroupingElement.GroupingSet(flatten(context).toList(), position);
+        return new GroupingElement.GroupingSet(keys, position);
     }
 
-    private Stream<Expression> flatten(ExpressionContext context) {
+    private void flatten(ExpressionContext context, List<Expression> keys) {
         ParseTree tree = context;
         while (tree.getChildCount() == 1) {
             tree = tree.getChild(0);
         }
-        return tree instanceof ParenthesizedContext list
-                ? list.expressionList().expression().stream().flatMap(this::flatten)
-                : Stream.of(builders.expressions.expression(context));
+        if (tree instanceof ParenthesizedContext list) {
+            list.expressionList().expression().forEach(item -> flatten(item, keys));
+        } else {
+            keys.add(builders.expressions.expression(context));
+        }
     }
 }

@@ -19,8 +19,8 @@ public class CompactContext extends ParserRuleContext {
     private ParseTree[] others = NONE;
     private int count;
 
-    /** Whether this is a labeled alternative, whose class extends that of its rule. */
-    private boolean isAlternative;
+    /** The result of {@link #getRuleIndex}, which the parser stores to save the call. */
+    int ruleIndex;
 
     public CompactContext() {}
 
@@ -31,13 +31,7 @@ public class CompactContext extends ParserRuleContext {
     @Override
     public void copyFrom(ParserRuleContext rule) {
         super.copyFrom(rule);
-        isAlternative = true;
-    }
-
-    /** Returns whether a node belongs to a rule. {@code isInstance} calls into the JVM unless it is fully compiled. */
-    private static boolean isRule(@Nullable ParseTree node, Class<?> type) {
-        return node instanceof CompactContext rule
-                && (rule.getClass() == type || (rule.isAlternative && type.isInstance(rule)));
+        ruleIndex = rule.getRuleIndex();
     }
 
     @Override
@@ -80,13 +74,37 @@ public class CompactContext extends ParserRuleContext {
         return all;
     }
 
+    /** Returns the child at a position among those of one rule, or null. The caller casts it to the rule's class. */
+    @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
+    final <T> @Nullable T child(int rule, int position) {
+        for (int i = 0, found = 0; i < count; i++) {
+            if ((i == 0 ? first : others[i - 1]) instanceof CompactContext child
+                    && child.ruleIndex == rule
+                    && found++ == position) {
+                return (T) child;
+            }
+        }
+        return null;
+    }
+
+    /** Returns the children of one rule, whose class is {@code T}. */
+    @SuppressWarnings("unchecked")
+    final <T> List<T> children(int rule) {
+        List<T> found = null;
+        for (int i = 0; i < count; i++) {
+            if ((i == 0 ? first : others[i - 1]) instanceof CompactContext child && child.ruleIndex == rule) {
+                found = found == null ? new ArrayList<>(count - i) : found;
+                found.add((T) child);
+            }
+        }
+        return found == null ? List.of() : found;
+    }
+
     @Override
-    @SuppressWarnings("unchecked") // isRule checks the class.
     public <T extends ParseTree> @Nullable T getChild(Class<? extends T> type, int index) {
         for (int i = 0, found = 0; i < count; i++) {
-            ParseTree child = i == 0 ? first : others[i - 1];
-            if (isRule(child, type) && found++ == index) {
-                return (T) child;
+            if (type.isInstance(getChild(i)) && found++ == index) {
+                return type.cast(getChild(i));
             }
         }
         return null;
@@ -117,14 +135,6 @@ public class CompactContext extends ParserRuleContext {
 
     @Override
     public <T extends ParserRuleContext> List<T> getRuleContexts(Class<? extends T> type) {
-        List<T> found = List.of();
-        for (int i = 0; i < count; i++) {
-            ParseTree child = i == 0 ? first : others[i - 1];
-            if (isRule(child, type)) {
-                found = found.isEmpty() ? new ArrayList<>(count - i) : found;
-                found.add(type.cast(child));
-            }
-        }
-        return found;
+        return children().stream().filter(type::isInstance).<T>map(type::cast).toList();
     }
 }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * <p>ANTLR's steps for parse listeners and error recovery would run for every rule and token, so this class omits them.
  * The build's {@code ParserTrimmer} removes them from the generated code, which then uses the members declared here.
  */
-public abstract class NestingLimitedParser extends LazyLoadingParser<CompactContext> {
+public abstract class NestingLimitedParser extends Parser {
 
     /** The maximum rule depth. A level of parentheses enters five rules, so this allows about 240 levels. */
     static final int MAX_DEPTH = 1_200;
@@ -64,6 +64,13 @@ public abstract class NestingLimitedParser extends LazyLoadingParser<CompactCont
 
     @Override
     public void enterRule(ParserRuleContext context, int state, int ruleIndex) {
+        enter(context, ruleIndex);
+    }
+
+    /** Enters a rule. With a more specific parameter type, the bytecode verifier would load the class of every rule. */
+    final void enter(Object rule, int ruleIndex) {
+        CompactContext context = (CompactContext) rule;
+        context.ruleIndex = ruleIndex;
         if (++depth > MAX_DEPTH) {
             throw new NestingException(next);
         }
@@ -75,6 +82,13 @@ public abstract class NestingLimitedParser extends LazyLoadingParser<CompactCont
             _ctx.addAnyChild(context);
         }
         _ctx = context;
+    }
+
+    /** Replaces the context of the current rule with that of a labeled alternative, and returns the latter. */
+    @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // As in enter, the caller must cast.
+    final <T> T enterAlternative(Object context) {
+        enterOuterAlt((ParserRuleContext) context, 0);
+        return (T) context;
     }
 
     @Override
