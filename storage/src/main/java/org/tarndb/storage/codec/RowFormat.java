@@ -207,6 +207,10 @@ final class RowFormat implements RowReader {
             }
             return offset == end;
         }
+        return sameVariableValue(row, other, column);
+    }
+
+    private boolean sameVariableValue(byte[] row, byte[] other, int column) {
         LargeValue large = largeValue(row, column);
         LargeValue otherLarge = largeValue(other, column);
         if (large != null && otherLarge != null) {

@@ -168,7 +168,7 @@ public final class RowLayout implements RowReader {
      * #withFill fill} or an attachment does not create a new version, and neither does {@link #trim}.
      */
     public boolean sameVersion(byte @Nullable [] row, byte @Nullable [] other) {
-        if (row == null || other == null) {
+        if (row == other || row == null || other == null) {
             return row == other;
         }
         if (LargeValue.hasAttachments(row) || LargeValue.hasAttachments(other)) {

@@ -24,18 +24,9 @@ final class AppendQueue {
      *     request
      * @param closing whether the journal must close after this batch
      */
-    record Batch(List<Entry> entries, long releasedCsn, boolean closing) {
-        long bytes() {
-            long sum = 0;
-            // An iterator could fail to be allocated while the caller holds the right to write.
-            for (int i = 0; i < entries.size(); i++) {
-                sum += entries.get(i).record().sizeBytes();
-            }
-            return sum;
-        }
-    }
+    record Batch(List<Entry> entries, long bytes, long releasedCsn, boolean closing) {}
 
-    static final Batch EMPTY_BATCH = new Batch(List.of(), Long.MIN_VALUE, false);
+    static final Batch EMPTY_BATCH = new Batch(List.of(), 0, Long.MIN_VALUE, false);
 
     @GuardedBy("this")
     private List<Entry> entries = new ArrayList<>();
@@ -190,7 +181,7 @@ final class AppendQueue {
 
     @GuardedBy("this")
     private Batch take() {
-        Batch batch = new Batch(entries, releasedCsn, closing);
+        Batch batch = new Batch(entries, bytes, releasedCsn, closing); // No other batch is in progress.
         entries = new ArrayList<>();
         releasedCsn = Long.MIN_VALUE;
         writer = Thread.currentThread();

@@ -208,7 +208,9 @@ final class JournalWorker {
             }
             write(batch, listener);
             forceIfDue();
-            release(batch.releasedCsn());
+            if (batch.releasedCsn() != Long.MIN_VALUE) {
+                release(batch.releasedCsn());
+            }
             if (batch.closing()) {
                 writeCloseMarker();
             }
@@ -304,9 +306,7 @@ final class JournalWorker {
     }
 
     private void release(long csn) {
-        if (csn == Long.MIN_VALUE) {
-            return;
-        }
+
         SegmentWriter segment = segments.current();
         if (segment != null && segments.isWorthReplacing(csn)) {
             force(segment); // Unlike a failed deletion, a failed force is fatal.

@@ -21,7 +21,8 @@ final class InnerNode extends Node {
         this.counts = counts;
     }
 
-    private InnerNode(@Nullable Owner owner, InnerNode original, boolean sharesCounts) {
+    /** Creates a copy, which may share the counts if they will not change. */
+    InnerNode(@Nullable Owner owner, InnerNode original, boolean sharesCounts) {
         super(owner, original);
         level = original.level;
         // Arrays.copyOf would use reflection until the last tier of the JIT compiler.
@@ -70,11 +71,6 @@ final class InnerNode extends Node {
     @Override
     InnerNode copy(Owner owner) {
         return new InnerNode(owner, this, false);
-    }
-
-    /** Returns a copy without an owner. It may share the counts if they will not change. */
-    InnerNode copy(boolean sharesCounts) {
-        return new InnerNode(null, this, sharesCounts);
     }
 
     /**

@@ -32,7 +32,8 @@ final class LeafNode extends Node {
         shareCommonValue();
     }
 
-    private LeafNode(@Nullable Owner owner, LeafNode original, int capacity) {
+    /** Creates a copy with room for {@code capacity} values. */
+    LeafNode(@Nullable Owner owner, LeafNode original, int capacity) {
         super(owner, original);
         commonValue = original.commonValue;
         values = NONE;
@@ -125,12 +126,7 @@ final class LeafNode extends Node {
 
     @Override
     LeafNode copy(Owner owner) {
-        return copy(owner, keyCount);
-    }
-
-    /** Returns a copy with room for {@code capacity} values. */
-    LeafNode copy(@Nullable Owner owner, int capacity) {
-        return new LeafNode(owner, this, capacity);
+        return new LeafNode(owner, this, keyCount);
     }
 
     void setValue(int index, Object value) {

@@ -86,17 +86,17 @@ public final class Tree<V> {
             int child = found < 0 ? ~found : found + 1;
             Node copy;
             if (node instanceof InnerNode inner) {
-                InnerNode changed = inner.copy(added == 0);
+                InnerNode changed = new InnerNode(null, inner, added == 0);
                 if (added != 0) {
                     changed.counts[child] = Math.incrementExact(changed.counts[child]);
                 }
                 copy = changed;
             } else if (added == 0 && node.keyCount <= fanout.singleUpdateLeaf()) {
-                LeafNode leaf = ((LeafNode) node).copy(null, node.keyCount);
+                LeafNode leaf = new LeafNode(null, (LeafNode) node, node.keyCount);
                 leaf.setValue(found, value);
                 copy = leaf;
             } else if (node.keyCount < fanout.singleInsertLeaf()) {
-                LeafNode leaf = ((LeafNode) node).copy(null, node.keyCount + 1);
+                LeafNode leaf = new LeafNode(null, (LeafNode) node, node.keyCount + 1);
                 leaf.insert(child, key, value, node.keyCount + 1);
                 copy = leaf;
             } else {

@@ -164,7 +164,7 @@ public final class TreeEditor<V> {
         for (int depth = 0; depth <= path.depth(); depth++) {
             Node node = path.node(depth);
             if (node.owner != owner) {
-                Node copy = node instanceof LeafNode leaf ? leaf.copy(owner, leafCapacity) : node.copy(owner);
+                Node copy = node instanceof LeafNode leaf ? new LeafNode(owner, leaf, leafCapacity) : node.copy(owner);
                 path.setNode(depth, copy);
                 if (depth == 0) {
                     root = copy;

@@ -32,6 +32,7 @@ public final class DatabaseVersion {
     private final long csn;
     private final long commitMicros;
     private final Catalogs catalog;
+    private final Catalog declared;
     private final IdMap<Entry> tables;
     private final @Nullable ChangedTable changedTables;
 
@@ -51,6 +52,7 @@ public final class DatabaseVersion {
         this.csn = csn;
         this.commitMicros = commitMicros;
         this.catalog = catalog;
+        this.declared = catalog.declared;
 
         this.tables = tables;
         this.changedTables = changedTables;
@@ -73,7 +75,7 @@ public final class DatabaseVersion {
     }
 
     public Catalog catalog() {
-        return catalog.declared;
+        return declared;
     }
 
     /**
@@ -87,7 +89,7 @@ public final class DatabaseVersion {
 
     /** Returns whether an active index is incomplete, which happens only on a node that lags behind its cluster. */
     public boolean hasIncompleteIndexes() {
-        return usableCatalog() != catalog();
+        return catalog.usable != declared && usableCatalog() != declared;
     }
 
     /** The catalog and its usable form, shared by the versions in which the same indexes are complete. */

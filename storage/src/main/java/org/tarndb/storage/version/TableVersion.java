@@ -106,7 +106,7 @@ public final class TableVersion {
     /** Returns whether another version has the same indexes with the same build cursors. */
     public boolean hasSameCursors(TableVersion other) {
         boolean same = indexes.length == other.indexes.length;
-        for (int i = 0; same && i < indexes.length; i++) {
+        for (int i = 0; same && indexes != other.indexes && i < indexes.length; i++) {
             same = indexes[i].indexId() == other.indexes[i].indexId()
                     && indexes[i].cursor() == other.indexes[i].cursor();
         }
