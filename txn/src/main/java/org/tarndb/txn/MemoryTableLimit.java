@@ -43,8 +43,12 @@ final class MemoryTableLimit implements CommitPipeline.Limit {
     public void check(DatabaseVersion before, DatabaseVersion after) {
         if (!replicated && Runtime.getRuntime().totalMemory() < limitBytes) {
             allowanceBytes = 0; // The whole heap is still within the limit, so most commits measure nothing.
-            return;
+        } else {
+            measure(before, after);
         }
+    }
+
+    private void measure(DatabaseVersion before, DatabaseVersion after) {
         long growth = 0;
         for (long id : after.changedSince(before)) {
             growth += sizeBytes(after, after.catalog().table(id))

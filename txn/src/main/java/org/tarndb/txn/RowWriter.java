@@ -238,11 +238,11 @@ public final class RowWriter {
     }
 
     private void count(TableDef table, Counter kind) {
-        if (table.id() != countedTableId || kind != countedKind) {
+        if (countedRows > 0 && (table.id() != countedTableId || kind != countedKind)) {
             flushCount();
-            countedTableId = table.id();
-            countedKind = kind;
         }
+        countedTableId = table.id();
+        countedKind = kind;
         countedRows++;
     }
 
@@ -452,11 +452,17 @@ public final class RowWriter {
 
     /** Replaces the newest version of a row that is locked in the mode that {@link #modeToUpdate} returns. */
     public void update(TableDef planned, byte[] key, byte[] oldRow, byte[] newRow) {
+        update(planned, key, oldRow, newRow, LockMode.KEY_WRITE);
+    }
+
+    /** Replaces a row, given the result of {@link #modeToUpdate}, which saves comparing the keys again. */
+    public void update(TableDef planned, byte[] key, byte[] oldRow, byte[] newRow, LockMode mode) {
         TableDef table = statement.currentTable(planned);
         byte[] originalKey = key;
         byte[] keyed = statement.values().attachKeys(table, newRow);
-        byte[] newKey =
-                keepsPrimaryKey(table, oldRow, keyed) ? key : table.keyCodec().keyOf(table.layout(), keyed);
+        byte[] newKey = mode == LockMode.WRITE || keepsPrimaryKey(table, oldRow, keyed)
+                ? key
+                : table.keyCodec().keyOf(table.layout(), keyed);
         if (transaction.isInSandbox()) {
             SandboxUpdateCheck.check(
                     statement,
@@ -472,7 +478,7 @@ public final class RowWriter {
             foreignKeys().beforeUpdate(table, key, statement.values().attachKeys(table, oldRow), newKey, keyed);
         }
 
-        if (Arrays.equals(key, newKey)) {
+        if (newKey == key || Arrays.equals(key, newKey)) {
             put(table, key, oldRow, filled);
         } else {
             remove(table, key, oldRow);
@@ -806,10 +812,11 @@ public final class RowWriter {
 
     /** Locks the table for writing and returns its definition, including indexes registered since planning. */
     private TableDef lockTable(TableDef table) {
-        if (table == readyTable && statement.isUnchanged(table)) {
+        boolean isUnchanged = statement.isUnchanged(table);
+        if (isUnchanged && table == readyTable) {
             return table;
         }
-        TableDef current = statement.lockForWriting(table);
+        TableDef current = isUnchanged ? table : statement.lockForWriting(table);
         statement.awaitUniqueIndexes(table.id());
         readyTable = current;
         return current;

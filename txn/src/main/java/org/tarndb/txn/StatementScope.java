@@ -32,7 +32,7 @@ public final class StatementScope {
     }
 
     /** Returns the data that the statement reads, which excludes its own writes. */
-    public ReadView view() {
+    public VersionReadView view() {
         return view;
     }
 

@@ -77,6 +77,8 @@ public final class Transaction {
     private final TransactionContext context;
     private final Jobs jobs;
     private final TransactionState state;
+    private final MigrationGuard migration;
+    private final boolean readOnly;
     private Pin pin;
     private boolean exportsSnapshots;
     private Durability durability = Durability.DEFAULT;
@@ -108,6 +110,8 @@ public final class Transaction {
         this.context = context;
         this.jobs = jobs;
         this.state = new TransactionState(context, isolation, readOnly, evaluator);
+        this.migration = state.migration();
+        this.readOnly = readOnly;
         this.pin = context.stores.pin();
     }
 
@@ -181,7 +185,7 @@ public final class Transaction {
     }
 
     public boolean isReadOnly() {
-        return state.isReadOnly();
+        return readOnly;
     }
 
     public boolean becameReadOnly() {
@@ -365,13 +369,13 @@ public final class Transaction {
             DdlRecorder recorder = statement.record(false);
             DataStatement data = planner.run(scope);
             long[] count = {0};
-            state.migration().runStep(statement, () -> {
-                state.migration().beforeLock(cancellation);
-                state.migration().watchWriters(mustNotBlock);
+            migration.runStep(statement, () -> {
+                migration.beforeLock(cancellation);
+                migration.watchWriters(mustNotBlock);
                 try {
                     count[0] = backfills.run(statement, recorder, data);
                 } finally {
-                    state.migration().watchWriters(false);
+                    migration.watchWriters(false);
                 }
             });
             return count[0];
@@ -416,7 +420,7 @@ public final class Transaction {
     public void startMigration(Cancellation cancellation) {
         setOnlineDdl(true);
         try {
-            state.migration().beforeLock(cancellation);
+            migration.beforeLock(cancellation);
         } catch (TarnException e) {
             throw onError(e, cancellation);
         }
@@ -460,16 +464,16 @@ public final class Transaction {
 
     /** Returns a number that changes whenever the transaction reads a table, writes, or uses a savepoint. */
     public long progress() {
-        return state.migration().opens() + state.statementNumber() + savepointUses;
+        return migration.opens() + state.statementNumber() + savepointUses;
     }
 
     /** Sets whether DDL on a shared object makes the transaction a {@linkplain MigrationGuard migration}. */
     public void setOnlineDdl(boolean enabled) {
-        state.migration().setEnabled(enabled, statement -> online().cutOver(statement));
+        migration.setEnabled(enabled, statement -> online().cutOver(statement));
     }
 
     public MigrationGuard migration() {
-        return state.migration();
+        return migration;
     }
 
     /**
@@ -478,8 +482,8 @@ public final class Transaction {
      */
     public void open(TableDef table, Cancellation cancellation) {
         try {
-            state.migration().lockToRead(table, cancellation);
-            if (table.isPartitioned() && state.migration().isActive()) {
+            migration.lockToRead(table, cancellation);
+            if (table.isPartitioned() && migration.isActive()) {
                 view().catalog().partitionsOf(table).forEach(partition -> open(partition, cancellation));
             }
         } catch (TarnException e) {
@@ -494,7 +498,7 @@ public final class Transaction {
      */
     public SequenceDef open(SequenceDef sequence, boolean changes, Cancellation cancellation) {
         try {
-            return state.migration().open(sequence, changes, cancellation);
+            return migration.open(sequence, changes, cancellation);
         } catch (TarnException e) {
             throw onError(e, cancellation);
         }
@@ -503,7 +507,7 @@ public final class Transaction {
     /** See {@link MigrationGuard#onErrorCaught}. Fails like {@link #execute}. */
     public void onErrorCaught(TarnException error, Cancellation cancellation) {
         try {
-            state.migration().onErrorCaught(error, cancellation);
+            migration.onErrorCaught(error, cancellation);
         } catch (TarnException e) {
             throw onError(e, cancellation);
         }
@@ -512,7 +516,7 @@ public final class Transaction {
     /** See {@link MigrationGuard#openDefinition}. Fails like {@link #execute}. */
     public void openDefinition(SchemaObject object, boolean isUsed, Cancellation cancellation) {
         try {
-            state.migration().openDefinition(object, isUsed, cancellation);
+            migration.openDefinition(object, isUsed, cancellation);
         } catch (TarnException e) {
             throw onError(e, cancellation);
         }
@@ -521,7 +525,7 @@ public final class Transaction {
     /** See {@link MigrationGuard#afterCall}. Fails like {@link #execute}. */
     public void afterCall(RoutineDef routine, @Nullable TarnException failure) {
         try {
-            state.migration().afterCall(routine, failure);
+            migration.afterCall(routine, failure);
         } catch (TarnException e) {
             throw onError(e, Cancellation.never());
         }
@@ -595,7 +599,7 @@ public final class Transaction {
         if (state.isInSandbox()) {
             return;
         }
-        state.migration().onUndo();
+        migration.onUndo();
         if (online != null) {
             online.removeUndone();
             if (!active) {
@@ -612,7 +616,7 @@ public final class Transaction {
         suspendOuterStatement();
         StatementScope outer = running;
         StatementFrame frame = state.beginStatement(description, cancellation, false);
-        boolean inMigration = state.migration().isActive();
+        boolean inMigration = migration.isActive();
         int sessionLockCount = sessionLocks == null ? 0 : sessionLocks.transactionLockCount();
         boolean done = false;
         try {
@@ -634,7 +638,7 @@ public final class Transaction {
             }
         } catch (TarnException e) {
             if (!inMigration) {
-                state.migration().onDdlUndone();
+                migration.onDdlUndone();
             }
             throw onError(e, cancellation);
         } finally {
@@ -792,7 +796,7 @@ public final class Transaction {
         if (statement.canRestartAfter(error) && undoAndWait(scope, frame, sessionLockCount)) {
             return state.versionForAttempt(true);
         }
-        state.migration().onError(statement, error);
+        migration.onError(statement, error);
         awaitReadsBeforeError(error, scope);
         awaitDefinitions(error, statement);
         throw error;
@@ -899,7 +903,7 @@ public final class Transaction {
             reads.onRollback(savepoint.lockedReadCount());
         }
         if (!savepoint.isInMigration()) {
-            state.migration().onDdlUndone();
+            migration.onDdlUndone();
         }
         state.trimMemory();
     }
@@ -953,7 +957,7 @@ public final class Transaction {
         try {
             Changes changes = state.changes();
             DatabaseVersion before = context.pipeline.confirmed();
-            boolean timed = !migration().isActive() && changes.catalogChanges().isEmpty();
+            boolean timed = !migration.isActive() && changes.catalogChanges().isEmpty();
             PendingCommit commit;
             try {
                 if (groupLock != null) {
@@ -1075,23 +1079,16 @@ public final class Transaction {
         }
         if (context.pipeline.isReplicated()) {
             state.reserveIndexEntries(); // An exhausted heap would stop the node.
+            context.pipeline.awaitCapacity(context.env.waits());
         }
-        context.pipeline.awaitCapacity(context.env.waits());
         context.throttle(state.changes(), state.abortSignal());
         context.awaitJobs(state.changes().writeSet(), state.abortSignal());
         context.releaseDiskReserveFor(state.changes());
         Catalog known = state.firstCatalog();
         while (true) {
             Catalog checked = context.pipeline.tipFor(state).catalog();
-            Set<Long> late = known == null
-                    ? Set.of()
-                    : ConcurrentRegistrations.between(
-                            known, checked, state.changes().writeSet());
-            if (!late.isEmpty()) {
-                commitTimeWriter().checkLateConstraints(late);
-            }
-            if (!late.isEmpty() || (known != null && !checked.tablesWithJobs().isEmpty())) {
-                commitTimeWriter().fillLateRows(late, cancellation);
+            if (known != null && (known != checked || !checked.tablesWithJobs().isEmpty())) {
+                followRegistrations(known, checked, cancellation);
             }
             try {
                 return ChangesPreparation.prepare(
@@ -1109,6 +1106,18 @@ public final class Transaction {
                 }
                 known = checked; // A job that was registered meanwhile has found a row without its fills.
             }
+        }
+    }
+
+    /** Applies the foreign keys and the fills of a catalog to the rows that were written under an earlier one. */
+    private void followRegistrations(Catalog known, Catalog checked, Cancellation cancellation) {
+        Set<Long> late =
+                ConcurrentRegistrations.between(known, checked, state.changes().writeSet());
+        if (!late.isEmpty()) {
+            commitTimeWriter().checkLateConstraints(late);
+        }
+        if (!late.isEmpty() || !checked.tablesWithJobs().isEmpty()) {
+            commitTimeWriter().fillLateRows(late, cancellation);
         }
     }
 
@@ -1203,7 +1212,7 @@ public final class Transaction {
         if (registered) {
             context.pipeline.unregister(state);
         }
-        state.migration().release();
+        migration.release();
         if (writing) {
             context.locks.releaseAll(state.owner());
             context.group.unlock(state);
@@ -1221,7 +1230,7 @@ public final class Transaction {
 
     private void requireWritable() {
         requireActive();
-        if (state.isReadOnly() && !allowsWrites) {
+        if (readOnly && !allowsWrites) {
             throw new TarnException(ErrorCode.READ_ONLY_TRANSACTION, "cannot write in a read-only transaction");
         }
         if (!writing) {

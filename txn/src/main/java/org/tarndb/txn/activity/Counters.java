@@ -32,15 +32,13 @@ public final class Counters {
     }
 
     void add(Counter counter, long amount) {
-        if (amount != 0) {
-            values[counter.ordinal()].add(amount);
-        }
+        values[counter.ordinal()].add(amount);
     }
 
     /** Skips most writes, for which concurrent readers of one table would contend. */
     void onScan(Instant time) {
         Instant last = lastScan;
-        if (last == null || (!time.equals(last) && time.toEpochMilli() > last.toEpochMilli())) {
+        if (last == null || (time != last && time.toEpochMilli() > last.toEpochMilli())) {
             lastScan = time;
         }
     }

@@ -1,7 +1,6 @@
 package org.tarndb.txn.activity;
 
 import java.time.Instant;
-import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.TableDef;
@@ -14,6 +13,7 @@ public final class SessionActivity {
 
     private static final long MAX_TIME_AGE_NANOS = 1_000_000;
     private static final int MAX_REUSED_TABLES = 12;
+    private static final long[] ZEROS = new long[Counter.PER_RELATION];
 
     private final @Nullable DatabaseActivity database;
     private boolean inTransaction;
@@ -115,21 +115,23 @@ public final class SessionActivity {
         }
         counters.add(counter, amount);
         if (countsOwn) {
-            ownCounts(counters.tableId)[counter.ordinal()] += amount;
+            OwnCounts counts = own.get(counters.tableId);
+            if (counts == null || counts.transactionNumber != transactionNumber) {
+                counts = resetCounts(counters.tableId);
+            }
+            counts.values[counter.ordinal()] += amount;
         }
     }
 
-    private long[] ownCounts(long tableId) {
+    private OwnCounts resetCounts(long tableId) {
         OwnCounts counts = own.get(tableId);
         if (counts == null) {
             counts = new OwnCounts();
             own = own.with(tableId, counts);
             ownSize++;
         }
-        if (counts.transactionNumber != transactionNumber) {
-            counts.transactionNumber = transactionNumber;
-            Arrays.fill(counts.values, 0);
-        }
-        return counts.values;
+        counts.transactionNumber = transactionNumber;
+        System.arraycopy(ZEROS, 0, counts.values, 0, ZEROS.length);
+        return counts;
     }
 }

@@ -25,7 +25,9 @@ final class CommitLatch {
     void lock() {
         while (true) {
             try {
-                acquire();
+                if (!tryWithoutQueue() && !tryInQueue()) {
+                    acquireWhileStarving();
+                }
                 return;
             } catch (OutOfMemoryError e) {
                 HeapReserve.release(); // Joining the queue allocates.
@@ -33,14 +35,12 @@ final class CommitLatch {
         }
     }
 
-    private void acquire() {
-        if (!tryWithoutQueue() && !tryInQueue()) {
-            starving.incrementAndGet();
-            try {
-                lock.lock();
-            } finally {
-                starving.decrementAndGet();
-            }
+    private void acquireWhileStarving() {
+        starving.incrementAndGet();
+        try {
+            lock.lock();
+        } finally {
+            starving.decrementAndGet();
         }
     }
 

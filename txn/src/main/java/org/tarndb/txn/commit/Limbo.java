@@ -1,16 +1,15 @@
 package org.tarndb.txn.commit;
 
-import java.util.Deque;
+import java.util.ArrayList;
 import java.util.Iterator;
-import java.util.LinkedList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.TarnException;
 
 /** The queue of prepared, unconfirmed commits in CSN order. Guarded by the commit latch. */
 final class Limbo implements Iterable<PendingCommit> {
-    /** A linked list, because an OutOfMemoryError while an ArrayDeque grows would corrupt the queue. */
-    @SuppressWarnings("JdkObsolete")
-    private final Deque<PendingCommit> queue = new LinkedList<>();
+    /** A list, because an OutOfMemoryError while an ArrayDeque grows would corrupt the queue. */
+    private final List<PendingCommit> queue = new ArrayList<>();
     /** All records up to this CSN are durable. */
     private long durableCsn = Long.MIN_VALUE;
 
@@ -24,16 +23,18 @@ final class Limbo implements Iterable<PendingCommit> {
     }
 
     void add(PendingCommit commit) {
-        PendingCommit last = queue.peekLast();
+        PendingCommit last = queue.isEmpty() ? null : queue.get(queue.size() - 1);
         if (last != null && last.version() != commit.before()) {
             throw TarnException.internal(
                     "commit " + commit.csn() + " is not based on the last version in the limbo, CSN " + last.csn());
         }
-        queue.addLast(commit);
+        queue.add(commit);
     }
 
     void removeLast() {
-        queue.pollLast();
+        if (!queue.isEmpty()) {
+            queue.remove(queue.size() - 1);
+        }
     }
 
     void markDurable(long csn) {
@@ -52,14 +53,13 @@ final class Limbo implements Iterable<PendingCommit> {
     /** Removes and returns the oldest commit if it can be confirmed; otherwise returns null. */
     @Nullable
     PendingCommit pollConfirmable() {
-        PendingCommit first = queue.peekFirst();
-        return first != null && isDurable(first) ? queue.pollFirst() : null;
+        return !queue.isEmpty() && isDurable(queue.get(0)) ? queue.remove(0) : null;
     }
 
     /** Returns the newest commit if its CSN is at least {@code csn}; otherwise returns null. */
     @Nullable
     PendingCommit lastFrom(long csn) {
-        PendingCommit last = queue.peekLast();
+        PendingCommit last = queue.isEmpty() ? null : queue.get(queue.size() - 1);
         return last != null && last.csn() >= csn ? last : null;
     }
 }

@@ -105,7 +105,6 @@ public final class MigrationGuard implements VersionReadView.Guard {
         boolean watchesWriters;
         long nextPollNanos;
         long startCsn;
-        long lockedReads;
     }
 
     private final TransactionState transaction;
@@ -119,6 +118,7 @@ public final class MigrationGuard implements VersionReadView.Guard {
     private @Nullable TransactionOwner owner;
 
     private long opens;
+    private long lockedReads;
     private @Nullable DdlState ddlState;
 
     MigrationGuard(TransactionState transaction) {
@@ -437,6 +437,11 @@ public final class MigrationGuard implements VersionReadView.Guard {
             }
             return version;
         }
+        return openInMigration(table, version);
+    }
+
+    private DatabaseVersion openInMigration(TableDef table, DatabaseVersion version) {
+        long id = table.id();
         StatementFrame frame = transaction.frame();
         Cancellation cancellation = frame == null ? Cancellation.never() : frame.cancellation;
         if (!isShared(table, version)) {
@@ -493,7 +498,7 @@ public final class MigrationGuard implements VersionReadView.Guard {
         if (owner == null || !isShared(table, transaction.newestToRead())) {
             return;
         }
-        ddl().lockedReads++;
+        lockedReads++;
         if (find(table.id()) == null) {
             RunningStatement statement = newStatement(cancellation);
             lockOrCutOver(statement, table, statement.tip().rowsCsn(table.id()) > ddl().startCsn);
@@ -730,7 +735,7 @@ public final class MigrationGuard implements VersionReadView.Guard {
 
     /** Returns how often the migration has opened a table whose writers it therefore excludes. */
     public long lockedReads() {
-        return ddl().lockedReads;
+        return lockedReads;
     }
 
     /** Throws FEATURE_NOT_SUPPORTED if another transaction waits for a table or sequence that the migration has read. */
@@ -761,9 +766,6 @@ public final class MigrationGuard implements VersionReadView.Guard {
 
     /** Announces the routines that a migration's commit replaces. The tip must not include that commit yet. */
     void beforeVisible(Set<Long> lockedIds) {
-        if (owner == null) {
-            return;
-        }
         Catalog before = transaction.context().pipeline.tip().catalog();
         Set<Long> tableIds =
                 lockedIds.stream().filter(id -> hasData(before.object(id))).collect(Collectors.toSet());

@@ -179,17 +179,12 @@ public final class RunningStatement {
         if (isUnchanged(planned)) {
             return planned;
         }
-        if (isLocked(planned)) {
-            TableDef current = catalog().table(planned.id());
-            // Invariant I9. Only a cursor can outlast its own transaction's DDL, unless that changes triggers.
-            if (current == null || !current.hasSameRowRules(planned)) {
-                throwIfCancelled();
-                throw new TarnException(
-                        ErrorCode.OBJECT_IN_USE, planned.describe() + " was altered while a statement was using it");
-            }
-            return current;
+        if (firstWriteCatalog != null && isLocked(planned)) {
+            return requireSameRowRules(planned);
         }
-        transaction.checkSandbox(planned, true);
+        if (transaction.isInSandbox()) {
+            transaction.checkSandbox(planned, true);
+        }
         boolean isCurrent = lockBeforeReading(planned.id(), LockMode.ROW_EXCLUSIVE);
         transaction.beforeRowChange();
         if (firstWriteCatalog == null) {
@@ -210,6 +205,17 @@ public final class RunningStatement {
         } else {
             lockedTables = Arrays.copyOf(lockedTables, lockedTables.length + 1);
             lockedTables[lockedTables.length - 1] = planned;
+        }
+        return current;
+    }
+
+    /** Checks invariant I9. Only a cursor can outlast its own transaction's DDL, unless that changes triggers. */
+    private TableDef requireSameRowRules(TableDef planned) {
+        TableDef current = catalog().table(planned.id());
+        if (current == null || !current.hasSameRowRules(planned)) {
+            throwIfCancelled();
+            throw new TarnException(
+                    ErrorCode.OBJECT_IN_USE, planned.describe() + " was altered while a statement was using it");
         }
         return current;
     }
@@ -328,7 +334,7 @@ public final class RunningStatement {
         boolean isCurrent = newCount == lockCount || followExclusiveCommits(tableId);
         DatabaseVersion confirmed = confirmed();
         DatabaseVersion tip = transaction.context().pipeline.tip();
-        if (mode != LockMode.ACCESS_SHARE && tip.isRewrittenSince(confirmed, tableId)) {
+        if (tip != confirmed && mode != LockMode.ACCESS_SHARE && tip.isRewrittenSince(confirmed, tableId)) {
             awaitConfirmed(tip); // Constraint checks read the confirmed version with the tip's definitions.
         }
         return isCurrent;
@@ -502,9 +508,10 @@ public final class RunningStatement {
                 || !canRestartCheaply()) {
             return lockKey(table, row, mode, wait);
         }
-        if (lock(row, mode, LockWait.SKIP_LOCKED)) {
-            return true;
-        }
+        return lock(row, mode, LockWait.SKIP_LOCKED) || awaitFirstRow(table, row, mode, wait);
+    }
+
+    private boolean awaitFirstRow(TableDef table, LockKey row, LockMode mode, LockWait wait) {
         RowWaiters.Waiter waiter = transaction.context().rowWaiters.add(table.id());
         try (Cancellation.Registration registration = waiter.dismissal().follow(cancellation)) {
             return await(row, mode, wait, waiter.dismissal());
@@ -1018,9 +1025,10 @@ public final class RunningStatement {
                             && table.filledIndexes().isEmpty()
                     ? table
                     : null;
-            WriteSet changed = changes().writeSet().put(table.id(), key, oldRow, row, definition);
+            Changes before = transaction.changes();
+            WriteSet changed = before.writeSet().put(table.id(), key, oldRow, row, definition);
             if (changed != null) {
-                transaction.setChanges(changes().withWriteSet(changed));
+                transaction.setChanges(before.withWriteSet(changed));
                 return true;
             }
         }
@@ -1043,7 +1051,7 @@ public final class RunningStatement {
     /** Adds the latest rows to the write set, and spills it if it is large. Fails like {@link #setWriteSet}. */
     public void endBatch() {
         boolean hadBatch = transaction.hasBatch();
-        WriteSet rows = changes().writeSet();
+        WriteSet rows = transaction.changes().writeSet();
         if (rows != changesAtStart.writeSet() && (hadBatch || rows.bytes() > SortSpace.MIN_SPILL_BYTES)) {
             setWriteSet(rows);
         }

@@ -61,7 +61,9 @@ public final class StatementFrame extends TransactionState.Mark {
         this.retained = outer == null ? changes() : outer.retained;
         this.lockCount = isCursor ? -1 : state.owner().heldCount();
         this.ownsSnapshot = state.snapshot() == null;
-        StackDepth.check(depth);
+        if (outer != null) {
+            StackDepth.check(depth);
+        }
     }
 
     /** Records that a nested statement starts, which must not alter the given tables. */

@@ -1,7 +1,5 @@
 package org.tarndb.txn.statement;
 
-import static java.util.concurrent.TimeUnit.NANOSECONDS;
-
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -47,6 +45,8 @@ import org.tarndb.txn.view.WriteSet;
 
 /** The services and ID generators that all transactions of a database share. Thread-safe. */
 public final class TransactionContext {
+    private static final long NANOS_PER_SECOND = 1_000_000_000;
+
     public final Env env;
     public final CommitPipeline pipeline;
     public final LockTable locks;
@@ -225,6 +225,10 @@ public final class TransactionContext {
 
     /** Starts the background work that is due after a commit. {@code before} is any version that precedes it. */
     public void afterCommit(Changes changes, DatabaseVersion before) {
+        if (scheduler == null) {
+            history.trim(); // Only a scheduler needs the size of the commit.
+            return;
+        }
         if (!changes.builtIndexes().isEmpty()
                 && scheduler instanceof Checkpointer checkpointer
                 && changes.builtIndexes().values().stream().anyMatch(SortedStore::hasRuns)) {
@@ -285,8 +289,8 @@ public final class TransactionContext {
     public void recordWriter(long startNanos) {
         long nowNanos = env.clock().nanoTime();
         writerNanos.add(nowNanos - startNanos);
-        long second = NANOSECONDS.toSeconds(nowNanos - openedNanos);
-        long entry = second << 32 | Math.min(NANOSECONDS.toMicros(nowNanos - startNanos), Integer.MAX_VALUE);
+        long second = (nowNanos - openedNanos) / NANOS_PER_SECOND;
+        long entry = second << 32 | Math.min((nowNanos - startNanos) / 1000, Integer.MAX_VALUE);
         AtomicLong slowest = slowestWriterMicros[(int) (second & 1)];
         for (long old = slowest.get(); old < entry; old = slowest.get()) {
             slowest.compareAndSet(old, entry);
@@ -295,7 +299,7 @@ public final class TransactionContext {
 
     /** Returns the longest duration that was recorded in this or the previous second, up to 35 minutes. */
     public long slowestWriterNanos() {
-        long second = NANOSECONDS.toSeconds(env.clock().nanoTime() - openedNanos);
+        long second = (env.clock().nanoTime() - openedNanos) / NANOS_PER_SECOND;
         int micros = 0;
         for (int slot = 0; slot < 2; slot++) {
             long entry = slowestWriterMicros[slot].get();

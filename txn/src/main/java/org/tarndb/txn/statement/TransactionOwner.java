@@ -26,6 +26,10 @@ public final class TransactionOwner extends LockOwner {
         requiredCsn = Math.max(requiredCsn, transaction.context().releasedLocks.requiredCsn(key, mode));
     }
 
+    long requiredCsn() {
+        return requiredCsn;
+    }
+
     /** Returns and forgets the newest commit that may have held a lock that conflicts with one granted since, or 0. */
     long takeRequiredCsn() {
         long csn = requiredCsn;

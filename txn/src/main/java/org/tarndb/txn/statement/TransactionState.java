@@ -51,7 +51,7 @@ import org.tarndb.txn.view.WriteSetIndexes;
  * The data of a transaction in progress: its changes, the version that it reads, and its memory reservation. Not
  * thread-safe, but monitoring may read stale values from other threads.
  */
-public final class TransactionState extends ActiveTransaction {
+public final class TransactionState extends ActiveTransaction implements WriteSetIndexes.Source {
     private static final List<Map<LockKey, byte[]>> NO_MOVES = List.of();
     private static final long KEY_MOVE_BYTES = 64;
     /** The estimated heap size of a lock, including its key and its pending constraint check. */
@@ -254,7 +254,8 @@ public final class TransactionState extends ActiveTransaction {
         return context.openIndexEvaluator(owner(), List.of(abortSignal(), cancellation));
     }
 
-    public WriteSetIndexes writeSetIndexes() {
+    @Override
+    public synchronized WriteSetIndexes writeSetIndexes() {
         if (writeSetIndexes == null) {
             writeSetIndexes = new WriteSetIndexes(
                     context.sorts,
@@ -437,7 +438,7 @@ public final class TransactionState extends ActiveTransaction {
                 version,
                 viewCatalog(version, version.usableCatalog()),
                 changes().writeSet(),
-                changes.writeSet().isEmpty() ? VersionReadView.NO_INDEXES : writeSetIndexes(),
+                changes.writeSet().isEmpty() ? VersionReadView.NO_INDEXES : this,
                 reads);
     }
 
@@ -451,7 +452,9 @@ public final class TransactionState extends ActiveTransaction {
     }
 
     private VersionReadView guardedView(DatabaseVersion version, Set<Long> stale) {
-        Catalog catalog = viewCatalog(version, version.usableCatalog());
+        Catalog catalog = changes.catalogChanges().isEmpty()
+                ? version.usableCatalog()
+                : viewCatalog(version, version.usableCatalog());
         Catalog newest =
                 snapshot == null ? version.catalog() : context.pipeline.tip().catalog();
         if (firstCatalog != null && (firstCatalog != version.catalog() || newest != version.catalog())) {
@@ -467,7 +470,7 @@ public final class TransactionState extends ActiveTransaction {
                 version,
                 catalog,
                 changes().writeSet(),
-                changes.writeSet().isEmpty() ? VersionReadView.NO_INDEXES : writeSetIndexes(),
+                changes.writeSet().isEmpty() ? VersionReadView.NO_INDEXES : this,
                 reads,
                 stale,
                 deferred == DeferredDdl.NONE && changes.catalogChanges().isEmpty() ? null : bases(),
@@ -627,7 +630,9 @@ public final class TransactionState extends ActiveTransaction {
     /** Logs the key moves. A cursor follows rows without locking them, and needs all moves that its view includes. */
     @Override
     protected void beforeVisible(PendingCommit commit) {
-        migration.beforeVisible(exclusiveTables);
+        if (migration.isActive()) {
+            migration.beforeVisible(exclusiveTables);
+        }
         if (!keyMoves.isEmpty()) {
             context.keyMoves.append(keyMoves, commit);
         }
@@ -656,7 +661,7 @@ public final class TransactionState extends ActiveTransaction {
 
     /** Returns the confirmed version, or the prepared version that the changes are based on if that is newer. */
     public DatabaseVersion newestToRead() {
-        DatabaseVersion prepared = minimumVersion();
+        DatabaseVersion prepared = owner.requiredCsn() == 0 ? minimumVersion : minimumVersion();
         DatabaseVersion confirmed = context.pipeline.confirmed();
         if (prepared != null && prepared.csn() > confirmed.csn()) {
             return prepared;

@@ -17,7 +17,7 @@ import org.tarndb.storage.version.TableVersion;
  * for {@link #rows}, which lookups and most commits do not. Immutable and thread-safe.
  */
 public final class TableWrites {
-    static final TableWrites NONE = new TableWrites(null, new byte[0][], null, 0, true, 0);
+    static final TableWrites NONE = new TableWrites(null, new byte[0][], null, 0, 0, true, 0);
 
     private static final int MAX_ARRAY_ROWS = 8;
 
@@ -45,10 +45,11 @@ public final class TableWrites {
     /** The definition under which all old rows in the array were read, or null. */
     private final @Nullable TableDef readAs;
 
+    private final long size;
     private volatile @Nullable SortedStore store;
 
     TableWrites(@Nullable TableVersion base, SortedStore rows, long addedRows, boolean isAdoptable) {
-        this(base, null, null, addedRows, isAdoptable, rows.heapBytes());
+        this(base, null, null, rows.size(), addedRows, isAdoptable, rows.heapBytes());
         this.store = rows;
     }
 
@@ -56,12 +57,14 @@ public final class TableWrites {
             @Nullable TableVersion base,
             byte @Nullable [][] array,
             @Nullable TableDef readAs,
+            long size,
             long addedRows,
             boolean isAdoptable,
             long heapBytes) {
         this.base = base;
         this.array = array;
         this.readAs = readAs;
+        this.size = size;
         this.addedRows = addedRows;
         this.isAdoptable = isAdoptable;
         this.heapBytes = heapBytes;
@@ -93,9 +96,8 @@ public final class TableWrites {
         int position = found < 0 ? ~found : found;
         int growth = found < 0 ? WIDTH : 0;
         byte[][] copy = new byte[array.length + growth][];
-        for (int i = 0; i < array.length; i++) {
-            copy[i < position ? i : i + growth] = array[i];
-        }
+        System.arraycopy(array, 0, copy, 0, position);
+        System.arraycopy(array, position, copy, position + growth, array.length - position);
         long growthBytes = SortedStore.entryBytes(key, row) - SortedStore.entryBytes(key, copy[position + ROW]);
         copy[position] = key;
         copy[position + ROW] = row;
@@ -106,6 +108,7 @@ public final class TableWrites {
                 base,
                 copy,
                 array.length == 0 || readAs == definition ? definition : null,
+                copy.length / WIDTH,
                 addedRows + addedRows(oldRow, row),
                 isAdoptable && isAdoptable(oldRow, row),
                 heapBytes + growthBytes);
@@ -124,7 +127,7 @@ public final class TableWrites {
     }
 
     public long size() {
-        return array == null ? rows().size() : array.length / WIDTH;
+        return size;
     }
 
     public boolean isEmpty() {
@@ -158,11 +161,23 @@ public final class TableWrites {
 
     /** Returns an ascending cursor over all changes. */
     public Cursor<byte[]> cursor() {
-        return cursor(KeyRange.all(), false);
+        return array == null ? rows().cursor(KeyRange.all(), false) : new ArrayCursor(array, 0, array.length, false);
     }
 
     Cursor<byte[]> cursor(KeyRange range, boolean descending) {
-        return array == null ? rows().cursor(range, descending) : new ArrayCursor(array, range, descending);
+        return array == null
+                ? rows().cursor(range, descending)
+                : new ArrayCursor(
+                        array,
+                        range.from() == null ? 0 : positionAfter(array, range.from(), !range.fromInclusive()),
+                        range.to() == null ? array.length : positionAfter(array, range.to(), range.toInclusive()),
+                        descending);
+    }
+
+    /** Returns the position after the keys that are less than a key, or less than or equal. */
+    private static int positionAfter(byte[][] array, byte[] key, boolean orEqual) {
+        int found = find(array, key);
+        return found < 0 ? ~found : orEqual ? found + WIDTH : found;
     }
 
     /** Returns the changes as a store. */
@@ -191,18 +206,12 @@ public final class TableWrites {
         private final int step;
         private int position;
 
-        ArrayCursor(byte[][] array, KeyRange range, boolean descending) {
+        ArrayCursor(byte[][] array, int low, int high, boolean descending) {
             this.array = array;
-            this.low = range.from() == null ? 0 : positionAfter(range.from(), !range.fromInclusive());
-            this.high = range.to() == null ? array.length : positionAfter(range.to(), range.toInclusive());
+            this.low = low;
+            this.high = high;
             this.step = descending ? -WIDTH : WIDTH;
             this.position = descending ? high : low - WIDTH;
-        }
-
-        /** Returns the position after the keys that are less than a key, or less than or equal. */
-        private int positionAfter(byte[] key, boolean orEqual) {
-            int found = find(array, key);
-            return found < 0 ? ~found : orEqual ? found + WIDTH : found;
         }
 
         @Override
@@ -239,8 +248,8 @@ public final class TableWrites {
         @Override
         public void seek(byte[] target) {
             position = step < 0
-                    ? Math.min(high, positionAfter(target, true))
-                    : Math.max(low, positionAfter(target, false)) - WIDTH;
+                    ? Math.min(high, positionAfter(array, target, true))
+                    : Math.max(low, positionAfter(array, target, false)) - WIDTH;
         }
     }
 }

@@ -24,13 +24,15 @@ public final class VersionReadView implements ReadView {
         TableVersion baseIn(DatabaseVersion version, TableDef table);
     }
 
+    private static final WriteSetIndexes UNUSED = new WriteSetIndexes();
+
     /** A placeholder for views with an empty write set, which never use it. */
-    public static final WriteSetIndexes NO_INDEXES = new WriteSetIndexes();
+    public static final WriteSetIndexes.Source NO_INDEXES = () -> UNUSED;
 
     private final DatabaseVersion version;
     private final Catalog catalog;
     private final WriteSet writeSet;
-    private final WriteSetIndexes writeSetIndexes;
+    private final WriteSetIndexes.Source writeSetIndexes;
     private final @Nullable ReadSet reads;
     private final Set<Long> staleTables;
     private final @Nullable Bases bases;
@@ -47,7 +49,7 @@ public final class VersionReadView implements ReadView {
             DatabaseVersion version,
             Catalog catalog,
             WriteSet writeSet,
-            WriteSetIndexes writeSetIndexes,
+            WriteSetIndexes.Source writeSetIndexes,
             @Nullable ReadSet reads) {
         this(version, catalog, writeSet, writeSetIndexes, reads, Set.of(), null, null);
     }
@@ -62,7 +64,7 @@ public final class VersionReadView implements ReadView {
             DatabaseVersion version,
             Catalog catalog,
             WriteSet writeSet,
-            WriteSetIndexes writeSetIndexes,
+            WriteSetIndexes.Source writeSetIndexes,
             @Nullable ReadSet reads,
             Set<Long> staleTables,
             @Nullable Bases bases,
@@ -80,12 +82,12 @@ public final class VersionReadView implements ReadView {
     /** Creates a view that does not track reads. */
     public VersionReadView(
             DatabaseVersion version, Catalog catalog, WriteSet writeSet, WriteSetIndexes writeSetIndexes) {
-        this(version, catalog, writeSet, writeSetIndexes, null);
+        this(version, catalog, writeSet, () -> writeSetIndexes, null);
     }
 
     /** Returns a view of the version with an empty write set. */
     public static VersionReadView of(DatabaseVersion version) {
-        return new VersionReadView(version, version.usableCatalog(), WriteSet.EMPTY, NO_INDEXES);
+        return new VersionReadView(version, version.usableCatalog(), WriteSet.EMPTY, NO_INDEXES, null);
     }
 
     /** Creates the error for a schema change that needs rows that are missing from the read snapshot. */

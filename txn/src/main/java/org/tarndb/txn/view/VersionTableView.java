@@ -27,20 +27,20 @@ final class VersionTableView implements TableView {
     private final TableDef table;
     private final TableVersion version;
     private final TableWrites writes;
-    private final WriteSetIndexes writeSetIndexes;
+    private final WriteSetIndexes.Source source;
     private final boolean isOverwritten;
 
     VersionTableView(
             TableDef table,
             TableVersion version,
             WriteSet writeSet,
-            WriteSetIndexes writeSetIndexes,
+            WriteSetIndexes.Source source,
             boolean isOverwritten) {
         this.isOverwritten = isOverwritten;
         this.table = table;
         this.version = version;
         this.writes = writeSet.writesOf(table.id());
-        this.writeSetIndexes = writeSetIndexes;
+        this.source = source;
     }
 
     @Override
@@ -89,13 +89,14 @@ final class VersionTableView implements TableView {
 
     private EntryCursor mergedEntries(IndexDef index, KeyRange range, boolean descending) {
         IndexEntries entries = table.entries(index);
-        SortedStore own =
-                writes.isEmpty() ? SortedStore.empty() : writeSetIndexes.entries(entries, writes.rows(), largeValues());
+        SortedStore own = writes.isEmpty()
+                ? SortedStore.empty()
+                : source.writeSetIndexes().entries(entries, writes.rows(), largeValues());
         return new EntryCursor(
                 entries,
                 new ScanState(activeEntries(index), writes.rows()),
                 version.rows(entries),
-                writeSetIndexes,
+                source.writeSetIndexes(),
                 entryCursor(index, range, descending),
                 own.cursor(range, descending),
                 descending);
@@ -109,7 +110,7 @@ final class VersionTableView implements TableView {
         }
         Postings stored = new Postings(this::activeEntries, descending, sorters, cancellationCheck);
         Postings own = new Postings(
-                index -> writeSetIndexes.entries(table.entries(index), writes.rows(), largeValues()),
+                index -> source.writeSetIndexes().entries(table.entries(index), writes.rows(), largeValues()),
                 descending,
                 sorters,
                 cancellationCheck);
@@ -120,7 +121,7 @@ final class VersionTableView implements TableView {
     public List<Cursor<byte[]>> scanLayers(IndexDef index, KeyRange range) {
         List<Cursor<byte[]>> layers = new ArrayList<>(activeEntries(index).layerCursors(range));
         if (!writes.isEmpty()) {
-            layers.addAll(writeSetIndexes
+            layers.addAll(source.writeSetIndexes()
                     .entries(table.entries(index), writes.rows(), largeValues())
                     .layerCursors(range));
         }
@@ -155,14 +156,14 @@ final class VersionTableView implements TableView {
     public long estimate(IndexDef index, KeyRange range) {
         long stored = activeEntries(index).estimate(range);
         // Only a scan starts to index the write set. If that scan was a poor choice, the next estimate reveals it.
-        if (writes.size() <= FEW_WRITES || !writeSetIndexes.isIndexed(index)) {
+        if (writes.size() <= FEW_WRITES || !source.writeSetIndexes().isIndexed(index)) {
             return stored;
         }
         IndexEntries entries = table.entries(index);
         return entries.fillId() != 0 // Planning must not call stored functions.
                 ? stored
                 : stored
-                        + writeSetIndexes
+                        + source.writeSetIndexes()
                                 .computableEntries(entries, writes.rows(), largeValues())
                                 .estimate(range);
     }
@@ -289,7 +290,8 @@ final class VersionTableView implements TableView {
         @Override
         public boolean next() {
             return advance()
-                    && (!isDead() || writeSetIndexes.deadRanges(table.id()).skip(this, direction < 0));
+                    && (!isDead()
+                            || source.writeSetIndexes().deadRanges(table.id()).skip(this, direction < 0));
         }
 
         @Override

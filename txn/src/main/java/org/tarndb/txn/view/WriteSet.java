@@ -30,12 +30,14 @@ public final class WriteSet {
     private final long[] tableIds;
 
     private final TableWrites[] tables;
+    private final int tableCount;
     private final long heapBytes;
     private final long writtenBytes;
 
     private WriteSet(long[] tableIds, TableWrites[] tables, long heapBytes, long writtenBytes) {
         this.tableIds = tableIds;
         this.tables = tables;
+        this.tableCount = tables.length;
         this.heapBytes = heapBytes;
         this.writtenBytes = writtenBytes;
     }
@@ -45,7 +47,7 @@ public final class WriteSet {
     }
 
     public int tableCount() {
-        return tables.length;
+        return tableCount;
     }
 
     /** Returns the table at a zero-based position. Tables are ordered by their first change. */

@@ -25,6 +25,11 @@ import org.tarndb.txn.index.SortSpace;
  * Computed on first use and then updated incrementally. Thread-safe.
  */
 public final class WriteSetIndexes {
+    /** The holder of an instance, which it may create on first use. Thread-safe. */
+    public interface Source {
+        WriteSetIndexes writeSetIndexes();
+    }
+
     /**
      * The entries of one index for one state of the write set.
      *
