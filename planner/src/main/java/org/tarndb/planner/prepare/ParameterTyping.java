@@ -40,7 +40,7 @@ public final class ParameterTyping {
     public static boolean fits(List<SqlType> expected, Parameters parameters) {
         for (int i = Math.min(expected.size(), parameters.count()) - 1; i >= 0; i--) {
             SqlType actual = parameters.type(i);
-            if (actual != null && !fits(actual, expected.get(i))) {
+            if (actual != expected.get(i) && actual != null && !fits(actual, expected.get(i))) {
                 return false;
             }
         }

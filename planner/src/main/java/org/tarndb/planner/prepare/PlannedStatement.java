@@ -70,7 +70,7 @@ public record PlannedStatement(
         List<PlanGuards.Guard> guards,
         PlanVariants<PlannedStatement> variants,
         boolean isPortable)
-        implements PlanVariants.Variant {
+        implements PlanVariants.Variant, StatementContext.Tables {
 
     public static PlannedStatement of(
             StatementPlan plan,
@@ -153,6 +153,7 @@ public record PlannedStatement(
                 && written.stream().allMatch(ObjectName::isTemporary);
     }
 
+    @Override
     public boolean usesTable(long id) {
         return Stream.concat(targets.stream(), sources.stream())
                 .anyMatch(used -> used instanceof TableDef && used.id() == id);
@@ -186,11 +187,7 @@ public record PlannedStatement(
      * of the system views, so the plans of these queries outlast schema changes.
      */
     public boolean isBoundTo(Catalog other) {
-        return catalog == other
-                || (readsOnlySystemViews()
-                        && catalog.schemas().equals(other.schemas())
-                        && catalog.collation().equals(other.collation())
-                        && privileges.builtIns().stream().allMatch(resolves -> resolves.test(other)));
+        return catalog == other || readsSameSystemViewsIn(other);
     }
 
     /** Returns the current catalog if the plan is bound to it, and otherwise the plan's own. */
@@ -198,19 +195,22 @@ public record PlannedStatement(
         return isBoundTo(current) ? current : catalog;
     }
 
-    private boolean readsOnlySystemViews() {
+    private boolean readsSameSystemViewsIn(Catalog other) {
         return plan instanceof RowsPlan
                 && !plan.hasEffects()
                 && asOfNodes.isEmpty()
                 && !privileges.builtIns().isEmpty()
                 && plan.parameterTypes().stream()
                         .flatMap(SqlType::withNestedTypes)
-                        .allMatch(type -> TypeDef.addressesOf(type).isEmpty());
+                        .allMatch(type -> TypeDef.addressesOf(type).isEmpty())
+                && catalog.schemas().equals(other.schemas())
+                && catalog.collation().equals(other.collation())
+                && privileges.builtIns().stream().allMatch(resolves -> resolves.test(other));
     }
 
     /** Returns whether the catalog is unchanged and the tables are still roughly the same size. */
     public boolean isValidFor(ReadView view) {
-        if (!isBoundTo(view.catalog())) {
+        if (view.catalog() != catalog && !isBoundTo(view.catalog())) {
             return false;
         }
         for (int i = 0; i < sizes.size(); i++) {
@@ -229,12 +229,13 @@ public record PlannedStatement(
      * @throws org.tarndb.storage.error.TarnException if a version is unavailable or a snapshot cannot be opened
      */
     public boolean isValidFor(ReadView view, StatementContext context) {
-        if (!isValidFor(view) || !privileges.hasPoliciesOf(context.session().services())) {
-            return false;
-        }
-        if (asOfNodes.isEmpty() && snapshotSources.isEmpty() && snapshotScans.isEmpty()) {
-            return true; // The common case allocates no iterators.
-        }
+        return isValidFor(view)
+                && privileges.hasPoliciesOf(context.session().services())
+                && ((asOfNodes.isEmpty() && snapshotSources.isEmpty() && snapshotScans.isEmpty())
+                        || readsSameVersions(view, context));
+    }
+
+    private boolean readsSameVersions(ReadView view, StatementContext context) {
         for (AsOf asOf : asOfNodes) {
             if (context.at(asOf.point(), view).catalog() != asOf.catalog()) {
                 return false;

@@ -293,10 +293,9 @@ final class DefaultPreparedSql implements PreparedSql {
 
     /** Resolves the untyped values, and returns whether the current plan can be used for all values. */
     private boolean bind(Parameters values) {
-        values.resolve(parameterTypes());
-        return fixed != null
-                || parsed.variables() != null
-                || (isTyped() && ParameterTyping.fits(parameterTypes(), values));
+        List<SqlType> types = parameterTypes();
+        values.resolve(types);
+        return fixed != null || parsed.variables() != null || (isTyped() && ParameterTyping.fits(types, values));
     }
 
     private PlannedStatement typed() {
@@ -332,7 +331,8 @@ final class DefaultPreparedSql implements PreparedSql {
 
     /** Returns whether the parameter types depend on the values, and were inferred from another catalog. */
     boolean hasStaleTypes(Catalog catalog) {
-        return !(origin.planned.isBoundTo(catalog) && planned.isBoundTo(catalog))
+        return (origin != this || planned.catalog() != catalog)
+                && !(origin.planned.isBoundTo(catalog) && planned.isBoundTo(catalog))
                 && !parameterTypes().isEmpty()
                 && fixed == null
                 && parsed.variables() == null
@@ -422,7 +422,7 @@ final class DefaultPreparedSql implements PreparedSql {
 
     /** Resolves the statement's names again if the session's search path has changed. */
     void followSearchPath(Cancellation cancellation) {
-        if (needsReparse || !session.searchPath().equals(parsed.path())) {
+        if (needsReparse || !Objects.equals(session.searchPath(), parsed.path())) {
             replan(cancellation);
         }
     }

@@ -560,7 +560,9 @@ public final class DefaultSession implements Session {
     }
 
     SearchPath searchPath() {
-        identity.refresh();
+        if (!identity.isBuiltIn()) {
+            identity.refresh();
+        }
         return settings.info().searchPath();
     }
 

@@ -164,7 +164,7 @@ class FunctionServices implements SessionServices {
 
     @Override
     public boolean isBuiltInUser() {
-        return session.identity().current().isBuiltIn();
+        return session.identity().isBuiltIn() || session.identity().current().isBuiltIn();
     }
 
     @Override

@@ -48,13 +48,21 @@ final class MigrationRules {
         this.session = session;
     }
 
-    /** Throws for a command that would process whole tables while writers wait, without operators that count rows. */
-    void beforeStatement(Statement statement, OnlineDdl setting, boolean isOutermost) {
+    /** Starts a statement, and returns whether it needs the other checks, starting with {@link #admit}. */
+    boolean beforeStatement(OnlineDdl setting, boolean isOutermost) {
+        boolean wasRequired = required;
         required = setting == OnlineDdl.REQUIRE;
+        MigrationGuard guard = session.migration();
         if (isOutermost) {
-            Transaction transaction = session.transactionWithDdl();
-            lockedReads = transaction == null ? 0 : transaction.migration().lockedReads();
+            lockedReads = guard == null || guard.lockedReads() == 0 || session.transactionWithDdl() == null
+                    ? 0
+                    : guard.lockedReads();
         }
+        return setting != OnlineDdl.OFF || wasRequired || (guard != null && guard.isActive());
+    }
+
+    /** Throws for a command that would process whole tables while writers wait, without operators that count rows. */
+    void admit(Statement statement) {
         if (!required || !blocksWriters()) {
             read = 0;
             written = 0;

@@ -26,7 +26,7 @@ final class SentNotices {
     }
 
     void exit() {
-        if (--statements == 0) {
+        if (--statements == 0 && !hashes.isEmpty()) {
             hashes.clear();
             position = 0;
         }

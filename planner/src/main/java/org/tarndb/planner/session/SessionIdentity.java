@@ -30,6 +30,10 @@ final class SessionIdentity {
     private final DefaultSession session;
     private boolean loggedIn;
     private boolean restricted;
+
+    /** Whether the built-in user has logged in and is the current user. No change to the catalog affects that. */
+    private boolean builtIn;
+
     private UserDef authenticated = UserDef.BUILT_IN;
     private UserDef sessionUser = UserDef.BUILT_IN;
     private @Nullable UserDef role;
@@ -89,7 +93,13 @@ final class SessionIdentity {
 
     /** Updates the name and the search path of the current user, whom another session may have renamed or demoted. */
     void refresh() {
+        builtIn = authenticated.isBuiltIn() && current().isBuiltIn();
         session.settings().setCurrentUser(latest(current()));
+    }
+
+    /** Returns true if the current user is certainly the built-in one, who needs no {@link #refresh}. */
+    boolean isBuiltIn() {
+        return builtIn;
     }
 
     /** Returns the newest definition of a user, or the given one if the user has been dropped. */
@@ -225,7 +235,7 @@ final class SessionIdentity {
     }
 
     boolean isAdministrator() {
-        return current().isBuiltIn() || authorizer().isAdministrator();
+        return builtIn || current().isBuiltIn() || authorizer().isAdministrator();
     }
 
     /** Applies a statement's rule in the catalog of a view and in the newest catalog, because DDL reads both. */

@@ -50,6 +50,7 @@ import org.tarndb.txn.job.StatementJob;
 import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.lock.LockWait;
+import org.tarndb.txn.statement.MigrationGuard;
 import org.tarndb.txn.statement.RowEvaluator;
 import org.tarndb.txn.view.ReadView;
 
@@ -629,6 +630,11 @@ final class SessionTransaction {
         }
     }
 
+    @Nullable
+    MigrationGuard migration() {
+        return open == null ? null : open.migration();
+    }
+
     boolean isMigration() {
         return open != null && open.migration().isActive();
     }
@@ -712,7 +718,8 @@ final class SessionTransaction {
 
     /** Returns whether all statements of the transaction share one read snapshot. */
     boolean usesSnapshot() {
-        return isolation() == IsolationLevel.REPEATABLE_READ || isolation() == IsolationLevel.SERIALIZABLE;
+        IsolationLevel level = open != null ? openIsolation : isolation();
+        return level == IsolationLevel.REPEATABLE_READ || level == IsolationLevel.SERIALIZABLE;
     }
 
     boolean readOnly() {
@@ -954,8 +961,9 @@ final class SessionTransaction {
 
     /** Takes the start time of the transaction from its first statement, even if that statement accesses no data. */
     void beforeStatement(StatementContext context) {
-        activity.beginStatement(commitsEachStatement());
-        if (startTime == null && !commitsEachStatement()) {
+        boolean autoCommits = commitsEachStatement();
+        activity.beginStatement(autoCommits);
+        if (startTime == null && !autoCommits) {
             startTime = context.statementTime();
         }
     }

@@ -62,7 +62,6 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.run.Pin;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.type.SqlType;
-import org.tarndb.txn.Database;
 import org.tarndb.txn.Savepoint;
 import org.tarndb.txn.StatementBody;
 import org.tarndb.txn.StatementScope;
@@ -193,14 +192,17 @@ final class StatementExecutor {
         try {
             // 1. Bind the parameters and start the timeout.
             statement.followSearchPath(cancellation);
-            requireParameters(statement, parameters);
+            if (parameters.count() != statement.parameterTypes().size() || !parameters.isComplete()) {
+                requireParameters(statement, parameters);
+            }
             long limitNanos = limitNanos(timeoutNanos);
             if (limitNanos != 0 && !isInstant(statement)) {
                 // The timer may fire late, when the caller is already reusing its cancellation for the next execution.
                 cancellation = cancellation.newChild();
                 timer = engine.timer().schedule(cancellation, limitNanos);
             }
-            if (mayBeStage(statement.planned().executable())) {
+            boolean online = settings.onlineDdl() != OnlineDdl.OFF;
+            if (online && mayBeStage(statement.planned().executable())) {
                 // Row estimates decide whether it becomes a stage, and a stage analyzes the syntax tree again.
                 statement.useCustomPlan(cancellation);
             }
@@ -208,14 +210,17 @@ final class StatementExecutor {
 
             // 2. Push the statement.
             StatementContext context = newContext(prepared.planArguments(parameters), cancellation);
-            context.enter(caller, mode.isReadOnly());
-            if (prepared.isSelect()) {
-                context.setMaxRows(caller == null ? maxRows : routineMaxRows);
+            if (caller != null) {
+                context.enter(caller, mode.isReadOnly());
+            }
+            long wantedRows = caller == null ? maxRows : routineMaxRows;
+            if (wantedRows != 0 && prepared.isSelect()) {
+                context.setMaxRows(wantedRows);
             }
             long outerPortal = lastEarlierPortal;
             StatementContext outer = running;
             SessionSettings.Snapshot settingsBefore = settings.snapshot();
-            Pin pin = pinFor(prepared);
+            Pin pin = pinFor(prepared, online);
             boolean succeeded = false;
             boolean streamsToClient = false;
             Result outcome;
@@ -229,15 +234,14 @@ final class StatementExecutor {
 
                 // 3. Run the plan. Each branch validates it against the data that it reads.
                 StatementPlan plan = beforeRun(prepared, context, mode);
-                boolean exports = prepared.planned().plan() instanceof ExportPlan;
-                long limit = exports ? 0 : caller == null ? maxRows : routineMaxRows;
+                long limit = prepared.planned().plan() instanceof ExportPlan ? 0 : wantedRows;
                 if (plan instanceof QueryPlan) {
                     outcome = query(prepared, context, mode, limit);
                 } else if (plan instanceof CommandPlan) {
                     outcome = command(prepared, context);
                 } else {
                     StatementBody<Result> body = writeBody(prepared, context, mode, limit);
-                    outcome = mayBeStage(plan)
+                    outcome = online && mayBeStage(plan)
                             ? backfills().write(prepared, context, () -> write(prepared, context, body))
                             : inTransaction(prepared, false, prepared.sql(), cancellation, body, Transaction::execute);
                 }
@@ -258,18 +262,9 @@ final class StatementExecutor {
                 // 5. Pop the statement, and undo it if it has failed.
                 lastEarlierPortal = outerPortal;
                 running = outer;
-                if (!mode.isCursor()) {
-                    // A cursor instead computes each row with the user and settings of its FETCH.
-                    context.freezeSession(streamsToClient ? session.services().freeze() : null);
-                }
-                if (caller == null) {
-                    endOutermost(succeeded);
-                }
+                leave(context, mode, succeeded, streamsToClient);
                 if (!succeeded) {
-                    if (caller != null || !transaction.commitsEachStatement()) {
-                        settings.rollbackTo(settingsBefore);
-                    }
-                    release(Result.ofCount(0), context, pin);
+                    undo(context, settingsBefore, pin);
                 }
             }
 
@@ -279,7 +274,9 @@ final class StatementExecutor {
             afterError(e);
             throw session.identity().redact(e, statement);
         } finally {
-            result = closeAfter(closeAfter(result, timer), log);
+            if (timer != null || log != null) {
+                result = closeAfter(closeAfter(result, timer), log);
+            }
         }
         return Objects.requireNonNull(result);
     }
@@ -294,7 +291,21 @@ final class StatementExecutor {
         return running;
     }
 
-    private void endOutermost(boolean succeeded) {
+    private void undo(StatementContext failed, SessionSettings.Snapshot settingsBefore, Pin pin) {
+        if (!failed.isOutermost() || !transaction.commitsEachStatement()) {
+            settings.rollbackTo(settingsBefore);
+        }
+        release(Result.ofCount(0), failed, pin);
+    }
+
+    private void leave(StatementContext context, Mode mode, boolean succeeded, boolean streamsToClient) {
+        if (!mode.isCursor()) {
+            // A cursor instead computes each row with the user and settings of its FETCH.
+            context.freezeSession(streamsToClient ? session.services().freeze() : null);
+        }
+        if (!context.isOutermost()) {
+            return;
+        }
         Runnable undo = undoNested;
         phase = Phase.IDLE;
         undoNested = null;
@@ -394,11 +405,15 @@ final class StatementExecutor {
     }
 
     /**
-     * Pins the runs that a statement and its result may read. A command without a result reads only in
-     * transactions, which have their own pins. It must not hold disk space while it waits for a build or a compaction.
+     * Pins the runs that a statement and its result may read. A command or an ordinary write without a result reads only
+     * in transactions, which have their own pins. A command must not hold disk space while it waits for a build or a
+     * compaction.
      */
-    private Pin pinFor(DefaultPreparedSql prepared) {
+    private Pin pinFor(DefaultPreparedSql prepared, boolean online) {
         return prepared.kind() == StatementKind.COMMAND
+                        || (!online
+                                && prepared.planned().plan() instanceof TableModify modify
+                                && modify.columns().isEmpty())
                 ? Pin.NONE
                 : engine.database().stores().pin();
     }
@@ -410,16 +425,22 @@ final class StatementExecutor {
         if (mode.isReadOnly() && (exports || !(plan instanceof QueryPlan))) {
             throw notReadOnly(prepared);
         }
-        if (context.view() == null && needsCurrentState(prepared, plan)) {
+        if (engine.database().isReplicated() && context.view() == null && needsCurrentState(prepared, plan)) {
             transaction.awaitCurrent(context.cancellation());
         }
         FixedParameters fixed = prepared.fixedParameters();
         if (fixed != null && !fixed.accepts(context.parameters())) {
             fixed.convert(preparer.planningView(prepared.parsed()).catalog(), context);
         }
-        MigrationRules rules = transaction.migrationRules();
+        if (transaction.migrationRules().beforeStatement(settings.onlineDdl(), context.isOutermost())) {
+            applyMigrationRules(prepared, plan, context);
+        }
+        return plan;
+    }
+
+    private void applyMigrationRules(DefaultPreparedSql prepared, StatementPlan plan, StatementContext context) {
         Statement statement = prepared.parsed().statement();
-        rules.beforeStatement(statement, settings.onlineDdl(), context.isOutermost());
+        transaction.migrationRules().admit(statement);
         if (settings.onlineDdl() != OnlineDdl.OFF
                 && (statement instanceof DoBlock || statement instanceof CallProcedure)) {
             transaction.beginNested(context); // The reads before its first DDL must belong to the transaction.
@@ -427,7 +448,6 @@ final class StatementExecutor {
         if (!mayBeStage(plan)) {
             openTables(prepared, context);
         }
-        return plan;
     }
 
     private boolean mayBeStage(StatementPlan plan) {
@@ -477,10 +497,6 @@ final class StatementExecutor {
 
     /** Includes the writes of a leader, because "no rows updated" is a read too. A follower rejects writes at once. */
     private boolean needsCurrentState(DefaultPreparedSql prepared, StatementPlan plan) {
-        Database database = engine.database();
-        if (!database.isReplicated()) {
-            return false;
-        }
         if (plan instanceof CallPlan || prepared.parsed().statement() instanceof DoBlock) {
             return true;
         }
@@ -490,7 +506,7 @@ final class StatementExecutor {
         return plan instanceof QueryPlan
                 ? prepared.parsed().readsReplicatedData()
                         || prepared.privileges().callsRoutines()
-                : database.isLeader();
+                : engine.database().isLeader();
     }
 
     /** Chooses the read snapshot of a query and runs it. */
@@ -682,7 +698,9 @@ final class StatementExecutor {
                 try {
                     if (writer != null) {
                         transaction.countEffect();
-                        requireWritable(current, writer);
+                        if (current.isReadOnly() || transaction.becameReadOnly()) {
+                            requireWritable(current, writer);
+                        }
                     }
                     R result = call.run(current, description, cancellation, body);
                     if (isImplicit && current.hasDeferredTriggers()) {
@@ -747,10 +765,8 @@ final class StatementExecutor {
         }
     }
 
+    /** Rejects a write in a read-only transaction, unless other sessions cannot see its changes. */
     private void requireWritable(Transaction current, DefaultPreparedSql prepared) {
-        if (!current.isReadOnly() && !transaction.becameReadOnly()) {
-            return;
-        }
         if (!prepared.planned().writesOnlyTemporaryTables()
                 && !session.ignoresAccessMode(prepared.parsed().statement())) {
             String command = prepared.planned().plan() instanceof LockingPlan
@@ -776,18 +792,24 @@ final class StatementExecutor {
             }
             throw e;
         }
-        requireWritable(
-                Objects.requireNonNull(transaction.writing()), prepared); // The new plan may have other targets.
+        Transaction current = Objects.requireNonNull(transaction.writing());
+        if (current.isReadOnly() || transaction.becameReadOnly()) {
+            requireWritable(current, prepared); // The new plan may have other targets.
+        }
         // The plan may have newer domains than the rows that it copies, so the locks verify the view's definitions.
         Catalog read = scope.view().catalog();
         boolean isSame = read == prepared.planned().catalog();
-        lockSources(prepared.planned(), scope, true); // A migration drops a view before it alters the table.
+        if (!prepared.planned().sources().isEmpty()) {
+            lockSources(prepared.planned(), scope, true); // A migration drops a view before it alters the table.
+        }
         List<TableDef> targets = prepared.planned().targets();
         for (int i = 0; i < targets.size(); i++) {
             TableDef target = targets.get(i);
             scope.lockTarget(isSame ? target : Objects.requireNonNull(read.table(target.id())), session.searchPath());
         }
-        lockSources(prepared.planned(), scope, false);
+        if (!prepared.planned().sources().isEmpty()) {
+            lockSources(prepared.planned(), scope, false);
+        }
         transaction.openDefinitions(prepared.planned(), true, context.cancellation());
         context.setView(scope.view());
         ConcurrentDdl ddl = context.isOutermost() ? null : transaction.concurrentDdl(context);

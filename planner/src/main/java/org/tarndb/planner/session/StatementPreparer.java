@@ -154,7 +154,9 @@ final class StatementPreparer {
         StatementContext context = session.executor().newContext(values, cancellation);
         try (Pin pin = engine.database().stores().pin()) {
             ReadView view = transaction.forPlanning(transaction.view());
-            return planned.isValidFor(view) ? forValues(parsed, planned, view, context) : planned;
+            return planned.isValidFor(view) && !planned.guards().isEmpty()
+                    ? forValues(parsed, planned, view, context)
+                    : planned;
         } finally {
             context.close();
         }
@@ -162,15 +164,13 @@ final class StatementPreparer {
 
     private PlannedStatement forValues(
             ParsedStatement parsed, PlannedStatement planned, ReadView view, StatementContext context) {
-        return planned.guards().isEmpty()
-                ? planned
-                : planned.variants()
-                        .choose(
-                                planned,
-                                view,
-                                context,
-                                known -> known.reuseFor(view, context),
-                                () -> engine.planVariant(session, parsed, view, context, planned.variants()));
+        return planned.variants()
+                .choose(
+                        planned,
+                        view,
+                        context,
+                        known -> known.reuseFor(view, context),
+                        () -> engine.planVariant(session, parsed, view, context, planned.variants()));
     }
 
     /** Returns a plan that is valid for the view and that the user may run, replanning if necessary. */
@@ -201,12 +201,17 @@ final class StatementPreparer {
             DefaultPreparedSql.requireSameEncoding(prepared.planned(), planned);
             prepared.setPlanned(parsed, planned);
         }
-        planned = forValues(prepared.parsed(), planned, view, context);
-        prepared.setVariant(planned);
-        session.identity().authorize(prepared.parsed().statement(), view);
-        session.identity().authorize(planned.privileges(), view.catalog());
-        session.transaction().requireNoRewrite(planned);
-        context.setTables(planned::usesTable);
+        if (!planned.guards().isEmpty()) {
+            planned = forValues(prepared.parsed(), planned, view, context);
+            prepared.setVariant(planned);
+        }
+        SessionIdentity identity = session.identity();
+        if (!identity.isBuiltIn() || !planned.privileges().usesOnlyPlainTables()) {
+            identity.authorize(prepared.parsed().statement(), view);
+            identity.authorize(planned.privileges(), view.catalog());
+        }
+        transaction.requireNoRewrite(planned);
+        context.setTables(planned);
         return planned;
     }
 }

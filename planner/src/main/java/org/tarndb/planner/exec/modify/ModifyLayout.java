@@ -18,7 +18,7 @@ public record ModifyLayout(int columnCount) {
     }
 
     public int action() {
-        return column(RETURNED + 1, 0);
+        return (RETURNED + 1) * (columnCount + 1);
     }
 
     public int returnedAddress() {
@@ -27,10 +27,10 @@ public record ModifyLayout(int columnCount) {
 
     /** Returns the index of the {@code tableoid} of the returned row. */
     public int returnedTable() {
-        return returnedAddress() + 1;
+        return action() + 2;
     }
 
     public int source(int output) {
-        return returnedTable() + 1 + output;
+        return action() + 3 + output;
     }
 }

@@ -38,6 +38,8 @@ import org.tarndb.txn.lock.LockMode;
  *     The source does not see the statement's own changes.
  * @param recheck null for INSERT, and for such a view
  * @param returning the expression for each of {@code columns}
+ * @param isVolatile whether an action assigns a volatile value
+ * @param readsOneRow whether the source is a {@link SingleRowSource}
  */
 public record TableModify(
         Operation operation,
@@ -49,9 +51,39 @@ public record TableModify(
         List<ModifyCheck> checks,
         List<RowExpr> returning,
         List<ResultColumn> columns,
-        List<SqlType> parameterTypes)
+        List<SqlType> parameterTypes,
+        boolean isVolatile,
+        boolean readsOneRow)
         implements DmlPlan {
     static final Object[] NO_COLUMNS = {};
+
+    public TableModify(
+            Operation operation,
+            RowAssembler target,
+            @Nullable Plan operators,
+            List<Action> actions,
+            @Nullable OnConflict onConflict,
+            @Nullable Recheck recheck,
+            List<ModifyCheck> checks,
+            List<RowExpr> returning,
+            List<ResultColumn> columns,
+            List<SqlType> parameterTypes) {
+        this(
+                operation,
+                target,
+                operators,
+                actions,
+                onConflict,
+                recheck,
+                checks,
+                returning,
+                columns,
+                parameterTypes,
+                isVolatile(actions),
+                operation != Operation.INSERT
+                        && operators != null
+                        && SingleRowSource.accepts(operators, target.table()));
+    }
 
     /** The kind of statement. */
     public enum Operation {
@@ -118,8 +150,7 @@ public record TableModify(
                 Operation.INSERT, target, null, List.of(), null, null, List.of(), List.of(), List.of(), List.of());
     }
 
-    /** Returns whether an action assigns a volatile value. */
-    boolean isVolatile() {
+    private static boolean isVolatile(List<Action> actions) {
         for (int i = 0; i < actions.size(); i++) {
             List<ColumnValue> values = actions.get(i).values();
             for (int j = 0; j < values.size(); j++) {
@@ -165,7 +196,7 @@ public record TableModify(
             }
             return writer.result();
         }
-        if (operation != Operation.INSERT && !context.isProfiled() && SingleRowSource.accepts(operators, table())) {
+        if (readsOneRow && !context.isProfiled()) {
             context.statementTime(); // Must precede any lock wait.
             ExecutionContext subqueries = operators instanceof WithSubPlans ? context.execution(scope) : null;
             try {

@@ -414,7 +414,7 @@ public final class TableWriter {
             if (values == null) {
                 rows.delete(stored, key, row);
             } else if (updated != null) {
-                rows.update(stored, key, row, updated);
+                rows.update(stored, key, row, updated, mode);
             } else if (leavesPartition()) {
                 move(key, row);
                 return;
@@ -504,9 +504,10 @@ public final class TableWriter {
 
     private @Nullable Object[] updatedValues(Action action, byte[] row) {
         ResultTable stored = current.oldIn;
+        @Nullable Object[] old = stored.table.layout().valuesToUpdate(row);
         @Nullable
-        Object[] values = stored.fromTarget(
-                assign(action, stored.toTarget(stored.table.layout().valuesToUpdate(row))));
+        Object[] values =
+                partitions == null ? assign(action, old) : stored.fromTarget(assign(action, stored.toTarget(old)));
         current.newValues = values;
         return values;
     }
@@ -647,14 +648,15 @@ public final class TableWriter {
 
         @Override
         public @Nullable Object get(int column) {
-            if (column == layout.returnedAddress()) {
-                return address();
+            int output = column - layout.source(0);
+            if (output >= 0) {
+                return source[output];
             }
-            if (column == layout.returnedTable()) {
-                return TypeOids.ofObject(newIn.table.id());
+            if (column == layout.action()) {
+                return kind.name();
             }
-            if (column >= layout.action()) {
-                return column == layout.action() ? kind.name() : source[column - layout.source(0)];
+            if (column > layout.action()) {
+                return column == layout.returnedAddress() ? address() : TypeOids.ofObject(newIn.table.id());
             }
             int marker = layout.columnCount();
             int image = column / (marker + 1);

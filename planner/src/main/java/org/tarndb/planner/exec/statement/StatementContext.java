@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
-import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.BinaryCopyStream;
@@ -63,6 +62,11 @@ public final class StatementContext implements PooledContext, VersionResolver {
             CopyStreams copyStreams,
             Function<StatementContext, NestedStatements> nesting) {}
 
+    /** The tables that a plan names. */
+    public interface Tables {
+        boolean usesTable(long id);
+    }
+
     /** The client's STDIN and STDOUT for COPY, which nested statements cannot use. */
     public static final class CopyStreams {
         public @Nullable Reader input;
@@ -89,7 +93,7 @@ public final class StatementContext implements PooledContext, VersionResolver {
     private short maxRows;
     private boolean inReadOnlyCall;
     private @Nullable StatementContext caller;
-    private LongPredicate tables = id -> false;
+    private Tables tables = id -> false;
     private @Nullable ReadView view;
     private @Nullable Catalog startCatalog;
 
@@ -199,14 +203,14 @@ public final class StatementContext implements PooledContext, VersionResolver {
         }
     }
 
-    public void setTables(LongPredicate ids) {
+    public void setTables(Tables ids) {
         tables = ids;
     }
 
     /** Returns whether the plan of one of this statement's callers names a table. */
     public boolean isUsedByCaller(long tableId) {
         for (StatementContext outer = caller; outer != null; outer = outer.caller) {
-            if (outer.tables.test(tableId)) {
+            if (outer.tables.usesTable(tableId)) {
                 return true;
             }
         }
