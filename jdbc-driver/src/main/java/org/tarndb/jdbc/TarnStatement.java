@@ -36,6 +36,7 @@ import org.tarndb.storage.error.TarnException;
 class TarnStatement implements Statement, JdbcWrapper, JobWatcher, CopyStreams {
     private static final long NO_UPDATE_COUNT = -1;
     private static final Parameters NO_PARAMETERS = new Parameters(0);
+
     private static final Outcome ONE_ROW = new Outcome(null, 1);
 
     private final List<String> batch = new ArrayList<>();
@@ -89,13 +90,12 @@ class TarnStatement implements Statement, JdbcWrapper, JobWatcher, CopyStreams {
         if (cancellation.isCancelled()) {
             cancellation = connection.session().newCancellation();
         }
-        releaseKeys();
+        if (keys != null) {
+            releaseKeys();
+        }
     }
 
     private void releaseKeys() {
-        if (keys == null) {
-            return;
-        }
         connection.lockSession();
         try {
             GeneratedKeys released = keys;
@@ -498,7 +498,9 @@ class TarnStatement implements Statement, JdbcWrapper, JobWatcher, CopyStreams {
                 moreResults.next().discard();
             }
             moreResults = Collections.emptyIterator();
-            releaseKeys();
+            if (keys != null) {
+                releaseKeys();
+            }
         } catch (RuntimeException e) {
             throw SqlErrors.of(e);
         } finally {
@@ -523,15 +525,16 @@ class TarnStatement implements Statement, JdbcWrapper, JobWatcher, CopyStreams {
         boolean last;
         connection.lockSession();
         try {
-            retainedResultSets.remove(completed);
             if (resultSet == completed) {
                 resultSet = null;
+            } else {
+                retainedResultSets.remove(completed);
             }
-            last = !hasOpenRows() && !moreResults.hasNext();
+            last = closeOnCompletion && !hasOpenRows() && !moreResults.hasNext();
         } finally {
             connection.unlockSession();
         }
-        if (closeOnCompletion && last) {
+        if (last) {
             close();
         }
     }
