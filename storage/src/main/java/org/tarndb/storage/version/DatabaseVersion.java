@@ -32,7 +32,6 @@ public final class DatabaseVersion {
     private final long csn;
     private final long commitMicros;
     private final Catalogs catalog;
-    private final Catalog declared;
     private final IdMap<Entry> tables;
     private final @Nullable ChangedTable changedTables;
 
@@ -52,7 +51,6 @@ public final class DatabaseVersion {
         this.csn = csn;
         this.commitMicros = commitMicros;
         this.catalog = catalog;
-        this.declared = catalog.declared;
 
         this.tables = tables;
         this.changedTables = changedTables;
@@ -75,7 +73,7 @@ public final class DatabaseVersion {
     }
 
     public Catalog catalog() {
-        return declared;
+        return catalog.declared;
     }
 
     /**
@@ -89,7 +87,7 @@ public final class DatabaseVersion {
 
     /** Returns whether an active index is incomplete, which happens only on a node that lags behind its cluster. */
     public boolean hasIncompleteIndexes() {
-        return catalog.usable != declared && usableCatalog() != declared;
+        return catalog.usable != catalog.declared && usableCatalog() != catalog();
     }
 
     /** The catalog and its usable form, shared by the versions in which the same indexes are complete. */
