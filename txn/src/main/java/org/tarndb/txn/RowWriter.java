@@ -552,10 +552,8 @@ public final class RowWriter {
             return new LockedRow(key, row);
         }
         byte[] current = own != null ? own : statement.rowIn(statement.tip(), table, key);
-        if (table.layout().sameVersion(current, row)) {
-            return new LockedRow(key, row);
-        }
-        if (mode == LockMode.FOR_KEY_SHARE && own == null && keepsKeys(table, key, row)) {
+        if (table.layout().sameVersion(current, row)
+                || (mode == LockMode.FOR_KEY_SHARE && own == null && keepsKeys(table, key, row))) {
             return new LockedRow(key, row);
         }
         if (transaction.isolation() == IsolationLevel.READ_COMMITTED) {

@@ -624,7 +624,11 @@ public final class Transaction {
                 StatementScope scope = beginAttempt(version, cancellation);
                 try {
                     R result = body.run(scope);
-                    finishAttempt(scope, frame);
+                    requireActive(); // The body may have caught the fatal error of a nested statement.
+                    scope.rows().finish();
+                    if (hasDdlSince(frame)) {
+                        state.protectDdl(frame);
+                    }
                     scope.rows().flushCount(); // Nothing may fail once the statement is done.
                     done = true;
                     return result;
@@ -773,14 +777,6 @@ public final class Transaction {
         StatementScope scope = new StatementScope(state, version, cancellation);
         running = scope;
         return scope;
-    }
-
-    private void finishAttempt(StatementScope scope, StatementFrame frame) {
-        requireActive(); // The body may have caught the fatal error of a nested statement.
-        scope.rows().finish();
-        if (hasDdlSince(frame)) {
-            state.protectDdl(frame);
-        }
     }
 
     /** Returns the version for the next attempt if a restart can avoid an error, and otherwise throws the error. */
@@ -1082,7 +1078,9 @@ public final class Transaction {
             context.pipeline.awaitCapacity(context.env.waits());
         }
         context.throttle(state.changes(), state.abortSignal());
-        context.awaitJobs(state.changes().writeSet(), state.abortSignal());
+        if (!context.pipeline.writeDelays().isEmpty()) {
+            context.awaitJobs(state.changes().writeSet(), state.abortSignal());
+        }
         context.releaseDiskReserveFor(state.changes());
         Catalog known = state.firstCatalog();
         while (true) {

@@ -76,6 +76,7 @@ public final class Archiver implements AutoCloseable {
     private volatile CommitPoint sealed;
 
     private volatile DatabaseVersion confirmed;
+    private volatile boolean enabled;
     private volatile Threads.@Nullable Handle thread;
     private volatile Signal wake = new Signal();
     private volatile boolean closed;
@@ -99,6 +100,7 @@ public final class Archiver implements AutoCloseable {
         this.backups = backups;
         this.unsealed = database.archiveDirectory().resolve("unsealed");
         this.confirmed = stored.recovered().state().version();
+        this.enabled = isEnabled(confirmed);
         this.journalEndCsn = replicated ? confirmed.csn() : Long.MAX_VALUE;
         this.sealed = CommitPoint.of(
                 stored.checkpoints().latest().map(Checkpoint::version).orElseGet(DatabaseVersion::empty));
@@ -124,8 +126,9 @@ public final class Archiver implements AutoCloseable {
         Catalog previous = confirmed.catalog();
         boolean changed = previous != version.catalog()
                 && !previous.properties().equals(version.catalog().properties());
+        enabled = changed ? isEnabled(version) : enabled;
         confirmed = version;
-        if (thread == null && !closed && (isEnabled(version) || !pending.isEmpty())) {
+        if (thread == null && !closed && (enabled || !pending.isEmpty())) {
             try {
                 thread = env.threads().start("tarn-archive", this::run);
             } catch (OutOfMemoryError e) {

@@ -210,20 +210,17 @@ public final class ChangesPreparation implements Preparation {
         if (reads != null) {
             reads.validate(pipeline.tip());
         }
-        if (round == 0) {
+        if (round == 0 && !pipeline.keyHints().isEmpty()) {
             checkHints(pipeline);
         }
         if (small && changes.catalogChanges().isEmpty()) {
-            prefetch(pipeline.tip(), transaction);
+            // Without a transaction there are no row locks that keep the old rows valid.
+            prefetched = lastRound || transaction == null
+                    ? PrefetchedRows.NONE
+                    : PrefetchedRows.read(pipeline.tip(), changes.writeSet());
         } else if (!small && !lastRound) {
             applyOutsideLatch(pipeline);
         }
-    }
-
-    private void prefetch(DatabaseVersion tip, @Nullable ActiveTransaction transaction) {
-        // Without a transaction there are no row locks that keep the old rows valid.
-        prefetched =
-                lastRound || transaction == null ? PrefetchedRows.NONE : PrefetchedRows.read(tip, changes.writeSet());
     }
 
     /** Returns whether a written table has runs and, if another version is specified, differs from that version. */
@@ -256,9 +253,7 @@ public final class ChangesPreparation implements Preparation {
 
     /** Rejects the duplicates that hints lead to. Statements have checked only the hints that existed at the time. */
     private void checkHints(CommitPipeline pipeline) {
-        if (pipeline.keyHints().isEmpty()) {
-            return;
-        }
+
         pipeline.keyHints().forEach((indexId, hints) -> {
             DatabaseVersion tip = pipeline.tip();
             Catalog catalog = changes.applyTo(tip.catalog());
@@ -301,8 +296,15 @@ public final class ChangesPreparation implements Preparation {
 
     @Override
     public DatabaseVersion applyTo(DatabaseVersion tip) {
-        requireNoMissedRegistration(tip);
-        validate(tip);
+        if (checkedCatalog != null
+                && checkedCatalog != tip.catalog()
+                && !ConcurrentRegistrations.between(checkedCatalog, tip.catalog(), allRows)
+                        .isEmpty()) {
+            throw new ConcurrentRegistrations.MissedException();
+        }
+        if (reads != null) {
+            validate(reads, tip);
+        }
         for (PrefetchedRows rows : prefetched) {
             if (rows != null && !rows.appliesTo(tip)) {
                 throw new TipMovedException();
@@ -332,20 +334,7 @@ public final class ChangesPreparation implements Preparation {
         return rebased;
     }
 
-    private void requireNoMissedRegistration(DatabaseVersion tip) {
-        Catalog checked = checkedCatalog;
-        if (checked != null
-                && checked != tip.catalog()
-                && !ConcurrentRegistrations.between(checked, tip.catalog(), allRows)
-                        .isEmpty()) {
-            throw new ConcurrentRegistrations.MissedException();
-        }
-    }
-
-    private void validate(DatabaseVersion tip) {
-        if (reads == null) {
-            return;
-        }
+    private void validate(ReadSet reads, DatabaseVersion tip) {
         if (lastRound) {
             reads.validate(tip);
         } else if (!reads.tryValidate(tip)) {

@@ -25,6 +25,7 @@ import org.tarndb.storage.tree.Cursor;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.index.SortSpace;
 import org.tarndb.txn.status.TransactionId;
+import org.tarndb.txn.view.TableWrites;
 import org.tarndb.txn.view.WriteSet;
 
 /**
@@ -107,10 +108,11 @@ public final class CommitRecord {
     private static void write(ByteWriter writer, WriteSet writeSet, @Nullable Consumer<byte[]> sink) {
         writer.putVarint(writeSet.tableCount());
         for (int i = 0; i < writeSet.tableCount(); i++) {
-            boolean hasBlocks = sink != null && writeSet.writes(i).hasRuns();
+            TableWrites writes = writeSet.writes(i);
+            boolean hasBlocks = sink != null && writes.hasRuns();
             writer.putVarint(writeSet.tableId(i))
                     .putByte((writeSet.isTruncated(writeSet.tableId(i)) ? TRUNCATED : 0) | (hasBlocks ? HAS_BLOCKS : 0))
-                    .putVarint(writeSet.writes(i).size());
+                    .putVarint(writes.size());
             if (hasBlocks) {
                 SortedStore spilled = writeSet.changes(i);
                 if (spilled.heapBytes() > 0
@@ -123,7 +125,7 @@ public final class CommitRecord {
                 }
                 continue;
             }
-            Cursor<byte[]> rows = writeSet.writes(i).cursor();
+            Cursor<byte[]> rows = writes.cursor();
             while (rows.next()) {
                 writeRow(writer, rows.key(), rows.value());
                 if (sink != null) {

@@ -180,7 +180,14 @@ public final class RunningStatement {
             return planned;
         }
         if (firstWriteCatalog != null && isLocked(planned)) {
-            return requireSameRowRules(planned);
+            TableDef current = catalog().table(planned.id());
+            // Invariant I9. Only a cursor can outlast its own transaction's DDL, unless that changes triggers.
+            if (current == null || !current.hasSameRowRules(planned)) {
+                throwIfCancelled();
+                throw new TarnException(
+                        ErrorCode.OBJECT_IN_USE, planned.describe() + " was altered while a statement was using it");
+            }
+            return current;
         }
         if (transaction.isInSandbox()) {
             transaction.checkSandbox(planned, true);
@@ -205,17 +212,6 @@ public final class RunningStatement {
         } else {
             lockedTables = Arrays.copyOf(lockedTables, lockedTables.length + 1);
             lockedTables[lockedTables.length - 1] = planned;
-        }
-        return current;
-    }
-
-    /** Checks invariant I9. Only a cursor can outlast its own transaction's DDL, unless that changes triggers. */
-    private TableDef requireSameRowRules(TableDef planned) {
-        TableDef current = catalog().table(planned.id());
-        if (current == null || !current.hasSameRowRules(planned)) {
-            throwIfCancelled();
-            throw new TarnException(
-                    ErrorCode.OBJECT_IN_USE, planned.describe() + " was altered while a statement was using it");
         }
         return current;
     }

@@ -45,8 +45,6 @@ import org.tarndb.txn.view.WriteSet;
 
 /** The services and ID generators that all transactions of a database share. Thread-safe. */
 public final class TransactionContext {
-    private static final long NANOS_PER_SECOND = 1_000_000_000;
-
     public final Env env;
     public final CommitPipeline pipeline;
     public final LockTable locks;
@@ -163,9 +161,7 @@ public final class TransactionContext {
 
     /** Slows a commit that changes a table whose job or backfill cannot catch up otherwise. Throws if canceled. */
     public void awaitJobs(WriteSet writeSet, Cancellation cancellation) {
-        if (pipeline.writeDelays().isEmpty()) {
-            return;
-        }
+
         for (WriteDelay delay : pipeline.writeDelays()) {
             for (long nanos = delay.nanosFor(writeSet);
                     nanos > 0 && !delay.lifted().isSet();
@@ -289,7 +285,7 @@ public final class TransactionContext {
     public void recordWriter(long startNanos) {
         long nowNanos = env.clock().nanoTime();
         writerNanos.add(nowNanos - startNanos);
-        long second = (nowNanos - openedNanos) / NANOS_PER_SECOND;
+        long second = (nowNanos - openedNanos) / 1_000_000_000;
         long entry = second << 32 | Math.min((nowNanos - startNanos) / 1000, Integer.MAX_VALUE);
         AtomicLong slowest = slowestWriterMicros[(int) (second & 1)];
         for (long old = slowest.get(); old < entry; old = slowest.get()) {
@@ -299,7 +295,7 @@ public final class TransactionContext {
 
     /** Returns the longest duration that was recorded in this or the previous second, up to 35 minutes. */
     public long slowestWriterNanos() {
-        long second = (env.clock().nanoTime() - openedNanos) / NANOS_PER_SECOND;
+        long second = (env.clock().nanoTime() - openedNanos) / 1_000_000_000;
         int micros = 0;
         for (int slot = 0; slot < 2; slot++) {
             long entry = slowestWriterMicros[slot].get();

@@ -254,7 +254,7 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
         return context.openIndexEvaluator(owner(), List.of(abortSignal(), cancellation));
     }
 
-    @Override
+    @Override // Synchronized, because other threads can scan a view.
     public synchronized WriteSetIndexes writeSetIndexes() {
         if (writeSetIndexes == null) {
             writeSetIndexes = new WriteSetIndexes(

@@ -98,7 +98,8 @@ public final class TableWrites {
         byte[][] copy = new byte[array.length + growth][];
         System.arraycopy(array, 0, copy, 0, position);
         System.arraycopy(array, position, copy, position + growth, array.length - position);
-        long growthBytes = SortedStore.entryBytes(key, row) - SortedStore.entryBytes(key, copy[position + ROW]);
+        long growthBytes =
+                SortedStore.entryBytes(key, row) - (found < 0 ? 0 : SortedStore.entryBytes(key, array[found + ROW]));
         copy[position] = key;
         copy[position + ROW] = row;
         if (found < 0 && oldRow != null) {

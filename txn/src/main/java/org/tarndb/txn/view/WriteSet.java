@@ -21,7 +21,7 @@ public final class WriteSet {
     /** The marker for a deleted row. Compared by reference. */
     public static final byte[] DELETED = SortedStore.NO_VALUE;
 
-    public static final WriteSet EMPTY = new WriteSet(new long[0], new TableWrites[0], 0, 0);
+    public static final WriteSet EMPTY = new WriteSet(new long[0], new TableWrites[0], 0, 0, 0);
 
     /** The overhead per entry: two array headers and a share of tree nodes that are two-thirds full. */
     private static final long ENTRY_BYTES = 64;
@@ -31,13 +31,15 @@ public final class WriteSet {
 
     private final TableWrites[] tables;
     private final int tableCount;
+    private final int truncations;
     private final long heapBytes;
     private final long writtenBytes;
 
-    private WriteSet(long[] tableIds, TableWrites[] tables, long heapBytes, long writtenBytes) {
+    private WriteSet(long[] tableIds, TableWrites[] tables, int truncations, long heapBytes, long writtenBytes) {
         this.tableIds = tableIds;
         this.tables = tables;
         this.tableCount = tables.length;
+        this.truncations = truncations;
         this.heapBytes = heapBytes;
         this.writtenBytes = writtenBytes;
     }
@@ -122,12 +124,7 @@ public final class WriteSet {
     }
 
     public boolean hasTruncations() {
-        for (TableWrites table : tables) {
-            if (table.base == TableVersion.empty()) {
-                return true;
-            }
-        }
-        return false;
+        return truncations > 0;
     }
 
     /** Returns whether any changes have moved to runs. */
@@ -146,6 +143,7 @@ public final class WriteSet {
         for (TableWrites table : tables) {
             size += table.size();
         }
+
         return size;
     }
 
@@ -249,8 +247,14 @@ public final class WriteSet {
         TableWrites[] copy = new TableWrites[ids.length];
         System.arraycopy(tables, 0, copy, 0, tables.length);
         copy[position] = changed;
-        long growthBytes = changed.heapBytes - (isNew ? 0 : tables[position].heapBytes);
-        return new WriteSet(ids, copy, heapBytes + growthBytes, writtenBytes + addedBytes);
+        TableWrites old = isNew ? TableWrites.NONE : tables[position];
+        TableVersion empty = TableVersion.empty();
+        return new WriteSet(
+                ids,
+                copy,
+                truncations + (changed.base == empty ? 1 : 0) - (old.base == empty ? 1 : 0),
+                heapBytes + changed.heapBytes - old.heapBytes,
+                writtenBytes + addedBytes);
     }
 
     /** Starts a batch of writes to one table. */
