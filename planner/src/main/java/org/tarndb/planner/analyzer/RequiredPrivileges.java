@@ -100,9 +100,10 @@ public record RequiredPrivileges(
 
     /** Returns whether the plan applies exactly the policies to which a session is now subject. */
     public boolean hasPoliciesOf(SessionServices session) {
-        if (usesOnlyPlainTables && session.isBuiltInUser()) {
-            return true;
-        }
+        return (usesOnlyPlainTables && session.isBuiltInUser()) || matchesPolicies(session);
+    }
+
+    private boolean matchesPolicies(SessionServices session) {
         Authorizer user = null;
         for (int i = 0; i < requirements.size(); i++) {
             Requirement required = requirements.get(i);

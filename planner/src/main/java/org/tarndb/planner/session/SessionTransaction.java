@@ -20,7 +20,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.statement.OnCommit;
 import org.tarndb.parser.ast.statement.TransactionModes.IsolationLevel;
-import org.tarndb.planner.analyzer.RequiredPrivileges;
 import org.tarndb.planner.api.Result;
 import org.tarndb.planner.api.SessionSavepoint;
 import org.tarndb.planner.command.ddl.TableCommands;
@@ -350,7 +349,7 @@ final class SessionTransaction {
 
     /** Returns whether the next statement starts its own transaction, which a procedure may end. */
     boolean isOwnedByNextStatement() {
-        return isAlone() && startTime == null;
+        return startTime == null && isAlone();
     }
 
     /** Returns whether the running statement is in auto-commit mode and the only one of its query message. */
@@ -608,17 +607,15 @@ final class SessionTransaction {
 
     /** Opens the views and routines of a plan, except those that AS OF has found in another catalog. */
     void openDefinitions(PlannedStatement planned, boolean isUsed, Cancellation cancellation) {
-        if (planned.privileges().usesOnlyPlainTables()) {
-            return;
-        }
-        List<RequiredPrivileges.Requirement> used = planned.privileges().requirements();
-        for (int i = 0; i < used.size(); i++) {
-            SchemaObject object = used.get(i).object();
-            if (!(object instanceof TableDef)
-                    && (planned.asOfNodes().isEmpty()
-                            || object.equals(planned.catalog().object(object.id())))) {
-                openDefinition(object, isUsed, cancellation);
-            }
+        if (!planned.privileges().usesOnlyPlainTables()) {
+            planned.privileges().requirements().forEach(used -> {
+                SchemaObject object = used.object();
+                if (!(object instanceof TableDef)
+                        && (planned.asOfNodes().isEmpty()
+                                || object.equals(planned.catalog().object(object.id())))) {
+                    openDefinition(object, isUsed, cancellation);
+                }
+            });
         }
     }
 

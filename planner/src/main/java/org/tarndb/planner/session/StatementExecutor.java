@@ -195,7 +195,7 @@ final class StatementExecutor {
             if (parameters.count() != statement.parameterTypes().size() || !parameters.isComplete()) {
                 requireParameters(statement, parameters);
             }
-            long limitNanos = limitNanos(timeoutNanos);
+            long limitNanos = timeoutNanos == 0 ? settings.timeoutNanos() : limitNanos(timeoutNanos);
             if (limitNanos != 0 && !isInstant(statement)) {
                 // The timer may fire late, when the caller is already reusing its cancellation for the next execution.
                 cancellation = cancellation.newChild();
@@ -264,7 +264,7 @@ final class StatementExecutor {
                 running = outer;
                 leave(context, mode, succeeded, streamsToClient);
                 if (!succeeded) {
-                    undo(context, settingsBefore, pin);
+                    cleanUpAfterFailure(context, settingsBefore, pin);
                 }
             }
 
@@ -291,13 +291,14 @@ final class StatementExecutor {
         return running;
     }
 
-    private void undo(StatementContext failed, SessionSettings.Snapshot settingsBefore, Pin pin) {
+    private void cleanUpAfterFailure(StatementContext failed, SessionSettings.Snapshot settingsBefore, Pin pin) {
         if (!failed.isOutermost() || !transaction.commitsEachStatement()) {
             settings.rollbackTo(settingsBefore);
         }
         release(Result.ofCount(0), failed, pin);
     }
 
+    /** Detaches a statement from the session, and ends the auto-commit transaction of an outermost one. */
     private void leave(StatementContext context, Mode mode, boolean succeeded, boolean streamsToClient) {
         if (!mode.isCursor()) {
             // A cursor instead computes each row with the user and settings of its FETCH.
@@ -405,9 +406,9 @@ final class StatementExecutor {
     }
 
     /**
-     * Pins the runs that a statement and its result may read. A command or an ordinary write without a result reads only
-     * in transactions, which have their own pins. A command must not hold disk space while it waits for a build or a
-     * compaction.
+     * Pins the runs that a statement and its result may read. A command or an ordinary write without a result reads
+     * only in transactions, which have their own pins. A command must not hold disk space while it waits for a build or
+     * a compaction.
      */
     private Pin pinFor(DefaultPreparedSql prepared, boolean online) {
         return prepared.kind() == StatementKind.COMMAND
@@ -421,8 +422,7 @@ final class StatementExecutor {
     /** Takes the steps that must precede the choice of a read snapshot, and returns the plan to dispatch on. */
     private StatementPlan beforeRun(DefaultPreparedSql prepared, StatementContext context, Mode mode) {
         StatementPlan plan = prepared.planned().executable();
-        boolean exports = plan != prepared.planned().plan();
-        if (mode.isReadOnly() && (exports || !(plan instanceof QueryPlan))) {
+        if (mode.isReadOnly() && (plan != prepared.planned().plan() || !(plan instanceof QueryPlan))) {
             throw notReadOnly(prepared);
         }
         if (engine.database().isReplicated() && context.view() == null && needsCurrentState(prepared, plan)) {
@@ -519,11 +519,12 @@ final class StatementExecutor {
             while (transaction.lockSources(prepared.planned().sources(), context.cancellation())) {
                 preparer.revalidate(prepared, transaction.view(), context);
             }
-        }
-        if (prepared.planned().executable() instanceof EagerQueryPlan
-                && transaction.commitsEachStatement()
-                && (transaction.usesSnapshot() || settings.onlineDdl() != OnlineDdl.OFF)) {
-            return transaction.withSnapshot(context.cancellation(), own -> query(prepared, own, context, mode, limit));
+            if (prepared.planned().executable() instanceof EagerQueryPlan
+                    && transaction.commitsEachStatement()
+                    && (transaction.usesSnapshot() || settings.onlineDdl() != OnlineDdl.OFF)) {
+                return transaction.withSnapshot(
+                        context.cancellation(), own -> query(prepared, own, context, mode, limit));
+            }
         }
         return query(prepared, transaction.viewForQuery(context.cancellation()), context, mode, limit);
     }

@@ -93,6 +93,7 @@ public final class StatementContext implements PooledContext, VersionResolver {
     private short maxRows;
     private boolean inReadOnlyCall;
     private @Nullable StatementContext caller;
+    private boolean outermost = true;
     private Tables tables = id -> false;
     private @Nullable ReadView view;
     private @Nullable Catalog startCatalog;
@@ -178,6 +179,7 @@ public final class StatementContext implements PooledContext, VersionResolver {
     public void enter(@Nullable StatementContext caller, boolean readOnly) {
         this.caller = caller;
         if (caller != null) {
+            outermost = false;
             depth = caller.depth + 1;
             statementTime = caller.statementTime();
             inReadOnlyCall = readOnly || caller.inReadOnlyCall;
@@ -187,7 +189,7 @@ public final class StatementContext implements PooledContext, VersionResolver {
     }
 
     public boolean isOutermost() {
-        return caller == null;
+        return outermost;
     }
 
     /** Returns the committed catalog at the start of the outermost statement, or null if it is unknown. */
