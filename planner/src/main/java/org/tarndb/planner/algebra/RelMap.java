@@ -8,45 +8,45 @@ import org.jspecify.annotations.Nullable;
  * needs a call into the JVM. Not thread-safe.
  */
 public final class RelMap<V> {
+    private static final int MAX_LOAD = 4;
 
-    /** Alternating keys and values, with linear probing. The length is a power of two. */
-    private @Nullable Object[] slots = new Object[32];
+    /** Chains that start with their newest entry. The length is a power of two. */
+    private @Nullable Entry[] chains = new Entry[16];
 
     private int size;
 
+    private record Entry(
+            RelNode key, Object value, @Nullable Entry next) {}
+
     @SuppressWarnings("unchecked") // Only put stores values.
     public @Nullable V get(RelNode key) {
-        return (V) slots[find(key) + 1];
+        Entry entry = chains[key.getId() & (chains.length - 1)];
+        while (entry != null && entry.key != key) {
+            entry = entry.next;
+        }
+        return entry == null ? null : (V) entry.value;
     }
 
+    /** Adds a value, which hides any earlier one of the same key. */
     public void put(RelNode key, V value) {
-        size += store(key, value) ? 1 : 0;
-        if (3 * size > slots.length) {
-            @Nullable Object[] old = slots;
-            slots = new Object[4 * old.length];
-            for (int i = 0; i < old.length; i += 2) {
-                if (old[i] != null) {
-                    store((RelNode) old[i], old[i + 1]);
+        if (++size > MAX_LOAD * chains.length) {
+            grow();
+        }
+        int slot = key.getId() & (chains.length - 1);
+        chains[slot] = new Entry(key, value, chains[slot]);
+    }
+
+    @SuppressWarnings("unchecked") // Only put stores values.
+    private void grow() {
+        @Nullable Entry[] old = chains;
+        chains = new Entry[MAX_LOAD * old.length];
+        size = 1;
+        for (Entry entry : old) {
+            for (; entry != null; entry = entry.next) {
+                if (get(entry.key) == null) {
+                    put(entry.key, (V) entry.value);
                 }
             }
         }
-    }
-
-    /** Returns whether the key is new. */
-    private boolean store(RelNode key, @Nullable Object value) {
-        int slot = find(key);
-        boolean isNew = slots[slot] == null;
-        slots[slot] = key;
-        slots[slot + 1] = value;
-        return isNew;
-    }
-
-    private int find(RelNode key) {
-        int mask = slots.length - 2;
-        int slot = key.getId() * 0x9E3779B9 >>> 8 & mask; // Consecutive IDs would form long runs.
-        while (slots[slot] != null && slots[slot] != key) {
-            slot = (slot + 2) & mask;
-        }
-        return slot;
     }
 }

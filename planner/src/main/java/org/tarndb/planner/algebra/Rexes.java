@@ -2,6 +2,7 @@ package org.tarndb.planner.algebra;
 
 import com.google.common.collect.ImmutableList;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -27,7 +28,6 @@ import org.tarndb.planner.expr.CastExpr;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
-import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.Logical;
 import org.tarndb.planner.function.Intrinsic;
@@ -39,6 +39,9 @@ import org.tarndb.storage.type.SqlType;
  * Calcite's own operators are not used, because their table loads 500 classes.
  */
 public final class Rexes {
+    /** The operator of all calls without operands. It must be initialized before {@link #TRUE}. */
+    private static final SqlOperator LEAF = new OpaqueOperator(Literal.TRUE);
+
     /** The empty conjunction. */
     public static final RexNode TRUE = toRex(Literal.TRUE);
 
@@ -89,18 +92,17 @@ public final class Rexes {
         }
         List<Expr> children = Exprs.children(expr);
         if (children.isEmpty()) {
-            return new ExprCall(type, new OpaqueOperator(expr), ImmutableList.of(), expr);
+            return new Leaf(type, expr);
         }
-        List<RexNode> operands = children.size() == 2
-                ? ImmutableList.of(toRex(children.get(0)), toRex(children.get(1)))
-                : toRex(children);
+        RexNode[] operands = new RexNode[children.size()];
         boolean lossless = true; // Calcite's columns are always nullable.
-        for (int i = 0; i < operands.size() && lossless; i++) {
-            lossless = operands.get(i) instanceof ExprCall call
+        for (int i = 0; i < operands.length; i++) {
+            operands[i] = toRex(children.get(i));
+            lossless &= operands[i] instanceof ExprCall call
                     ? call.expr != null
                     : children.get(i).nullable();
         }
-        return new ExprCall(type, operator(expr), operands, lossless ? expr : null);
+        return new ExprCall(type, operator(expr), ImmutableList.copyOf(operands), lossless ? expr : null);
     }
 
     public static RexNode reference(int field, RelDataType type) {
@@ -126,7 +128,11 @@ public final class Rexes {
 
     /** Converts expressions, mapping each Calcite field index to a column of the input plan. */
     public static List<Expr> toExpr(List<RexNode> nodes, IntUnaryOperator columns) {
-        return Lists.map(nodes, node -> Exprs.remapColumns(toExpr(node), columns));
+        List<Expr> exprs = new ArrayList<>(nodes.size());
+        for (int i = 0; i < nodes.size(); i++) {
+            exprs.add(Exprs.remapColumns(toExpr(nodes.get(i)), columns));
+        }
+        return exprs;
     }
 
     public static Expr toExpr(RexNode node) {
@@ -153,27 +159,24 @@ public final class Rexes {
         };
     }
 
-    /** Returns some fields together with those that an expression reads. */
-    public static ImmutableBitSet withInputFields(ImmutableBitSet fields, RexNode node) {
-        ImmutableBitSet.Builder all = fields.rebuild();
-        addFields(node, all);
-        return all.build();
-    }
-
     public static ImmutableBitSet inputFields(List<RexNode> nodes) {
-        ImmutableBitSet.Builder fields = ImmutableBitSet.builder();
-        for (int i = 0, size = nodes.size(); i < size; i++) {
-            addFields(nodes.get(i), fields);
-        }
-        return fields.build();
+        return ImmutableBitSet.valueOf(fieldsOf(nodes).toLongArray());
     }
 
-    private static void addFields(RexNode node, ImmutableBitSet.Builder fields) {
-        if (node instanceof RexInputRef input) {
-            fields.set(input.getIndex());
-        } else if (node instanceof RexCall call) {
-            for (int i = 0; i < call.operands.size(); i++) {
-                addFields(call.operands.get(i), fields);
+    /** Returns a new set of the fields that some expressions read. */
+    public static BitSet fieldsOf(List<RexNode> nodes) {
+        BitSet fields = new BitSet();
+        addFields(nodes, fields);
+        return fields;
+    }
+
+    private static void addFields(List<RexNode> nodes, BitSet fields) {
+        for (int i = 0, size = nodes.size(); i < size; i++) {
+            RexNode node = nodes.get(i);
+            if (node instanceof RexInputRef input) {
+                fields.set(input.getIndex());
+            } else if (node instanceof RexCall call) {
+                addFields(call.operands, fields);
             }
         }
     }
@@ -219,8 +222,8 @@ public final class Rexes {
     }
 
     /** A call that derives each fact only once, however many passes examine it. */
-    private static final class ExprCall extends RexCall {
-        private final boolean isVolatile;
+    private static class ExprCall extends RexCall {
+        boolean isVolatile;
         private @Nullable Expr expr;
         private @Nullable List<RexNode> conjuncts;
 
@@ -254,6 +257,29 @@ public final class Rexes {
         @Override
         public RexCall clone(RelDataType newType, List<RexNode> newOperands) {
             return new ExprCall(newType, op, newOperands, null);
+        }
+    }
+
+    /** An expression without children, such as a literal or a parameter. */
+    private static final class Leaf extends ExprCall {
+        Leaf(RelDataType type, Expr expr) {
+            super(type, LEAF, ImmutableList.of(), expr);
+            isVolatile = Exprs.isVolatile(expr);
+        }
+
+        @Override
+        public RexCall clone(RelDataType newType, List<RexNode> newOperands) {
+            return new Leaf(newType, expr());
+        }
+
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof Leaf that && expr().equals(that.expr());
+        }
+
+        @Override
+        public int hashCode() {
+            return expr().hashCode();
         }
     }
 

@@ -235,7 +235,7 @@ final class JoinPlanner {
                 || (a.index() < width) == (b.index() < width)
                 || a.type().kind() == TypeKind.ROW
                 || !new ColumnFacts.Equality(a.index(), a.type(), b.index(), b.type()).isTransitive()
-                || ColumnFacts.isUnique(join.getRight(), ImmutableBitSet.of())
+                || ColumnFacts.isUnique(join.getRight(), List.of())
                 || !Rels.isRepeatable(join.getRight())
                 || Rels.contains(join.getRight(), Exprs::canFail)) {
             return null;
@@ -443,11 +443,7 @@ final class JoinPlanner {
         List<SortKey> innerOrder = keysOfSide(request, !swap, order, outerOrder.size());
         if (outerOrder.size() + innerOrder.size() < order.size()
                 || (!innerOrder.isEmpty()
-                        && !ColumnFacts.isUnique(
-                                side(request, swap),
-                                outerOrder.isEmpty()
-                                        ? ImmutableBitSet.of()
-                                        : ImmutableBitSet.of(Lists.map(outerOrder, SortKey::column))))) {
+                        && !ColumnFacts.isUnique(side(request, swap), Lists.map(outerOrder, SortKey::column)))) {
             innerOrder = List.of();
         }
         Candidate outer = planOuter(request, swap, innerOrder.isEmpty() ? order : order.subList(0, outerOrder.size()));
@@ -516,7 +512,7 @@ final class JoinPlanner {
                 && 2 * cost
                         > planner.plan(side(request, !swap), RequiredProperties.NONE)
                                 .cost()
-                && !ColumnFacts.isUnique(side(request, swap), ImmutableBitSet.of());
+                && !ColumnFacts.isUnique(side(request, swap), List.of());
     }
 
     private static double runs(Candidate outer, double fractionRead) {

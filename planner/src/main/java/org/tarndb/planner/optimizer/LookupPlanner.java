@@ -40,7 +40,6 @@ import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.planner.optimizer.rewrite.ColumnFacts;
 import org.tarndb.planner.optimizer.rewrite.LogicalRules;
 import org.tarndb.planner.optimizer.rewrite.Rels;
-import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.type.SqlType;
 
 /**
@@ -66,9 +65,9 @@ final class LookupPlanner {
     private final RelMap<RelNode> restrictedLeft = new RelMap<>();
     private final RelMap<RelNode> restrictedRight = new RelMap<>();
 
-    LookupPlanner(PhysicalPlanner planner, Cancellation cancellation) {
+    LookupPlanner(PhysicalPlanner planner, LogicalRules rules) {
         this.planner = planner;
-        this.rules = new LogicalRules(cancellation);
+        this.rules = rules;
     }
 
     int variable(RelNode inner) {
@@ -186,19 +185,23 @@ final class LookupPlanner {
     }
 
     private RelNode restrict(Join join, boolean left, RelNode target, RelNode other) {
-        Set<Expr> inherited = new LinkedHashSet<>();
+        List<Expr> inherited = new ArrayList<>();
         for (ColumnFacts.Equality key : ColumnFacts.equalities(join)) {
             if (key.isTransitive()) {
                 Expr column =
                         new ColumnRef(left ? key.left() : key.right(), left ? key.leftType() : key.rightType(), true);
-                Set<Expr> tests = ColumnFacts.comparisons(other, left ? key.right() : key.left(), column);
+                List<Expr> tests = ColumnFacts.comparisons(other, left ? key.right() : key.left(), column);
                 if (!tests.isEmpty()) {
-                    tests.removeAll(ColumnFacts.comparisons(target, left ? key.left() : key.right(), column));
-                    inherited.addAll(tests);
+                    List<Expr> present = ColumnFacts.comparisons(target, left ? key.left() : key.right(), column);
+                    inherited.addAll(Lists.filter(tests, test -> !present.contains(test)));
                 }
             }
         }
-        if (!inherited.isEmpty() && !Rels.isRepeatable(target)) {
+        return inherited.isEmpty() ? target : inherit(target, new LinkedHashSet<>(inherited));
+    }
+
+    private RelNode inherit(RelNode target, Set<Expr> inherited) {
+        if (!Rels.isRepeatable(target)) {
             // PostgreSQL derives only equalities, and the locked rows would reveal any others.
             inherited.removeIf(test -> !(test instanceof Call call && call.function() == Intrinsic.EQUAL));
         }

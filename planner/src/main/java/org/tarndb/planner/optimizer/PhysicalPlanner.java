@@ -27,6 +27,7 @@ import org.tarndb.planner.exec.setop.UnionAll;
 import org.tarndb.planner.exec.sort.TopN;
 import org.tarndb.planner.exec.window.Window;
 import org.tarndb.planner.expr.Lists;
+import org.tarndb.planner.optimizer.rewrite.LogicalRules;
 import org.tarndb.planner.optimizer.rewrite.Rels;
 import org.tarndb.planner.optimizer.statistics.PlanGuards;
 import org.tarndb.planner.optimizer.statistics.RowEstimator;
@@ -52,12 +53,13 @@ public final class PhysicalPlanner {
 
     private final RowEstimator estimator;
     private final ScanPlanner scans;
-    private final SnapshotPlanner snapshots;
+
     private final ProjectFilterPlanner projections;
     private final LookupPlanner lookups;
     private final JoinPlanner joins;
-    private final AggregatePlanner aggregates;
+
     private final SortPlanner sorts;
+    private final boolean isCorrelated;
     private final Cancellation cancellation;
     private final RelMap<Winner> memo = new RelMap<>();
 
@@ -67,16 +69,25 @@ public final class PhysicalPlanner {
             Candidate candidate,
             @Nullable Winner earlier) {}
 
+    /**
+     * Creates a planner.
+     *
+     * @param isCorrelated false if the statement has no reference to an outer row
+     */
     public PhysicalPlanner(
-            TableStatistics statistics, RowEstimator estimator, AccessPaths allowedPaths, Cancellation cancellation) {
+            TableStatistics statistics,
+            RowEstimator estimator,
+            LogicalRules rules,
+            AccessPaths allowedPaths,
+            boolean isCorrelated,
+            Cancellation cancellation) {
         this.estimator = estimator;
         this.scans = new ScanPlanner(statistics, estimator, allowedPaths);
-        this.snapshots = new SnapshotPlanner(estimator);
         this.projections = new ProjectFilterPlanner(this);
-        this.lookups = new LookupPlanner(this, cancellation);
+        this.lookups = new LookupPlanner(this, rules);
         this.joins = new JoinPlanner(this, lookups);
-        this.aggregates = new AggregatePlanner(this);
         this.sorts = new SortPlanner(this);
+        this.isCorrelated = isCorrelated;
         this.cancellation = cancellation;
     }
 
@@ -106,7 +117,7 @@ public final class PhysicalPlanner {
     }
 
     SnapshotPlanner snapshots() {
-        return snapshots;
+        return new SnapshotPlanner(estimator);
     }
 
     /**
@@ -126,11 +137,18 @@ public final class PhysicalPlanner {
 
     private Candidate choose(RelNode rel, RequiredProperties required) {
         if (rel instanceof Project || rel instanceof Filter || rel instanceof TableScan) {
-            return lookups.withHashTable(rel, required, projections.plan(rel, required));
+            Candidate plain = projections.plan(rel, required);
+            return isCorrelated ? lookups.withHashTable(rel, required, plain) : plain;
         }
         if (rel instanceof Join join) {
             return joins.planJoin(join, required);
         }
+        return rel instanceof Sort sort && !required.approximate()
+                ? sorts.plan(sort, required)
+                : chooseOther(rel, required);
+    }
+
+    private Candidate chooseOther(RelNode rel, RequiredProperties required) {
         if (rel instanceof Correlate correlate) {
             return joins.planCorrelate(correlate, required);
         }
@@ -138,11 +156,9 @@ public final class PhysicalPlanner {
             return plan(rel, new RequiredProperties(required.order(), required.rows()));
         }
         if (rel instanceof Aggregate aggregate) {
-            return aggregates.plan(aggregate, required);
+            return new AggregatePlanner(this).plan(aggregate, required);
         }
-        if (rel instanceof Sort sort) {
-            return sorts.plan(sort, required);
-        }
+
         return rel instanceof SetOp setOp ? setOperation(setOp, required) : operator((OperatorRel) rel, required);
     }
 

@@ -56,7 +56,7 @@ final class OuterRow {
             return value; // The value comes from further out, so it does not make this join correlated.
         }
         if (id < 0) {
-            id = scope.environment().compilation().cluster().createCorrel().getId();
+            id = scope.environment().compilation().newCorrelationId();
         }
         if (!values.contains(value)) {
             values.add(value);

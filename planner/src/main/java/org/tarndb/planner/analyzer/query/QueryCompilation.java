@@ -90,6 +90,7 @@ public final class QueryCompilation implements QueryPlanner {
     private @Nullable TieBreaker tieBreaker;
     private int relations;
     private int workTables;
+    private boolean isCorrelated;
 
     public QueryCompilation(BindContext context, PlanContext sources) {
         this.context = context;
@@ -196,6 +197,12 @@ public final class QueryCompilation implements QueryPlanner {
 
     int newWorkTableId() {
         return workTables++;
+    }
+
+    /** Returns a variable through which a subquery or a LATERAL item can read an outer row. */
+    int newCorrelationId() {
+        isCorrelated = true;
+        return cluster.createCorrel().getId();
     }
 
     /** Counts a relation. The total is limited because nested views can expand exponentially. */
@@ -317,21 +324,23 @@ public final class QueryCompilation implements QueryPlanner {
         Cancellation cancellation = context.cancellation();
         TableStatistics statistics = newStatistics();
         LogicalRules rules = new LogicalRules(cancellation);
-        ConstantConditions constants = new ConstantConditions(sources.guards());
         // A pass is skipped if the query lacks the nodes that it rewrites. No earlier pass adds them.
-        Set<Class<?>> kinds = new HashSet<>();
-        RelNode rel = rules.apply(constants.apply(inline(query, kinds)));
+        FirstPass first = new FirstPass();
+        RelNode rel = rules.apply(first.apply(query));
         // A condition that has moved into a branch of a union may now compare constants.
-        RelNode simplified = kinds.contains(Union.class) ? constants.apply(rel) : rel;
-        simplified = kinds.contains(Correlate.class) ? Decorrelator.unnestExists(simplified) : simplified;
-        boolean joins = kinds.contains(Join.class) || kinds.contains(Correlate.class);
-        simplified = joins ? JoinDisjunctions.apply(OuterJoins.reduce(simplified)) : simplified;
+        RelNode simplified = first.sawUnion ? first.constants.apply(rel) : rel;
+        simplified = first.sawCorrelate ? Decorrelator.unnestExists(simplified) : simplified;
+        boolean joins = first.sawJoin || first.sawCorrelate;
+        simplified = joins ? OuterJoins.reduce(simplified) : simplified;
+        simplified =
+                simplified != rel || rules.sawResidualCondition() ? JoinDisjunctions.apply(simplified) : simplified;
         rel = simplified == rel ? rel : rules.apply(simplified);
         RowEstimator estimator = new RowEstimator(statistics, joins);
         rel = joins ? new JoinOrder(estimator, cancellation).apply(rel) : rel;
         rel = rules.apply(ColumnPruner.prune(rel));
         subqueries.planAll(rel);
-        PhysicalPlanner planner = new PhysicalPlanner(statistics, estimator, sources.access(), cancellation);
+        PhysicalPlanner planner =
+                new PhysicalPlanner(statistics, estimator, rules, sources.access(), isCorrelated, cancellation);
         return isResult ? planner.planResult(rel, sources.guards(), context.isCursor()) : planner.plan(rel);
     }
 
@@ -355,16 +364,26 @@ public final class QueryCompilation implements QueryPlanner {
                 : seen.add(table) && (test.test(table.rel()) || anyCommonTable(table.rel(), test, seen));
     }
 
-    /** Inlines common table expressions, and collects the base classes of the nodes, such as {@link Join}. */
-    private RelNode inline(RelNode rel, Set<Class<?>> kinds) {
-        countRelation();
-        context.enter();
-        kinds.add(rel.getClass().getSuperclass());
-        CommonTableDefinition table = rel instanceof OperatorRel ? commonTableScans.get(rel) : null;
-        RelNode result = table != null && table.isInlined()
-                ? inline(table.rel(), kinds)
-                : Rels.mapInputs(rel, input -> inline(input, kinds));
-        context.exit();
-        return result;
+    /** The pass that inlines common table expressions, simplifies conditions, and notes the kinds of nodes. */
+    private final class FirstPass implements Rels.Rewrite {
+        final ConstantConditions constants = new ConstantConditions(sources.guards());
+        boolean sawJoin;
+        boolean sawCorrelate;
+        boolean sawUnion;
+
+        @Override
+        public RelNode apply(RelNode rel) {
+            countRelation();
+            context.enter();
+            sawJoin |= rel instanceof Join;
+            sawCorrelate |= rel instanceof Correlate;
+            sawUnion |= rel instanceof Union;
+            CommonTableDefinition table = rel instanceof OperatorRel ? commonTableScans.get(rel) : null;
+            RelNode result = table != null && table.isInlined()
+                    ? apply(table.rel())
+                    : constants.simplify(Rels.mapInputs(rel, this));
+            context.exit();
+            return result;
+        }
     }
 }

@@ -436,9 +436,7 @@ final class Subqueries {
         // The variable holds the values of the original row, followed by those of the changed row.
         List<Expr> values = Stream.concat(Exprs.children(original).stream(), subquery.children().stream())
                 .toList();
-        int id = runner.outerValues() > 0
-                ? runner.correlationId()
-                : compilation.cluster().createCorrel().getId();
+        int id = runner.outerValues() > 0 ? runner.correlationId() : compilation.newCorrelationId();
         RelNode rows = definition.rel;
         List<Expr> columns = Rels.columns(rows);
         List<Expr> tests = new ArrayList<>();
@@ -723,7 +721,7 @@ final class Subqueries {
                     outer.id(),
                     outer.values().size(),
                     outer.hasHiddenInputs(),
-                    (kind == Kind.SCALAR && !ColumnFacts.isUnique(rel, ImmutableBitSet.of()))
+                    (kind == Kind.SCALAR && !ColumnFacts.isUnique(rel, List.of()))
                             || compilation.anyQuery(rel, Subqueries::canFail),
                     kind == Kind.ANY ? new AnyMatcher(test, Exprs.types(operands)) : null);
             definitions.put(runner, new Definition(runner, rel, test, query));

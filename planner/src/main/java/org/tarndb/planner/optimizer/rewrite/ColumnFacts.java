@@ -1,10 +1,8 @@
 package org.tarndb.planner.optimizer.rewrite;
 
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Consumer;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Aggregate;
 import org.apache.calcite.rel.core.Correlate;
@@ -18,7 +16,6 @@ import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlKind;
-import org.apache.calcite.util.ImmutableBitSet;
 import org.tarndb.planner.algebra.CatalogTable;
 import org.tarndb.planner.algebra.OperatorRel;
 import org.tarndb.planner.algebra.Rexes;
@@ -73,10 +70,12 @@ public final class ColumnFacts {
     private static List<Equality> findEqualities(Join join) {
         int leftWidth = Rels.width(join.getLeft());
         List<Equality> equalities = new ArrayList<>(1);
-        for (RexNode conjunct : Rexes.conjuncts(join.getCondition())) {
-            if (conjunct.isA(SqlKind.EQUALS)
-                    && ((RexCall) conjunct).getOperands().get(0) instanceof RexInputRef a
-                    && ((RexCall) conjunct).getOperands().get(1) instanceof RexInputRef b
+        List<RexNode> conjuncts = Rexes.conjuncts(join.getCondition());
+        for (int i = 0; i < conjuncts.size(); i++) {
+            if (conjuncts.get(i) instanceof RexCall call
+                    && call.getKind() == SqlKind.EQUALS
+                    && call.operands.get(0) instanceof RexInputRef a
+                    && call.operands.get(1) instanceof RexInputRef b
                     && (a.getIndex() < leftWidth) != (b.getIndex() < leftWidth)) {
                 RexInputRef left = a.getIndex() < leftWidth ? a : b;
                 RexInputRef right = a.getIndex() < leftWidth ? b : a;
@@ -91,31 +90,33 @@ public final class ColumnFacts {
     }
 
     /** Returns whether no two rows have the same values in some columns. NULLs count as the same. */
-    public static boolean isUnique(RelNode rel, ImmutableBitSet columns) {
-        return new ColumnFacts().isUnique(rel, columns, ImmutableBitSet.of());
+    public static boolean isUnique(RelNode rel, List<Integer> columns) {
+        return new ColumnFacts().isUnique(rel, columns, List.of());
     }
 
     /** Returns whether each left row of a join has at most one match. */
     static boolean hasSingleMatches(Join join) {
-        ImmutableBitSet keys = matchedColumns(join, true);
+        List<Integer> keys = matchedColumns(join, true);
         return new ColumnFacts().isUnique(join.getRight(), keys, keys);
     }
 
     /** Returns the columns of one join input that have a single value in the matches of any row of the other. */
-    private static ImmutableBitSet matchedColumns(Join join, boolean right) {
-        ImmutableBitSet.Builder columns = ImmutableBitSet.builder();
-        for (Equality key : equalities(join)) {
+    private static List<Integer> matchedColumns(Join join, boolean right) {
+        List<Equality> keys = equalities(join);
+        List<Integer> columns = new ArrayList<>(keys.size());
+        for (int i = 0; i < keys.size(); i++) {
+            Equality key = keys.get(i);
             if (right
                     ? KeyBounds.isSearchable(key.rightType, key.leftType)
                     : KeyBounds.isSearchable(key.leftType, key.rightType)) {
-                columns.set(right ? key.right : key.left);
+                columns.add(right ? key.right : key.left);
             }
         }
-        return columns.build();
+        return columns;
     }
 
     /** Tests for uniqueness among the rows without a NULL in the {@code notNull} columns. */
-    private boolean isUnique(RelNode rel, ImmutableBitSet columns, ImmutableBitSet notNull) {
+    private boolean isUnique(RelNode rel, List<Integer> columns, List<Integer> notNull) {
         if (++steps > MAX_STEPS) {
             return false;
         }
@@ -124,67 +125,70 @@ public final class ColumnFacts {
             return table != null && hasKey(table.table(), columns, notNull) && table.hasValidKeys();
         }
         if (rel instanceof Filter filter) {
-            ImmutableBitSet.Builder found = ImmutableBitSet.builder();
-            for (Expr conjunct : Rels.conjuncts(filter.getCondition())) {
-                int column = fixedColumn(conjunct);
-                if (column >= 0) {
-                    found.set(column);
-                }
-            }
-            ImmutableBitSet fixed = found.build();
+            List<Integer> fixed = fixedColumns(Rels.conjuncts(filter.getCondition()));
             return isUnique(filter.getInput(), union(columns, fixed), union(notNull, fixed));
-        }
-        if (rel instanceof OperatorRel operator && operator.isBarrier()) {
-            return isUnique(operator.getInput(0), columns, notNull);
         }
         if (rel instanceof Project project) {
             return isUnique(project.getInput(), sources(project, columns), sources(project, notNull));
+        }
+        return rel instanceof Join join ? isUniqueJoin(join, columns, notNull) : isUniqueOther(rel, columns, notNull);
+    }
+
+    private boolean isUniqueOther(RelNode rel, List<Integer> columns, List<Integer> notNull) {
+        if (rel instanceof OperatorRel operator && operator.isBarrier()) {
+            return isUnique(operator.getInput(0), columns, notNull);
         }
         if (rel instanceof Sort sort) {
             return (sort.fetch != null && Rels.constantCount(sort.fetch) == 1)
                     || isUnique(sort.getInput(), columns, notNull);
         }
-        if (rel instanceof Aggregate aggregate) {
-            return columns.contains(ImmutableBitSet.range(aggregate.getGroupCount()));
-        }
-        return rel instanceof Join join && isUniqueJoin(join, columns, notNull);
+        return rel instanceof Aggregate aggregate && columns.containsAll(Lists.range(aggregate.getGroupCount()));
     }
 
-    private boolean isUniqueJoin(Join join, ImmutableBitSet columns, ImmutableBitSet notNull) {
+    private boolean isUniqueJoin(Join join, List<Integer> columns, List<Integer> notNull) {
         if (!join.getJoinType().projectsRight()) {
             return isUnique(join.getLeft(), columns, notNull);
         }
         int width = Rels.width(join.getLeft());
-        ImmutableBitSet left = Rels.leftFields(columns, width);
-        ImmutableBitSet right = Rels.rightFields(columns, width);
-        ImmutableBitSet rightKeys = matchedColumns(join, true);
+        List<Integer> left = between(columns, 0, width);
+        List<Integer> right = between(columns, width, Integer.MAX_VALUE);
+        List<Integer> rightKeys = matchedColumns(join, true);
         if (!join.getJoinType().generatesNullsOnLeft()
                 && isUnique(join.getRight(), union(right, rightKeys), rightKeys)
-                && isUnique(join.getLeft(), left, Rels.leftFields(notNull, width))) {
+                && isUnique(join.getLeft(), left, between(notNull, 0, width))) {
             return true;
         }
-        ImmutableBitSet leftKeys = matchedColumns(join, false);
+        List<Integer> leftKeys = matchedColumns(join, false);
         return !join.getJoinType().generatesNullsOnRight()
-                && isUnique(join.getRight(), right, ImmutableBitSet.of())
+                && isUnique(join.getRight(), right, List.of())
                 && isUnique(join.getLeft(), union(left, leftKeys), leftKeys);
     }
 
-    private static ImmutableBitSet union(ImmutableBitSet first, ImmutableBitSet second) {
-        return first.isEmpty() ? second : first.union(second);
+    /** Returns the columns in a range, numbered from its start. */
+    private static List<Integer> between(List<Integer> columns, int from, int to) {
+        return columns.isEmpty()
+                ? columns
+                : Lists.map(Lists.filter(columns, column -> column >= from && column < to), column -> column - from);
     }
 
-    private static boolean hasKey(TableDef table, ImmutableBitSet columns, ImmutableBitSet notNull) {
-        if (table.hasPrimaryKey() && Lists.allMatch(table.primaryKey(), columns::get)) {
-            return true;
-        }
+    private static List<Integer> union(List<Integer> first, List<Integer> second) {
+        return first.isEmpty() ? second : Lists.concat(first, second);
+    }
+
+    private static boolean hasKey(TableDef table, List<Integer> columns, List<Integer> notNull) {
+        return (table.hasPrimaryKey() && columns.containsAll(table.primaryKey()))
+                || hasUniqueIndex(table, columns, notNull);
+    }
+
+    private static boolean hasUniqueIndex(TableDef table, List<Integer> columns, List<Integer> notNull) {
         for (IndexDef index : table.indexes()) {
             if (index.isAlwaysUnique()
                     && index.coversAllRows()
                     && Lists.allMatch(
                             index.columns(),
                             part -> table.orderedColumn(part) >= 0
-                                    && columns.get(part.ordinal())
-                                    && (notNull.get(part.ordinal())
+                                    && columns.contains(part.ordinal())
+                                    && (notNull.contains(part.ordinal())
                                             || !table.columns()
                                                     .get(part.ordinal())
                                                     .nullable()))) {
@@ -195,14 +199,25 @@ public final class ColumnFacts {
     }
 
     /** Returns the input columns that a projection passes on as the given outputs. */
-    private static ImmutableBitSet sources(Project project, ImmutableBitSet outputs) {
-        ImmutableBitSet.Builder sources = ImmutableBitSet.builder();
-        for (int output = outputs.nextSetBit(0); output >= 0; output = outputs.nextSetBit(output + 1)) {
-            if (project.getProjects().get(output) instanceof RexInputRef input) {
-                sources.set(input.getIndex());
+    private static List<Integer> sources(Project project, List<Integer> outputs) {
+        List<Integer> sources = new ArrayList<>(outputs.size());
+        for (int i = 0; i < outputs.size(); i++) {
+            if (project.getProjects().get(outputs.get(i)) instanceof RexInputRef input) {
+                sources.add(input.getIndex());
             }
         }
-        return sources.build();
+        return sources;
+    }
+
+    private static List<Integer> fixedColumns(List<Expr> conjuncts) {
+        List<Integer> columns = new ArrayList<>(conjuncts.size());
+        for (int i = 0; i < conjuncts.size(); i++) {
+            int column = fixedColumn(conjuncts.get(i));
+            if (column >= 0) {
+                columns.add(column);
+            }
+        }
+        return columns;
     }
 
     /** Returns the column that a condition restricts to one value, or -1. */
@@ -233,27 +248,33 @@ public final class ColumnFacts {
      *
      * @param operand the expression that replaces the column in the results
      */
-    public static Set<Expr> comparisons(RelNode rel, int column, Expr operand) {
-        Set<Expr> found = new LinkedHashSet<>();
-        new ColumnFacts().collect(rel, column, test -> found.add(Exprs.replaceColumns(test, unused -> operand)));
-        return found;
+    public static List<Expr> comparisons(RelNode rel, int column, Expr operand) {
+        List<Expr> found = new ArrayList<>();
+        new ColumnFacts().collect(rel, column, found);
+        return found.isEmpty() ? found : Lists.map(found, test -> Exprs.replaceColumns(test, unused -> operand));
     }
 
-    private void collect(RelNode rel, int column, Consumer<Expr> found) {
+    private void collect(RelNode rel, int column, List<Expr> found) {
         if (++steps > MAX_STEPS) {
             return;
         }
         if (rel instanceof Filter filter) {
             collectFromConjuncts(Rexes.conjuncts(filter.getCondition()), column, found);
             collect(filter.getInput(), column, found);
-        } else if (rel instanceof OperatorRel lock && lock.isFilterableLock()) {
-            collectFromConjuncts(Rexes.toRex(lock.expressions()), column, found);
         } else if (rel instanceof Project project && project.getProjects().get(column) instanceof RexInputRef input) {
             collect(project.getInput(), input.getIndex(), found);
-        } else if (rel instanceof Aggregate aggregate && column < aggregate.getGroupCount()) {
-            collect(aggregate.getInput(), aggregate.getGroupSet().nth(column), found);
         } else if (rel instanceof Join join) {
             collectFromJoin(join, column, found);
+        } else if (!(rel instanceof TableScan)) {
+            collectFromOther(rel, column, found);
+        }
+    }
+
+    private void collectFromOther(RelNode rel, int column, List<Expr> found) {
+        if (rel instanceof OperatorRel lock && lock.isFilterableLock()) {
+            collectFromConjuncts(Rexes.toRex(lock.expressions()), column, found);
+        } else if (rel instanceof Aggregate aggregate && column < aggregate.getGroupCount()) {
+            collect(aggregate.getInput(), aggregate.getGroupSet().nth(column), found);
         } else if (rel instanceof Sort
                 || (rel instanceof Correlate && column < Rels.width(rel.getInput(0)))
                 || (rel instanceof OperatorRel operator
@@ -262,20 +283,20 @@ public final class ColumnFacts {
         }
     }
 
-    private static void collectFromConjuncts(List<RexNode> conjuncts, int column, Consumer<Expr> found) {
+    private static void collectFromConjuncts(List<RexNode> conjuncts, int column, List<Expr> found) {
         for (RexNode conjunct : conjuncts) {
             if (Rexes.usesFields(conjunct, column, column + 1)
                     && !Rexes.usesFields(conjunct, 0, column)
                     && !Rexes.usesFields(conjunct, column + 1, Integer.MAX_VALUE)) {
                 Expr test = Rexes.toExpr(conjunct);
                 if (isComparison(test) && !Exprs.canFail(test)) {
-                    found.accept(test);
+                    found.add(test);
                 }
             }
         }
     }
 
-    private void collectFromJoin(Join join, int column, Consumer<Expr> found) {
+    private void collectFromJoin(Join join, int column, List<Expr> found) {
         JoinRelType joinType = join.getJoinType();
         int width = Rels.width(join.getLeft());
         if (column < width ? joinType.generatesNullsOnLeft() : joinType.generatesNullsOnRight()) {

@@ -2,7 +2,6 @@ package org.tarndb.planner.optimizer.rewrite;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Filter;
 import org.apache.calcite.rel.core.Join;
@@ -28,7 +27,7 @@ import org.tarndb.storage.type.SqlType;
  * ?} becomes either TRUE or {@code c = ?}, which can use an index. It also removes wrappers such as {@code = TRUE}, and
  * moves NOT inward.
  */
-public final class ConstantConditions {
+public final class ConstantConditions implements Rels.Rewrite {
     private final PlanGuards guards;
 
     public ConstantConditions(PlanGuards guards) {
@@ -36,18 +35,26 @@ public final class ConstantConditions {
     }
 
     /** Simplifies the filters and join conditions of a tree. */
+    @Override
     public RelNode apply(RelNode original) {
-        RelNode rel = Rels.mapInputs(original, this::apply);
+        return simplify(Rels.mapInputs(original, this));
+    }
+
+    /** Simplifies the condition of one node, whose inputs have been simplified. */
+    public RelNode simplify(RelNode rel) {
         if (!(rel instanceof Filter || (rel instanceof Join join && !LogicalRules.onlyEquatesInputs(join)))
                 || Rels.isVolatile(rel)) {
             return rel;
         }
         Expr before = Rexes.toExpr(rel instanceof Join join ? join.getCondition() : ((Filter) rel).getCondition());
         Expr after = condition(before);
+        return after.equals(before) && !after.equals(Literal.FALSE)
+                ? testConstantsFirst(rel)
+                : withCondition(rel, before, after);
+    }
+
+    private static RelNode withCondition(RelNode rel, Expr before, Expr after) {
         boolean never = after.equals(Literal.FALSE);
-        if (Objects.equals(after, before) && !never) {
-            return testConstantsFirst(rel);
-        }
         if (rel instanceof Join join) { // A join that has lost its keys would test every pair of rows.
             RelNode right = never && !join.getJoinType().generatesNullsOnLeft() && Rels.isRepeatable(join.getRight())
                     ? Rels.limit(join.getRight(), 0)
@@ -64,9 +71,12 @@ public final class ConstantConditions {
     private static RelNode testConstantsFirst(RelNode rel) {
         List<Expr> constants = new ArrayList<>();
         RelNode rest = withoutConstants(rel, constants);
-        if (constants.isEmpty() || !Rels.contains(rest, ConstantConditions::isFallibleConstant)) {
-            return rel;
-        }
+        return constants.isEmpty() || !Rels.contains(rest, ConstantConditions::isFallibleConstant)
+                ? rel
+                : limitBy(constants, rest);
+    }
+
+    private static RelNode limitBy(List<Expr> constants, RelNode rest) {
         Case.When passes = new Case.When(Logical.and(constants), Literal.ofNull(SqlType.BIGINT));
         Expr count = new Case(List.of(passes), new Literal(SqlType.BIGINT, 0L), SqlType.BIGINT);
         return Rels.sort(rest, List.of(), null, count);
@@ -98,11 +108,15 @@ public final class ConstantConditions {
         if (constant != null) {
             return constant ? Literal.TRUE : Literal.FALSE;
         }
-        if (!(original instanceof Logical logical)) {
-            boolean branches = Exprs.contains(original, part -> part instanceof Case || part instanceof Coalesce);
-            Expr chosen = unwrap(branches ? chooseBranches(original) : original);
-            return chosen.equals(original) ? original : condition(chosen);
+        if (original instanceof Logical logical) {
+            return simplifyOperands(logical);
         }
+        boolean branches = Exprs.contains(original, part -> part instanceof Case || part instanceof Coalesce);
+        Expr chosen = unwrap(branches ? chooseBranches(original) : original);
+        return chosen.equals(original) ? original : condition(chosen);
+    }
+
+    private Expr simplifyOperands(Logical logical) {
         boolean and = logical.kind() == Logical.Kind.AND;
         List<Expr> operands = new ArrayList<>();
         for (Expr operand : logical.operands()) {
@@ -122,11 +136,14 @@ public final class ConstantConditions {
         if (condition instanceof InSet in && !Exprs.usesColumns(in.operand()) && !Exprs.canFail(in)) {
             return InSet.toDisjunction(in);
         }
-        if (!(condition instanceof Call call)
-                || call.arguments().isEmpty()
-                || !isTest(call.arguments().get(0))) {
-            return condition;
-        }
+        return condition instanceof Call call
+                        && !call.arguments().isEmpty()
+                        && isTest(call.arguments().get(0))
+                ? unwrapTest(call)
+                : condition;
+    }
+
+    private Expr unwrapTest(Call call) {
         Expr test = call.arguments().get(0);
         if (call.function() == Intrinsic.IS_TRUE || equalsConstant(call, true)) {
             return test;
@@ -138,7 +155,7 @@ public final class ConstantConditions {
             List<Expr> negated = Lists.map(logical.operands(), Exprs::not);
             return logical.kind() == Logical.Kind.AND ? Logical.or(negated) : Logical.and(negated);
         }
-        return condition;
+        return call;
     }
 
     private static boolean isTest(Expr expr) {

@@ -32,8 +32,8 @@ final class JoinFilters {
     private final int leftWidth;
 
     // The conjuncts or key expressions that move to each input.
-    private final List<RexNode> left = new ArrayList<>();
-    private final List<RexNode> right = new ArrayList<>();
+    private final List<RexNode> left = new ArrayList<>(0);
+    private final List<RexNode> right = new ArrayList<>(0);
 
     private JoinFilters(int leftWidth) {
         this.leftWidth = leftWidth;
@@ -42,11 +42,11 @@ final class JoinFilters {
     /** Returns the replacement for a join and the conjuncts above it, none of them volatile, or null if nothing moves. */
     static @Nullable RelNode push(List<RexNode> above, Join join) {
         JoinFilters inputs = new JoinFilters(Rels.width(join.getLeft()));
-        JoinRelType type = inputs.reduce(join, above);
+        JoinRelType type = join.getJoinType() == JoinRelType.INNER ? JoinRelType.INNER : inputs.reduce(join, above);
         List<RexNode> written = Rexes.conjuncts(join.getCondition());
         boolean onlyKeys = LogicalRules.onlyEquatesInputs(join);
         List<RexNode> within = onlyKeys ? written : Lists.map(written, JoinFilters::collapse);
-        boolean collapsed = !within.equals(written);
+        boolean collapsed = !onlyKeys && !within.equals(written);
         List<RexNode> remaining = new ArrayList<>();
         for (int i = 0; i < above.size(); i++) {
             RexNode conjunct = collapse(above.get(i));
@@ -88,11 +88,12 @@ final class JoinFilters {
         return filter(join.copy(join.getTraitSet(), filtered), remaining);
     }
 
-    /** Turns {@code a = b OR (a IS NULL AND b IS NULL)} into a comparison that can be a join key. */
     private static RexNode collapse(RexNode conjunct) {
-        if (!conjunct.isA(SqlKind.OR) || operands(conjunct).size() != 2) {
-            return conjunct;
-        }
+        return conjunct.getKind() == SqlKind.OR && operands(conjunct).size() == 2 ? collapseOr(conjunct) : conjunct;
+    }
+
+    /** Turns {@code a = b OR (a IS NULL AND b IS NULL)} into a comparison that can be a join key. */
+    private static RexNode collapseOr(RexNode conjunct) {
         int first = operands(conjunct).get(0).isA(SqlKind.EQUALS) ? 0 : 1;
         RexNode equality = operands(conjunct).get(first);
         RexNode nulls = operands(conjunct).get(1 - first);

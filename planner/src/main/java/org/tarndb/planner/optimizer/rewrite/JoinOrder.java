@@ -1,12 +1,12 @@
 package org.tarndb.planner.optimizer.rewrite;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.UnaryOperator;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Filter;
 import org.apache.calcite.rel.core.Join;
@@ -14,7 +14,6 @@ import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
-import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.algebra.CatalogTable;
 import org.tarndb.planner.algebra.Rexes;
@@ -30,7 +29,7 @@ import org.tarndb.storage.error.Cancellation;
  * to any tree that has the inputs that its condition uses. This covers the first two outer join identities in
  * PostgreSQL's optimizer README.
  */
-public final class JoinOrder {
+public final class JoinOrder implements Rels.Rewrite {
     /** The row count up to which a search costs more than a poor order of joins along keys. */
     private static final double FEW_ROWS = 1000;
 
@@ -42,18 +41,22 @@ public final class JoinOrder {
         this.estimator = estimator;
     }
 
+    @Override
     public RelNode apply(RelNode rel) {
         cancellation.throwIfCancelled();
-        if (rel instanceof Join join && isReorderable(rel)) {
-            if (join.getLeft() instanceof Join && (extendsOneRow(join) || keepsRowCount(join))) {
-                return keepOrder(join);
-            }
-            int inputs = countInputs(rel);
-            if (inputs > 2 && inputs <= JoinGraph.MAX_INPUTS) {
-                return new JoinGraph(estimator, this::apply).reorder(rel);
-            }
+        if (!(rel instanceof Join join) || !isReorderable(rel)) {
+            return Rels.mapInputs(rel, this);
         }
-        return Rels.mapInputs(rel, this::apply);
+        return join.getLeft() instanceof Join && (extendsOneRow(join) || keepsRowCount(join))
+                ? keepOrder(join)
+                : reorder(join);
+    }
+
+    private RelNode reorder(Join join) {
+        int inputs = countInputs(join);
+        return inputs > 2 && inputs <= JoinGraph.MAX_INPUTS
+                ? new JoinGraph(estimator, this).reorder(join)
+                : Rels.mapInputs(join, this);
     }
 
     /**
@@ -67,8 +70,8 @@ public final class JoinOrder {
             return false;
         }
         return join.getLeft() instanceof Join left
-                ? ColumnFacts.hasSingleMatches(left) && extendsOneRow(left)
-                : !isReorderable(join.getLeft()) && ColumnFacts.isUnique(join.getLeft(), ImmutableBitSet.of());
+                ? extendsOneRow(left) && ColumnFacts.hasSingleMatches(left)
+                : !isReorderable(join.getLeft()) && ColumnFacts.isUnique(join.getLeft(), List.of());
     }
 
     /**
@@ -102,8 +105,10 @@ public final class JoinOrder {
     }
 
     private RelNode keepOrder(Join join) {
-        return Rels.mapInputs(
-                join, input -> input == join.getLeft() && input instanceof Join left ? keepOrder(left) : apply(input));
+        return Rels.withInputs(
+                join,
+                join.getLeft() instanceof Join left ? keepOrder(left) : apply(join.getLeft()),
+                apply(join.getRight()));
     }
 
     /** Returns whether a node is a join that can move, or a filter or a choice of columns above such a join. */
@@ -151,7 +156,7 @@ public final class JoinOrder {
         private static final double ROUNDING = 1 + 1e-9;
 
         private final RowEstimator estimator;
-        private final UnaryOperator<RelNode> optimizeInput;
+        private final Rels.Rewrite optimizeInput;
         private final List<Input> inputs = new ArrayList<>();
         private long dependentInputs;
 
@@ -204,7 +209,7 @@ public final class JoinOrder {
                 double cost,
                 double ownCost) {}
 
-        JoinGraph(RowEstimator estimator, UnaryOperator<RelNode> optimizeInput) {
+        JoinGraph(RowEstimator estimator, Rels.Rewrite optimizeInput) {
             this.estimator = estimator;
             this.optimizeInput = optimizeInput;
         }
@@ -323,7 +328,8 @@ public final class JoinOrder {
         /** Returns the inputs that a condition uses, among those added so far. */
         private long inputsOf(RexNode condition) {
             long set = 0;
-            for (int field : Rexes.inputFields(List.of(condition))) {
+            BitSet fields = Rexes.fieldsOf(List.of(condition));
+            for (int field = fields.nextSetBit(0); field >= 0; field = fields.nextSetBit(field + 1)) {
                 set |= field < inputOfField.size() ? 1L << inputOfField.get(field) : 0;
             }
             return set;

@@ -2,7 +2,6 @@ package org.tarndb.planner.optimizer.rewrite;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.UnaryOperator;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Correlate;
@@ -46,12 +45,12 @@ import org.tarndb.storage.type.SqlType;
  * Heuristic rewrites that push filters down and merge projections. They are applied directly to the tree, because
  * maintaining HepPlanner's graph takes longer than the rules themselves. A volatile expression is neither copied nor moved.
  */
-public final class LogicalRules {
+public final class LogicalRules implements Rels.Rewrite {
     private final Cancellation cancellation;
     /** The result for each visited node. A node to which no rule applies is its own result. */
     private final RelMap<RelNode> results = new RelMap<>();
 
-    private final UnaryOperator<RelNode> self = this::apply;
+    private boolean sawResidualCondition;
 
     public LogicalRules(Cancellation cancellation) {
         this.cancellation = cancellation;
@@ -63,7 +62,13 @@ public final class LogicalRules {
                 == Rexes.conjuncts(join.getCondition()).size();
     }
 
+    /** Returns false if {@link #onlyEquatesInputs} holds for every join in the results so far. */
+    public boolean sawResidualCondition() {
+        return sawResidualCondition;
+    }
+
     /** Applies the rules from the root downward until none changes the tree. Skips the results of earlier calls. */
+    @Override
     public RelNode apply(RelNode original) {
         RelNode rel = original;
         RelNode result;
@@ -71,7 +76,7 @@ public final class LogicalRules {
             cancellation.throwIfCancelled();
             RelNode next = applyFirstRule(rel);
             if (next == null) {
-                next = Rels.mapInputs(rel, self);
+                next = Rels.mapInputs(rel, this);
             }
             if (next == rel) {
                 results.put(rel, rel);
@@ -85,14 +90,19 @@ public final class LogicalRules {
     }
 
     /** Returns the result of the first rule that changes a node, or null if there is none. */
-    private static @Nullable RelNode applyFirstRule(RelNode rel) {
+    private @Nullable RelNode applyFirstRule(RelNode rel) {
         if (rel instanceof LogicalFilter filter) {
             return push(filter);
         }
         if (rel instanceof Project project) {
             return merge(project);
         }
-        if (!(rel instanceof Join join) || onlyEquatesInputs(join) || Rels.isVolatile(join)) {
+        return rel instanceof Join join && !onlyEquatesInputs(join) ? pushCondition(join) : null;
+    }
+
+    private @Nullable RelNode pushCondition(Join join) {
+        sawResidualCondition = true;
+        if (Rels.isVolatile(join)) {
             return null;
         }
         RelNode pushed = JoinFilters.push(List.of(), join);
@@ -113,9 +123,15 @@ public final class LogicalRules {
 
     private static @Nullable RelNode push(LogicalFilter filter) {
         RelNode input = filter.getInput();
-        if (input instanceof TableScan) {
-            return null;
+        if (input instanceof Join join) {
+            return Rels.isVolatile(filter) || Rels.isVolatile(join)
+                    ? null
+                    : JoinFilters.push(Rexes.conjuncts(filter.getCondition()), join);
         }
+        return input instanceof TableScan ? null : pushBelowOther(filter, input);
+    }
+
+    private static @Nullable RelNode pushBelowOther(LogicalFilter filter, RelNode input) {
         if (groupsRows(input) && splitsEqualValues(filter.getCondition())) {
             List<RexNode> all = Rexes.conjuncts(filter.getCondition());
             RelNode others = Rels.filter(input, Lists.filter(all, conjunct -> !splitsEqualValues(conjunct)));
@@ -140,9 +156,7 @@ public final class LogicalRules {
             return null;
         }
         List<RexNode> conjuncts = Rexes.conjuncts(filter.getCondition());
-        if (input instanceof Join join) {
-            return JoinFilters.push(conjuncts, join);
-        } else if (input instanceof LogicalFilter below) {
+        if (input instanceof LogicalFilter below) {
             return Rels.filter(
                     below.getInput(), List.of(Rexes.and(List.of(below.getCondition(), filter.getCondition()))));
         } else if (input instanceof Project project) {

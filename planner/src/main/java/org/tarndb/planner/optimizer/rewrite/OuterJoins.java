@@ -27,16 +27,20 @@ public final class OuterJoins {
 
     /** Returns the same object if no join changes. */
     public static RelNode reduce(RelNode rel) {
-        return hasOuterJoin(rel) ? reduce(rel, ImmutableBitSet.of()) : rel;
+        return hasCandidate(rel, false) ? reduce(rel, ImmutableBitSet.of()) : rel;
     }
 
-    private static boolean hasOuterJoin(RelNode rel) {
+    /** Returns whether a tree has an outer join whose rows a condition above it may reject. */
+    private static boolean hasCandidate(RelNode rel, boolean isTested) {
         if (rel instanceof Join join) {
-            return join.getJoinType().isOuterJoin() || hasOuterJoin(join.getLeft()) || hasOuterJoin(join.getRight());
+            JoinRelType type = join.getJoinType();
+            return (isTested && type.isOuterJoin())
+                    || hasCandidate(join.getLeft(), isTested || !type.generatesNullsOnRight())
+                    || hasCandidate(join.getRight(), isTested || !type.generatesNullsOnLeft());
         }
         return rel instanceof SingleRel single
-                ? hasOuterJoin(single.getInput())
-                : !(rel instanceof TableScan) && Lists.anyMatch(rel.getInputs(), OuterJoins::hasOuterJoin);
+                ? hasCandidate(single.getInput(), isTested || rel instanceof Filter)
+                : !(rel instanceof TableScan) && Lists.anyMatch(rel.getInputs(), input -> hasCandidate(input, false));
     }
 
     /** Rewrites a relation whose consumers ignore the rows with a NULL in any of the {@code required} columns. */
@@ -65,22 +69,21 @@ public final class OuterJoins {
         int leftWidth = Rels.width(join.getLeft());
 
         JoinRelType type = join.getJoinType();
-        if (type.generatesNullsOnLeft() && !Rels.leftFields(required, leftWidth).isEmpty()) {
+        if (type.generatesNullsOnLeft() && !leftFields(required, leftWidth).isEmpty()) {
             type = type.cancelNullsOnLeft();
         }
         if (type.generatesNullsOnRight() && required.length() > leftWidth) {
             type = type.cancelNullsOnRight();
         }
         RelNode left = join.getLeft();
-        if (hasOuterJoin(left)) {
+        if (hasCandidate(left, true)) {
             boolean keepsLeft = type.generatesNullsOnRight() || type == JoinRelType.ANTI;
-            left = reduce(left, Rels.leftFields(keepsLeft ? required : forMatch(join, required), leftWidth));
+            left = reduce(left, leftFields(keepsLeft ? required : forMatch(join, required), leftWidth));
         }
         RelNode right = join.getRight();
-        if (hasOuterJoin(right)) {
+        if (hasCandidate(right, true)) {
             right = reduce(
-                    right,
-                    Rels.rightFields(type.generatesNullsOnLeft() ? required : forMatch(join, required), leftWidth));
+                    right, rightFields(type.generatesNullsOnLeft() ? required : forMatch(join, required), leftWidth));
         }
         return type == join.getJoinType() && left == join.getLeft() && right == join.getRight()
                 ? join
@@ -89,6 +92,22 @@ public final class OuterJoins {
 
     private static ImmutableBitSet forMatch(Join join, ImmutableBitSet required) {
         return required.union(rejectedNulls(join.getCondition()));
+    }
+
+    // The methods of ImmutableBitSet for the next two tasks visit every bit, which makes a wide join quadratic.
+
+    /** Returns the fields of a join that belong to its left input. */
+    private static ImmutableBitSet leftFields(ImmutableBitSet fields, int leftWidth) {
+        return fields.length() <= leftWidth ? fields : fields.intersect(ImmutableBitSet.range(leftWidth));
+    }
+
+    /** Returns the fields of a join that belong to its right input, numbered within that input. */
+    private static ImmutableBitSet rightFields(ImmutableBitSet fields, int leftWidth) {
+        ImmutableBitSet.Builder right = ImmutableBitSet.builder();
+        for (int field = fields.nextSetBit(leftWidth); field >= 0; field = fields.nextSetBit(field + 1)) {
+            right.set(field - leftWidth);
+        }
+        return right.build();
     }
 
     private static ImmutableBitSet rejectedNulls(RexNode node) {

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 import org.apache.calcite.plan.RelOptCluster;
 import org.apache.calcite.plan.RelTraitSet;
 import org.apache.calcite.rel.BiRel;
@@ -120,20 +119,6 @@ public final class Rels {
                         indexes, index -> Rexes.reference(index, row.get(index).getType())));
     }
 
-    /** Projects some columns in their original order. */
-    static RelNode select(RelNode input, ImmutableBitSet indexes) {
-        RexNode[] nodes = new RexNode[indexes.cardinality()];
-        if (nodes.length == width(input)) {
-            return input;
-        }
-        List<RelDataTypeField> row = input.getRowType().getFieldList();
-        for (int i = 0, index = -1; i < nodes.length; i++) {
-            index = indexes.nextSetBit(index + 1);
-            nodes[i] = Rexes.reference(index, row.get(index).getType());
-        }
-        return new ProjectRel(input, ImmutableList.copyOf(nodes));
-    }
-
     /** Sorts rows, and returns the first ones and the peers of the last of those. */
     public static RelNode limitWithTies(RelNode input, List<SortKey> keys, @Nullable Expr offset, Expr fetch) {
         return OperatorRel.blocking(
@@ -145,7 +130,7 @@ public final class Rels {
     }
 
     public static RelNode firstColumns(RelNode input, int count) {
-        return select(input, ImmutableBitSet.range(count));
+        return count == width(input) ? input : select(input, Lists.range(count));
     }
 
     /** Adds a filter unless the condition is TRUE. */
@@ -234,24 +219,34 @@ public final class Rels {
         return sort(input, List.of(), null, new Literal(SqlType.BIGINT, rows));
     }
 
+    /** A function from a node to its replacement. */
+    @FunctionalInterface
+    public interface Rewrite {
+        RelNode apply(RelNode rel);
+    }
+
     /** Returns a node with a function applied to each input. */
-    public static RelNode mapInputs(RelNode rel, UnaryOperator<RelNode> operator) {
+    public static RelNode mapInputs(RelNode rel, Rewrite rewrite) {
         if (rel instanceof SingleRel single) {
-            RelNode input = operator.apply(single.getInput());
+            RelNode input = rewrite.apply(single.getInput());
             return input == single.getInput() ? rel : rel.copy(rel.getTraitSet(), List.of(input));
         }
-        if (rel instanceof BiRel pair) {
-            RelNode left = operator.apply(pair.getLeft());
-            RelNode right = operator.apply(pair.getRight());
-            return left == pair.getLeft() && right == pair.getRight()
-                    ? rel
-                    : rel.copy(rel.getTraitSet(), List.of(left, right));
+        if (rel instanceof Join join) {
+            return withInputs(join, rewrite.apply(join.getLeft()), rewrite.apply(join.getRight()));
         }
-        if (rel instanceof TableScan) {
-            return rel;
-        }
-        List<RelNode> inputs = Lists.map(rel.getInputs(), operator);
+        return rel instanceof TableScan ? rel : mapInputList(rel, rewrite);
+    }
+
+    private static RelNode mapInputList(RelNode rel, Rewrite rewrite) {
+        List<RelNode> inputs = Lists.map(rel.getInputs(), rewrite::apply);
         return inputs.equals(rel.getInputs()) ? rel : rel.copy(rel.getTraitSet(), inputs);
+    }
+
+    /** Returns a join of other inputs, or the same join if they are its own. */
+    static Join withInputs(Join join, RelNode left, RelNode right) {
+        return left == join.getLeft() && right == join.getRight()
+                ? join
+                : join.copy(join.getTraitSet(), join.getCondition(), left, right, join.getJoinType(), false);
     }
 
     /** Returns an expression with its input fields renumbered. */
@@ -270,34 +265,6 @@ public final class Rels {
             changed |= operands[i] != call.operands.get(i);
         }
         return changed ? call.clone(call.getType(), ImmutableList.copyOf(operands)) : call;
-    }
-
-    // The methods of ImmutableBitSet for the next three tasks visit every bit, which makes a wide join quadratic.
-
-    /** Returns the fields of a join that belong to its left input. */
-    static ImmutableBitSet leftFields(ImmutableBitSet fields, int leftWidth) {
-        return fields.length() <= leftWidth ? fields : fields.intersect(ImmutableBitSet.range(leftWidth));
-    }
-
-    /** Returns the fields of a join that belong to its right input, numbered within that input. */
-    static ImmutableBitSet rightFields(ImmutableBitSet fields, int leftWidth) {
-        ImmutableBitSet.Builder right = ImmutableBitSet.builder();
-        for (int field = fields.nextSetBit(leftWidth); field >= 0; field = fields.nextSetBit(field + 1)) {
-            right.set(field - leftWidth);
-        }
-        return right.build();
-    }
-
-    /** Returns the function from each of some fields to its position among them. */
-    static IntUnaryOperator positionsIn(ImmutableBitSet fields) {
-        long[] words = fields.toLongArray();
-        return field -> {
-            int position = Long.bitCount(words[field / Long.SIZE] & ((1L << field) - 1));
-            for (int i = 0; i < field / Long.SIZE; i++) {
-                position += Long.bitCount(words[i]);
-            }
-            return position;
-        };
     }
 
     /** Returns the expressions of one node. */
@@ -420,6 +387,9 @@ public final class Rels {
 
     public static int countLeaves(RelNode rel) {
         if (rel instanceof JoinRel join) {
+            if (join.leaves == 0) {
+                join.leaves = countLeaves(join.getLeft()) + countLeaves(join.getRight());
+            }
             return join.leaves;
         }
         if (rel instanceof SingleRel single) {
@@ -460,7 +430,11 @@ public final class Rels {
                     nodes,
                     TypeMapping.rowTypeOf(nodes),
                     ImmutableSet.of());
-            this.selectsColumns = Lists.allMatch(nodes, node -> node instanceof RexInputRef);
+            int columns = 0;
+            while (columns < nodes.size() && nodes.get(columns) instanceof RexInputRef) {
+                columns++;
+            }
+            this.selectsColumns = columns == nodes.size();
             this.isVolatile = !selectsColumns && Lists.anyMatch(nodes, Rexes::isVolatile);
         }
 
@@ -484,7 +458,9 @@ public final class Rels {
         };
 
         private final RexNode test;
-        private final int leaves;
+
+        /** The result of {@link #countLeaves}, or 0 until it is needed. */
+        private int leaves;
 
         /** The result of {@link ColumnFacts#equalities}, or null until it is needed. */
         @Nullable
@@ -501,7 +477,6 @@ public final class Rels {
                     ImmutableSet.of(),
                     type);
             this.test = condition;
-            this.leaves = countLeaves(left) + countLeaves(right);
         }
 
         @Override
