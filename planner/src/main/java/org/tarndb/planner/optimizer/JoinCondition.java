@@ -14,6 +14,8 @@ import org.tarndb.planner.exec.join.HashJoin;
 import org.tarndb.planner.exec.join.JoinKind;
 import org.tarndb.planner.exec.scan.KeyBounds;
 import org.tarndb.planner.expr.Lists;
+import org.tarndb.planner.optimizer.rewrite.ColumnFacts;
+import org.tarndb.planner.optimizer.rewrite.LogicalRules;
 import org.tarndb.planner.optimizer.rewrite.Rels;
 import org.tarndb.storage.type.SqlType;
 
@@ -25,6 +27,15 @@ import org.tarndb.storage.type.SqlType;
  */
 record JoinCondition(JoinKind kind, List<HashJoin.Key> keys, List<RexNode> residual) {
     static JoinCondition of(Join join) {
+        if (!LogicalRules.onlyEquatesInputs(join)) {
+            return split(join);
+        }
+        List<HashJoin.Key> keys =
+                Lists.map(ColumnFacts.equalities(join), key -> new HashJoin.Key(key.left(), key.right(), false));
+        return new JoinCondition(kindOf(join.getJoinType()), keys, List.of());
+    }
+
+    private static JoinCondition split(Join join) {
         int leftFields = Rels.width(join.getLeft());
         List<RexNode> conjuncts = Rexes.conjuncts(join.getCondition());
         JoinKind kind = kindOf(join.getJoinType());

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.IntUnaryOperator;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Correlate;
@@ -80,6 +79,9 @@ final class JoinPlanner {
         private @Nullable Candidate best;
         private boolean isSwapped;
 
+        /** The results of {@link JoinPlanner#side}, or null until they are needed. */
+        final @Nullable RelNode[] sides = new RelNode[2];
+
         /** The cost of the best candidate, including any sort. */
         double bound = Double.POSITIVE_INFINITY;
 
@@ -150,9 +152,19 @@ final class JoinPlanner {
         }
         JoinKind kind = request.condition.kind();
         JoinKind swapped = keepsLeftOrder(join) ? null : swapSides(kind);
-        if (offerSingleLookup(request, false, kind) || (swapped != null && offerSingleLookup(request, true, swapped))) {
-            return request.result();
+        boolean isDecided = offerSingleLookup(request, false, kind)
+                || (swapped != null && offerSingleLookup(request, true, swapped));
+        if (!isDecided) {
+            offerAll(request, kind, swapped);
         }
+        if (!isDecided && (kind == JoinKind.SEMI || kind == JoinKind.ANTI)) {
+            offerRewrites(request, kind);
+        }
+        return request.result();
+    }
+
+    private void offerAll(Request request, JoinKind kind, @Nullable JoinKind swapped) {
+        Join join = request.join;
         boolean canLookUp = supportsCorrelation(kind) || (kind == JoinKind.NULL_AWARE_ANTI && !hasRowKey(request));
         // The cost of a few lookups excludes the alternatives that read a whole table.
         boolean looksUpFirst = canLookUp
@@ -183,16 +195,18 @@ final class JoinPlanner {
                 && (!looksUpFirst || rowsRead(request, true) * Cost.REOPEN < request.bound)) {
             request.offer(lookup(request, true, swapped, Double.POSITIVE_INFINITY), true);
         }
+    }
+
+    private void offerRewrites(Request request, JoinKind kind) {
         if (kind == JoinKind.SEMI
-                && request.condition.hasOnlyExactKeys(join)
-                && isWorthSearching(request, true, planner.estimator().rows(join.getRight()))) {
-            request.offer(planner.plan(joinDistinct(request), required), false);
+                && request.condition.hasOnlyExactKeys(request.join)
+                && isWorthSearching(request, true, planner.estimator().rows(request.join.getRight()))) {
+            request.offer(planner.plan(joinDistinct(request), request.required), false);
         }
-        RelNode extreme = kind == JoinKind.SEMI || kind == JoinKind.ANTI ? joinExtreme(join) : null;
+        RelNode extreme = joinExtreme(request.join);
         if (extreme != null) {
-            request.offer(planner.plan(extreme, required), false);
+            request.offer(planner.plan(extreme, request.required), false);
         }
-        return request.result();
     }
 
     /**
@@ -377,7 +391,12 @@ final class JoinPlanner {
     }
 
     private RelNode side(Request request, boolean right) {
-        return lookups.restricted(request.join, !right);
+        RelNode side = request.sides[right ? 1 : 0];
+        if (side == null) {
+            side = lookups.restricted(request.join, !right);
+            request.sides[right ? 1 : 0] = side;
+        }
+        return side;
     }
 
     /**
@@ -454,7 +473,6 @@ final class JoinPlanner {
                 || !isWorthSearching(request, swap, outer.rows() * request.fractionRead(outer))) {
             return null;
         }
-        Function<RequiredProperties, Candidate> inner = lookups.matches(request.join, swap, kind);
 
         // Without a key, the first match cannot be expected to come early.
         double rowsNeeded = kind.outputsRight()
@@ -463,7 +481,7 @@ final class JoinPlanner {
         RequiredProperties needed = outer.ordered() || !kind.outputsRight()
                 ? RequiredProperties.NONE.with(innerOrder, rowsNeeded)
                 : RequiredProperties.NONE;
-        Candidate matches = inner.apply(needed);
+        Candidate matches = lookups.matches(request.join, swap, kind, needed);
         // A key lookup never scans. Without a limit, no order can make another search cheaper.
         boolean cheap = matches.plan() instanceof KeyLookup
                 || (rowsNeeded == Double.POSITIVE_INFINITY && matches.cost() <= MAX_REPEATED_SCAN_COST);
@@ -471,7 +489,9 @@ final class JoinPlanner {
                 && scansRepeatedly(
                         request,
                         swap,
-                        (needed.equals(RequiredProperties.NONE) ? matches : inner.apply(RequiredProperties.NONE))
+                        (needed.equals(RequiredProperties.NONE)
+                                        ? matches
+                                        : lookups.matches(request.join, swap, kind, RequiredProperties.NONE))
                                 .cost())) {
             return null;
         }
@@ -540,9 +560,10 @@ final class JoinPlanner {
      */
     private boolean isWorthSearching(Request request, boolean left, double runs) {
         RelNode inner = left ? request.join.getLeft() : request.join.getRight();
-        if (Rels.isSingleTable(inner)) {
-            return true;
-        }
+        return Rels.isSingleTable(inner) || mayWinBySearching(request, inner, left, runs);
+    }
+
+    private boolean mayWinBySearching(Request request, RelNode inner, boolean left, double runs) {
 
         double estimate = Rels.countLeaves(inner)
                 * (runs * Cost.REOPEN + Math.min(request.rows, request.required.rows()) * Cost.SEEK);

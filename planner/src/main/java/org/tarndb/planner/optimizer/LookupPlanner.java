@@ -6,8 +6,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
-import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Join;
@@ -18,6 +16,7 @@ import org.apache.calcite.rel.logical.LogicalUnion;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.util.ImmutableBitSet;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.algebra.CatalogTable;
 import org.tarndb.planner.algebra.OperatorRel;
 import org.tarndb.planner.algebra.RelMap;
@@ -62,9 +61,6 @@ final class LookupPlanner {
     /** The filtered relations. Equal searches share one node, so that it is planned once. */
     private final Map<Map.Entry<RelNode, List<Expr>>, RelNode> searches = new HashMap<>();
 
-    private final RelMap<RelNode> restrictedLeft = new RelMap<>();
-    private final RelMap<RelNode> restrictedRight = new RelMap<>();
-
     LookupPlanner(PhysicalPlanner planner, LogicalRules rules) {
         this.planner = planner;
         this.rules = rules;
@@ -89,36 +85,35 @@ final class LookupPlanner {
         return expr instanceof CorrelationRef reference && reference.correlationId() >= firstVariable;
     }
 
-    /** Returns a planner for the rows of one join input that match the other input's row in its {@link #variable}. */
-    Function<RequiredProperties, Candidate> matches(Join join, boolean ofLeft, JoinKind kind) {
+    /** Plans the rows of one join input that match the other input's row in its {@link #variable}. */
+    Candidate matches(Join join, boolean ofLeft, JoinKind kind, RequiredProperties required) {
         RelNode inner = ofLeft ? join.getLeft() : join.getRight();
-        if (kind != JoinKind.NULL_AWARE_ANTI
-                && inner instanceof Project project
+        if (inner instanceof Project project
                 && Rels.selectsColumns(project)
                 && project.getInput() instanceof TableScan scan
                 && CatalogTable.of(scan) != null
                 && LogicalRules.onlyEquatesInputs(join)) {
             // No rule or hash table applies, so the keys go to the scan without a filter node.
-            List<Expr> keys = Exprs.conjuncts(condition(join, ofLeft, column -> sourceOf(project, column)));
-            return required -> planner.projections().planProjectedScan(project, scan, keys, required);
+            return planner.projections()
+                    .planProjectedScan(project, scan, Exprs.conjuncts(condition(join, ofLeft, project)), required);
         }
-        Expr condition = condition(join, ofLeft, column -> column);
+        Expr condition = condition(join, ofLeft, null);
         RelNode rows = kind == JoinKind.NULL_AWARE_ANTI
                 ? equalOrNull(inner, Exprs.children(condition).get(0))
                 : Rels.isSingleTable(inner) ? filterTable(inner, condition) : search(inner, Exprs.conjuncts(condition));
-        return required -> planner.plan(rows, required);
+        return planner.plan(rows, required);
     }
 
-    /** Returns a join's condition as a filter for one input, whose columns are renumbered. */
-    private Expr condition(Join join, boolean ofLeft, IntUnaryOperator columns) {
+    /** Returns a join's condition as a filter for one input, or for the input of {@code below} unless that is null. */
+    private Expr condition(Join join, boolean ofLeft, @Nullable Project below) {
         int leftWidth = Rels.width(join.getLeft());
+        RelNode inner = ofLeft ? join.getLeft() : join.getRight();
         return Exprs.replaceColumns(Rexes.toExpr(join.getCondition()), column -> {
             boolean right = column.index() >= leftWidth;
             int index = right ? column.index() - leftWidth : column.index();
             return right == ofLeft
-                    ? new CorrelationRef(
-                            variable(ofLeft ? join.getLeft() : join.getRight()), index, column.type(), true)
-                    : new ColumnRef(columns.applyAsInt(index), column.type(), true);
+                    ? new CorrelationRef(variable(inner), index, column.type(), true)
+                    : new ColumnRef(below == null ? index : sourceOf(below, index), column.type(), true);
         });
     }
 
@@ -175,16 +170,7 @@ final class LookupPlanner {
         if ((other instanceof Project project ? project.getInput() : other) instanceof TableScan) {
             return target; // The other input has no conditions to inherit.
         }
-        RelMap<RelNode> known = left ? restrictedLeft : restrictedRight;
-        RelNode result = known.get(join);
-        if (result == null) {
-            result = restrict(join, left, target, other);
-            known.put(join, result);
-        }
-        return result;
-    }
 
-    private RelNode restrict(Join join, boolean left, RelNode target, RelNode other) {
         List<Expr> inherited = new ArrayList<>();
         for (ColumnFacts.Equality key : ColumnFacts.equalities(join)) {
             if (key.isTransitive()) {

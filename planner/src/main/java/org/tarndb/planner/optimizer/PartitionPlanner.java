@@ -8,7 +8,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.IntUnaryOperator;
-import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.algebra.CatalogTable;
 import org.tarndb.planner.exec.Plan;
@@ -89,7 +88,8 @@ final class PartitionPlanner implements PartitionScan.Inputs {
                         new CatalogTable(table, request.source().catalog(), null),
                         request.conjuncts(),
                         request.fields(),
-                        request.used().union(ImmutableBitSet.of(Lists.map(required.order(), SortKey::column))),
+                        Request.fieldSet(
+                                Lists.concat(Lists.of(request.used()), Lists.map(required.order(), SortKey::column))),
                         required),
                 statistics.forPartitions(),
                 allowedPaths,
@@ -172,7 +172,7 @@ final class PartitionPlanner implements PartitionScan.Inputs {
                     // A count in this partition is better than the estimate from the largest one.
                     KeyAccess best = partition.isPartitioned()
                             ? null
-                            : current.searches(partition, conditions).get(0);
+                            : current.searches(partition, conditions).all().get(0);
                     return best != null && best.unused().isEmpty()
                             ? Math.min(1, estimator.keys().rows(best) / Math.max(1, current.rows(partition)))
                             : request.selectivity().applyAsDouble(conditions);
@@ -184,7 +184,7 @@ final class PartitionPlanner implements PartitionScan.Inputs {
                                 conjunct,
                                 column -> qualify(Exprs.remapColumns(column, field), column.index(), partition))),
                 Lists.map(request.fields(), field::applyAsInt),
-                ImmutableBitSet.of(Lists.map(request.used().asList(), field::applyAsInt)),
+                Request.fieldSet(Lists.map(Lists.of(request.used()), field::applyAsInt)),
                 request.required()
                         .withOrder(Lists.map(
                                 request.required().order(),

@@ -6,14 +6,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.IntUnaryOperator;
-import java.util.function.Predicate;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
-import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.algebra.CatalogTable;
 import org.tarndb.planner.algebra.Rexes;
@@ -59,8 +57,8 @@ final class ProjectFilterPlanner {
         List<RexNode> conjuncts = new ArrayList<>(1);
         RelNode source = collectFilters(rel, conjuncts);
         if (source instanceof TableScan scan) {
-            ImmutableBitSet all = ImmutableBitSet.range(Rels.width(scan));
-            return scan(scan, Rexes.toExpr(conjuncts), all.toList(), all, required);
+            List<Integer> all = Lists.range(Rels.width(scan));
+            return scan(scan, Rexes.toExpr(conjuncts), all, ScanPlanner.Request.fieldSet(all), required);
         }
         return filter(rel, source, conjuncts, required);
     }
@@ -120,11 +118,7 @@ final class ProjectFilterPlanner {
      * @param required the required properties, with the order expressed in {@link TableTerms} numbers
      */
     private Candidate scan(
-            TableScan scan,
-            List<Expr> conjuncts,
-            List<Integer> fields,
-            ImmutableBitSet used,
-            RequiredProperties required) {
+            TableScan scan, List<Expr> conjuncts, List<Integer> fields, BitSet used, RequiredProperties required) {
 
         ScanRel.Source source = Objects.requireNonNull(ScanRel.source(scan));
         if (source instanceof CatalogTable table) {
@@ -165,7 +159,7 @@ final class ProjectFilterPlanner {
         boolean ordered = !required.hasOrder() || (input.ordered() && !order.isEmpty());
         List<Integer> plainColumns = projectedColumns(input.plan());
         if (plainColumns == null) {
-            return addProjection(project, input, IntUnaryOperator.identity(), ordered, required);
+            return addProjection(project, input, null, ordered, required);
         }
         Candidate below = new Candidate(input.plan().inputs().get(0), input.cost(), input.ordered());
         return addProjection(project, below, plainColumns::get, ordered, required);
@@ -193,15 +187,18 @@ final class ProjectFilterPlanner {
 
     /** Plans a projection of the rows of a scan that satisfy some conjuncts. */
     Candidate planProjectedScan(Project project, TableScan scan, List<Expr> conjuncts, RequiredProperties required) {
-        ImmutableBitSet used = Rexes.inputFields(project.getProjects());
+        BitSet used = Rexes.fieldsOf(project.getProjects());
+        BitSet read = new BitSet();
+        read.or(used);
+        for (int i = 0; i < conjuncts.size(); i++) {
+            Exprs.collectColumns(conjuncts.get(i), read);
+        }
         // The scan can output the columns directly if they are distinct and include those that the conjuncts use.
-        Predicate<Expr> isOtherColumn = node -> node instanceof ColumnRef column && !used.get(column.index());
         boolean direct = Rels.selectsColumns(project)
                 && used.cardinality() == project.getProjects().size()
-                && Lists.noneMatch(conjuncts, conjunct -> Exprs.contains(conjunct, isOtherColumn));
-        List<Integer> scanFields = direct
-                ? Lists.map(project.getProjects(), output -> ((RexInputRef) output).getIndex())
-                : withColumns(used, conjuncts);
+                && read.equals(used);
+        List<Integer> scanFields =
+                direct ? Lists.map(project.getProjects(), output -> ((RexInputRef) output).getIndex()) : Lists.of(read);
         CatalogTable table = required.approximate() ? CatalogTable.of(scan) : null;
         if (table != null) {
             Expr distance = Rexes.toExpr(
@@ -219,12 +216,6 @@ final class ProjectFilterPlanner {
             return new Candidate(input.plan(), input.cost(), ordered);
         }
         return addProjection(project, input, scanFields::indexOf, ordered, required);
-    }
-
-    private static List<Integer> withColumns(ImmutableBitSet fields, List<Expr> conjuncts) {
-        BitSet all = fields.toBitSet();
-        conjuncts.forEach(conjunct -> Exprs.collectColumns(conjunct, all));
-        return Lists.of(all);
     }
 
     /** Maps an order to table terms. Returns an empty list if a key is neither a column nor an indexed expression. */
@@ -265,8 +256,13 @@ final class ProjectFilterPlanner {
     }
 
     private static Candidate addProjection(
-            Project project, Candidate input, IntUnaryOperator columns, boolean ordered, RequiredProperties required) {
-        List<Expr> expressions = Rexes.toExpr(project.getProjects(), columns);
+            Project project,
+            Candidate input,
+            @Nullable IntUnaryOperator columns,
+            boolean ordered,
+            RequiredProperties required) {
+        List<Expr> expressions =
+                columns == null ? Rexes.toExpr(project.getProjects()) : Rexes.toExpr(project.getProjects(), columns);
         Plan plan = input.plan() instanceof ValuesScan values && values.rows().equals(List.of(List.of()))
                 ? ValuesScan.of(List.of(expressions), Rels.types(project))
                 : org.tarndb.planner.exec.Project.of(input.plan(), expressions);

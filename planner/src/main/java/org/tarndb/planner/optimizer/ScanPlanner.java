@@ -10,7 +10,6 @@ import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 import org.apache.calcite.rel.core.TableScan;
-import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.algebra.CatalogTable;
 import org.tarndb.planner.exec.Plan;
@@ -133,14 +132,20 @@ final class ScanPlanner {
         }
     }
 
-    /** The inputs shared by all access paths for one scan. */
+    /** The inputs shared by all access paths for one scan. Nothing may modify {@code used}. */
     record Request(
             ToDoubleFunction<List<Expr>> selectivity,
             CatalogTable source,
             List<Expr> conjuncts,
             List<Integer> fields,
-            ImmutableBitSet used,
+            BitSet used,
             RequiredProperties required) {
+        static BitSet fieldSet(List<Integer> fields) {
+            BitSet set = new BitSet();
+            fields.forEach(set::set);
+            return set;
+        }
+
         TableDef table() {
             return source.table();
         }
@@ -181,7 +186,7 @@ final class ScanPlanner {
             CatalogTable table,
             List<Expr> conjuncts,
             List<Integer> fields,
-            ImmutableBitSet used,
+            BitSet used,
             RequiredProperties required) {
         ToDoubleFunction<List<Expr>> selectivity = conditions -> estimator.selectivity(scan, table.table(), conditions);
         return new Request(selectivity, table, conjuncts, fields, used, required);
@@ -204,9 +209,12 @@ final class ScanPlanner {
             return PartitionPlanner.plan(request, statistics, allowedPaths, null);
         }
         Candidate plain = search(request);
-        if (plain.cost() <= CHEAP || Lists.anyMatch(request.conjuncts, Exprs::isVolatile)) {
-            return plain;
-        }
+        return plain.cost() <= CHEAP || Lists.anyMatch(request.conjuncts, Exprs::isVolatile)
+                ? plain
+                : withUnions(request, plain);
+    }
+
+    private Candidate withUnions(Request request, Candidate plain) {
         List<Candidate> paths = new ArrayList<>(List.of(plain));
         for (int i = 0; i < request.conjuncts.size(); i++) {
             addUnions(request, i, branches(request.conjuncts.get(i), terms(request.source)), paths);
@@ -217,20 +225,23 @@ final class ScanPlanner {
     /** Returns the cheapest search of one key. */
     private Candidate search(Request request) {
         // Costs tie when the table is empty. The first path is then taken, which is the most selective.
-        List<KeyAccess> searches = statistics.searches(request.table(), request.conjuncts);
-        KeyAccess first = searches.get(0);
+        TableStatistics.Searches searches = statistics.searches(request.table(), request.conjuncts);
+        KeyAccess first = searches.all().get(0);
         if (first.isPrimaryKeyLookup()) {
             double rows = statistics.rows(request.table());
             Plan lookup = operators(request, first, false, ScanOrder.FORWARD, Math.min(1, rows));
             return new Candidate(request.source.applyAsOf(lookup), Cost.SEEK * Cost.randomAccess(rows), true);
         }
-        if (first.isUniqueLookup() && allowedPaths != AccessPaths.NO_INDEXES) {
-            return path(request, first, ScanOrder.FORWARD, 1).build(request);
-        }
+        return first.isUniqueLookup() && allowedPaths != AccessPaths.NO_INDEXES
+                ? path(request, first, ScanOrder.FORWARD, 1).build(request)
+                : compare(request, searches.all(), searches.conditions());
+    }
+
+    private Candidate compare(Request request, List<KeyAccess> searches, ScanConditions conditions) {
         double resultRows = statistics.rows(request.table())
                 * (request.conjuncts.isEmpty() ? 1 : request.selectivity.applyAsDouble(request.conjuncts));
         List<Path> paths = new ArrayList<>(searches.size());
-        BitSet fixed = fixedTerms(request);
+        BitSet fixed = conditions.fixedTerms();
         double bound = Double.POSITIVE_INFINITY;
         for (KeyAccess access : searches) {
             int known = paths.size();
@@ -243,11 +254,10 @@ final class ScanPlanner {
         }
         InvertedAccess inverted = statistics.invertedSearch(request.table(), request.conjuncts);
         if (inverted != null && allowedPaths == AccessPaths.ALL) {
-            paths.add(invertedPath(request, inverted, resultRows));
+            paths.add(invertedPath(request, inverted, fixed, resultRows));
         }
         Path best = cheapest(paths, request);
         if (best.cost > CHEAP) {
-            ScanConditions conditions = ScanConditions.of(request.conjuncts, terms(request.source));
             for (KeyAccess access : searches) {
                 KeyAccess skip = access.unused().isEmpty() ? null : conditions.skipScan(access.table(), access.index());
                 if (skip != null && keys.prefixes(skip, skip.listedParts() + 1) <= MAX_SKIPPED_VALUES) {
@@ -256,7 +266,7 @@ final class ScanPlanner {
             }
             best = cheapest(paths, request);
         }
-        return withFallback(request, best, paths);
+        return best.ordered && best.fullCost >= 2 * CHEAP ? withFallback(request, best, paths) : best.build(request);
     }
 
     /** Returns a lower bound for the cost of a search, which is useful if the search must read every row. */
@@ -281,9 +291,7 @@ final class ScanPlanner {
     /** Bounds the cost of a path that is cheap only if its filter soon finds enough rows for a limit. */
     private static Candidate withFallback(Request request, Path best, List<Path> paths) {
         Candidate chosen = best.build(request);
-        if (!best.ordered
-                || best.fullCost < 2 * CHEAP
-                || !(chosen.plan() instanceof org.tarndb.planner.exec.scan.TableScan scan)
+        if (!(chosen.plan() instanceof org.tarndb.planner.exec.scan.TableScan scan)
                 || scan.filter() == null
                 || Exprs.isVolatile(scan.filter().source())) {
             return chosen;
@@ -297,13 +305,6 @@ final class ScanPlanner {
         long maxRejected = Math.round(Math.max(safest.worstCost() / 4, best.cost) / best.rowCost);
         return new Candidate(
                 new AdaptiveScan(scan, maxRejected, safest.ordered ? other : new Sort(other, order)), best.cost, true);
-    }
-
-    /** Returns the terms that have only one value, if that matters because an order is required. */
-    private BitSet fixedTerms(Request request) {
-        return request.required.hasOrder()
-                ? ScanConditions.of(request.conjuncts, terms(request.source)).fixedTerms()
-                : new BitSet(0);
     }
 
     private void addPaths(Request request, KeyAccess access, BitSet fixed, double resultRows, List<Path> paths) {
@@ -381,11 +382,11 @@ final class ScanPlanner {
         return inverted == null || Collections.disjoint(filter, inverted.used()) ? 0 : Cost.MATCH;
     }
 
-    private Path invertedPath(Request request, InvertedAccess access, double resultRows) {
+    private Path invertedPath(Request request, InvertedAccess access, BitSet fixed, double resultRows) {
         TableDef table = request.table();
         TableTerms terms = terms(request.source);
         KeyAccess allRows = ScanConditions.of(List.of(), terms).access(table, null);
-        ScanOrder order = OrderMatcher.match(allRows, terms, fixedTerms(request), request.required.order());
+        ScanOrder order = OrderMatcher.match(allRows, terms, fixed, request.required.order());
         boolean ordered = order != null && order.isPlain();
         double found = statistics.rows(table, access);
         double result = Math.min(resultRows, found);
@@ -406,7 +407,8 @@ final class ScanPlanner {
     }
 
     private Plan invertedScan(Request request, InvertedAccess access, boolean descending, double rows) {
-        BitSet needed = request.used.toBitSet();
+        BitSet needed = new BitSet();
+        needed.or(request.used);
         access.unused().forEach(condition -> Exprs.collectColumns(condition, needed));
         List<Integer> columns = columnsToRead(request, request.conjuncts);
         List<Integer> exactColumns = IntStream.range(0, columns.size())
@@ -483,9 +485,12 @@ final class ScanPlanner {
 
     /** Returns the columns for a scan of rows, without the large values that are unused or only tested for NULL. */
     private List<Integer> columnsToRead(Request request, List<Expr> filter) {
-        if (!hasLargeValues(request.table())) {
-            return Lists.map(request.fields, request.source::column);
-        }
+        return hasLargeValues(request.table())
+                ? withoutUnusedValues(request, filter)
+                : Lists.map(request.fields, request.source::column);
+    }
+
+    private List<Integer> withoutUnusedValues(Request request, List<Expr> filter) {
         BitSet needed = new BitSet();
         for (Expr condition : filter) {
             collectValues(condition, needed);
@@ -567,7 +572,7 @@ final class ScanPlanner {
                     request.source,
                     conjuncts,
                     request.fields,
-                    ImmutableBitSet.of(request.fields),
+                    Request.fieldSet(request.fields),
                     properties));
             unordered.add(branch.apply(RequiredProperties.NONE));
             if (mayMerge) {

@@ -145,9 +145,12 @@ final class SortPlanner {
     /** Plans an input with as much of an order as pays off. */
     private Sorted sorted(RelNode rel, RequiredProperties required, boolean sorts) {
         Candidate whole = planner.plan(rel, required);
-        if (whole.ordered() || !sorts) {
-            return new Sorted(whole, required.order().size(), whole.rows());
-        }
+        return whole.ordered() || !sorts
+                ? new Sorted(whole, required.order().size(), whole.rows())
+                : withPrefix(rel, required, whole);
+    }
+
+    private Sorted withPrefix(RelNode rel, RequiredProperties required, Candidate whole) {
         Sorted best = new Sorted(whole, 0, whole.rows());
         int longest = required.rows() < whole.rows() ? Math.min(required.order().size() - 1, MAX_PRESORTED) : 0;
         for (int count = longest; count > 0 && best.presorted == 0; count--) {

@@ -95,9 +95,7 @@ final class CommonTableDefinition {
 
     /** Makes each run of a query evaluate the correlated, materialized tables of its WITH clause again. */
     static AnalyzedQuery scope(AnalyzedQuery query, Environment outside, Environment inside) {
-        if (inside.commonTables().isEmpty()) {
-            return query;
-        }
+
         List<CommonTableDefinition> tables = inside.commonTables().values().stream()
                 .filter(table -> table.correlated
                         && table.reads > 0

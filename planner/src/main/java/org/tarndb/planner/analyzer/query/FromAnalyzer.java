@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -129,20 +130,16 @@ record FromAnalyzer(Environment environment, Environment lateral, Environment ou
         if (target != null) {
             return scan(target, node);
         }
-        TableAlias alias = FromItem.alias(node.alias(), node.name());
-        String label = alias.name().text();
         CommonTableDefinition common = node.name().isSimple() && node.asOf() == null
                 ? environment.commonTables().get(node.name().last().text())
                 : null;
         if (common != null) {
-            locks.skip(label, "a WITH query");
-            FromItem item = FromItem.of(common.read(node, environment), alias, null, node, environment);
+            FromItem item = unlockable(node, "a WITH query", () -> common.read(node, environment));
             return new FromItem(item.rel(), item.row(), environment.defining().contains(common));
         }
         Variables.Table transition = environment.context().transitionTable(node.name());
         if (transition != null && node.asOf() == null) {
-            locks.skip(label, "a transition table");
-            return FromItem.of(transitionTable(transition, node), alias, null, node, environment);
+            return unlockable(node, "a transition table", () -> transitionTable(transition, node));
         }
         QueryCompilation compilation = environment.compilation();
         AsOfVersion version = node.asOf() == null ? null : compilation.version(node.asOf());
@@ -158,46 +155,67 @@ record FromAnalyzer(Environment environment, Environment lateral, Environment ou
         environment.context().tree().addRelation(node.name(), name);
         VirtualTable system = compilation.sources().findSystemView(name);
         if (system != null) {
-            locks.reject(
-                    label,
-                    name.schema().equals(Catalog.INFORMATION_SCHEMA)
-                            ? ErrorCode.WRONG_OBJECT_TYPE
-                            : ErrorCode.FEATURE_NOT_SUPPORTED,
-                    "system view \"" + name.name() + "\"");
-            SearchPath path = names.path();
-            environment
-                    .context()
-                    .privileges()
-                    .addSystemView(catalog ->
-                            new NameResolver(catalog, path).resolve(node.name()).equals(name));
-            if (version != null
-                    && SystemRelation.find(name.name()) != null
-                    && Objects.requireNonNull(SystemRelation.find(name.name())).query() != null) {
-                throw StatementErrors.unsupported("AS OF on this view", node);
-            }
-            return FromItem.of(
-                    systemView(version == null ? system : system.asOf(version), name),
-                    alias,
-                    name.schema(),
-                    node,
-                    () -> InformationSchema.rowType(name),
-                    null,
-                    environment);
+            return systemView(system, name, names, version, node);
         }
         SchemaObject object = names.catalog().object(name);
         SchemaObject relation = object != null && object.kind().hasRows() ? object : names.requireRelation(node.name());
         if (relation instanceof TableDef table && table.isPopulated()) {
             return scan(table, version, RowScope.of(node, table));
         }
+        return otherRelation(relation, Objects.requireNonNull(object), name, version, node);
+    }
+
+    private FromItem unlockable(NamedTable node, String kind, Supplier<AnalyzedQuery> query) {
+        TableAlias alias = FromItem.alias(node.alias(), node.name());
+        locks.skip(alias.name().text(), kind);
+        return FromItem.of(query.get(), alias, null, node, environment);
+    }
+
+    private FromItem systemView(
+            VirtualTable system, ObjectName name, NameResolver names, @Nullable AsOfVersion version, NamedTable node) {
+        TableAlias alias = FromItem.alias(node.alias(), node.name());
+        String label = alias.name().text();
+        locks.reject(
+                label,
+                name.schema().equals(Catalog.INFORMATION_SCHEMA)
+                        ? ErrorCode.WRONG_OBJECT_TYPE
+                        : ErrorCode.FEATURE_NOT_SUPPORTED,
+                "system view \"" + name.name() + "\"");
+        SearchPath path = names.path();
+        environment
+                .context()
+                .privileges()
+                .addSystemView(catalog ->
+                        new NameResolver(catalog, path).resolve(node.name()).equals(name));
+        if (version != null
+                && SystemRelation.find(name.name()) != null
+                && Objects.requireNonNull(SystemRelation.find(name.name())).query() != null) {
+            throw StatementErrors.unsupported("AS OF on this view", node);
+        }
+        return FromItem.of(
+                systemView(version == null ? system : system.asOf(version), name),
+                alias,
+                name.schema(),
+                node,
+                () -> InformationSchema.rowType(name),
+                null,
+                environment);
+    }
+
+    /** Reads a view, a sequence or a materialized view that is not populated. */
+    private FromItem otherRelation(
+            SchemaObject relation,
+            SchemaObject object,
+            ObjectName name,
+            @Nullable AsOfVersion version,
+            NamedTable node) {
+        TableAlias alias = FromItem.alias(node.alias(), node.name());
+        String label = alias.name().text();
         PrivilegeCollector privileges = environment.context().privileges();
-        privileges.add(
-                Objects.requireNonNull(object),
-                Privilege.SELECT,
-                environment.context().tree().reads(),
-                null);
+        privileges.add(object, Privilege.SELECT, environment.context().tree().reads(), null);
         if (relation instanceof TableDef table) {
             locks.reject(label, ErrorCode.WRONG_OBJECT_TYPE, table.describe());
-            RelNode scan = OperatorRel.leaf(compilation.cluster(), new UnpopulatedScan(table), List.of());
+            RelNode scan = OperatorRel.leaf(environment.compilation().cluster(), new UnpopulatedScan(table), List.of());
             return FromItem.of(
                     AnalyzedQuery.of(scan, RowScope.columnsOf(table)),
                     alias,
@@ -256,9 +274,10 @@ record FromAnalyzer(Environment environment, Environment lateral, Environment ou
         boolean locked = locks.lockTable(row, context, policies);
         RelNode rows =
                 rowsOf(table, version, row.relations().get(0).source() instanceof NamedTable named && named.only());
-        if (policies == null) {
-            return new FromItem(rows, row, false);
-        }
+        return new FromItem(policies == null ? rows : visibleRows(rows, row, policies, locked), row, false);
+    }
+
+    private static RelNode visibleRows(RelNode rows, RowScope row, RowPolicies policies, boolean locked) {
         Expr visible = policies.filter(
                 locked
                         ? List.of(PolicyDef.Command.UPDATE, PolicyDef.Command.SELECT)
@@ -267,8 +286,7 @@ record FromAnalyzer(Environment environment, Environment lateral, Environment ou
             row.where(Call.of(Intrinsic.IS_TRUE, SqlType.BOOLEAN, visible)); // A newer version must pass it first.
         }
         // Unlike a join, a plain filter precedes the conditions that move below the barrier.
-        return new FromItem(
-                Literal.TRUE.equals(visible) ? rows : OperatorRel.barrier(Rels.filter(rows, visible)), row, false);
+        return Literal.TRUE.equals(visible) ? rows : OperatorRel.barrier(Rels.filter(rows, visible));
     }
 
     private RelNode rowsOf(TableDef table, @Nullable AsOfVersion version, boolean only) {

@@ -129,14 +129,18 @@ final class QueryAnalyzer implements QueryVisitor<AnalyzedQuery> {
 
     @Override
     public AnalyzedQuery visitQueryExpression(QueryExpression node) {
-        Environment inner = node.with() == null ? environment : CommonTableDefinition.declare(node.with(), environment);
+        if (node.with() == null) {
+            return applyClauses(node, environment);
+        }
+        Environment inner = CommonTableDefinition.declare(node.with(), environment);
         return CommonTableDefinition.scope(applyClauses(node, inner), environment, inner);
     }
 
     private AnalyzedQuery applyClauses(QueryExpression node, Environment inner) {
-        if (node.body() instanceof Select select) {
-            return select(select, node, inner);
-        }
+        return node.body() instanceof Select select ? select(select, node, inner) : applyToResult(node, inner);
+    }
+
+    private AnalyzedQuery applyToResult(QueryExpression node, Environment inner) {
         LockClauses.rejectWith(node.locks(), "UNION, INTERSECT, EXCEPT or VALUES");
         if (node.body() instanceof SetOperation) {
             inherited.rejectWith(SET_OPERATIONS);

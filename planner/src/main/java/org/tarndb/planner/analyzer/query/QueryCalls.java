@@ -25,14 +25,13 @@ final class QueryCalls {
     private final RowScope row;
     private final List<BoundCall> calls = new ArrayList<>();
     private final Map<BoundCall, Expr> columns = new HashMap<>();
-    private final WindowBinder windows;
+    private @Nullable WindowBinder windows;
     private final List<FunctionCall> aggregates = new ArrayList<>();
     private boolean bindsKeys;
 
     QueryCalls(Environment environment, RowScope row) {
         this.environment = environment;
         this.row = row;
-        this.windows = new WindowBinder(scope("window definitions", CallKind.AGGREGATE, CallKind.GROUPING));
     }
 
     QueryScope scope(String clause, CallKind... allowed) {
@@ -40,7 +39,15 @@ final class QueryCalls {
     }
 
     WindowBinder windows() {
+        if (windows == null) {
+            windows = new WindowBinder(scope("window definitions", CallKind.AGGREGATE, CallKind.GROUPING));
+        }
         return windows;
+    }
+
+    /** Returns whether there is neither a call nor a window definition. */
+    boolean isEmpty() {
+        return calls.isEmpty() && windows == null;
     }
 
     /** Starts the clauses in which a volatile call stands for an equal call in the select list, such as ORDER BY. */

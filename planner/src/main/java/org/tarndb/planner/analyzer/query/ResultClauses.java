@@ -28,6 +28,7 @@ import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.exec.modify.LockRows;
 import org.tarndb.planner.exec.setop.DistinctOn;
 import org.tarndb.planner.exec.sort.SortKey;
+import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Lists;
@@ -63,10 +64,18 @@ final class ResultClauses {
         for (SortItem item : clauses.orderBy()) {
             addOrder(OrderKey.of(outputs.sortKey(item.expression(), "ORDER BY"), item));
         }
-        this.distinctOn = select.distinctOn().isEmpty()
-                ? List.of()
-                : new ArrayList<>(new LinkedHashSet<Expr>(
-                        Lists.map(select.distinctOn(), node -> outputs.sortKey(node, "DISTINCT ON"))));
+        this.distinctOn = distinct || !select.distinctOn().isEmpty() ? bindDistinct(select) : List.of();
+        Coercer coercer = environment.context().coercer();
+        for (int i = 0; i < order.size(); i++) {
+            OrderKey key = order.get(i);
+            order.set(i, new OrderKey(coercer.sortKey(key.expr()), key.descending(), key.nullsFirst()));
+        }
+    }
+
+    /** Checks DISTINCT against ORDER BY. Returns the keys of DISTINCT ON, and adds them to the order. */
+    private List<Expr> bindDistinct(Select select) {
+        List<Expr> distinctOn = new ArrayList<>(
+                new LinkedHashSet<Expr>(Lists.map(select.distinctOn(), node -> outputs.sortKey(node, "DISTINCT ON"))));
         for (Expr key : distinctOn) {
             addOrder(new OrderKey(key, false, false));
         }
@@ -86,8 +95,7 @@ final class ResultClauses {
                     ErrorCode.INVALID_COLUMN_REFERENCE,
                     "for SELECT DISTINCT, ORDER BY expressions must appear in select list");
         }
-        Coercer coercer = environment.context().coercer();
-        order.replaceAll(key -> new OrderKey(coercer.sortKey(key.expr()), key.descending(), key.nullsFirst()));
+        return distinctOn;
     }
 
     private void addOrder(OrderKey key) {
@@ -134,10 +142,9 @@ final class ResultClauses {
         if (mayBreakTies() && !distinct) {
             resolved = pipeline.withTieBreakers(resolved);
         }
-        List<SortKey> keys = new ArrayList<>(OrderKey.toSortKeys(resolved, input::add));
+        List<SortKey> keys = OrderKey.toSortKeys(resolved, input::add);
         if (mayBreakTies() && distinct && clauses.limit() != null) { // The values identify a distinct row.
-            keys.addAll(SortKey.grouping(Lists.filter(
-                    Lists.range(input.size()), column -> Lists.noneMatch(keys, key -> key.column() == column))));
+            keys = withAllColumns(keys, input.size());
         }
         LockRows.Locks locks = locking.resolve(row, environment.context(), input);
         RelNode rel = environment.subqueries().project(pipeline.rel(), input.expressions());
@@ -147,12 +154,27 @@ final class ResultClauses {
         if (!distinctOn.isEmpty()) {
             rel = firstOfEachGroup(Rels.sort(rel, keys, null, null), keys);
         } else if (locks != null) {
-            environment.compilation().planRecheck(locks.recheck());
-            rel = OperatorRel.streaming(Rels.sort(rel, keys, null, null), plan -> new LockRows(plan, locks))
-                    .withPartition(ImmutableBitSet.range(clauses.limit() == null ? input.size() : 0))
-                    .asNonRepeatable();
+            rel = lock(Rels.sort(rel, keys, null, null), locks, input.size());
         }
-        return sortAndLimit(new AnalyzedQuery(rel, columns), keys, !distinctOn.isEmpty() || locks != null);
+        List<SortKey> pending = distinctOn.isEmpty() && locks == null ? keys : List.of();
+        RowLimit limit = clauses.limit();
+        return limit == null
+                ? new AnalyzedQuery(Rels.sort(rel, pending, null, null), columns)
+                : sortAndLimit(new AnalyzedQuery(rel, columns), keys, pending, limit);
+    }
+
+    private RelNode lock(RelNode sorted, LockRows.Locks locks, int width) {
+        environment.compilation().planRecheck(locks.recheck());
+        return OperatorRel.streaming(sorted, plan -> new LockRows(plan, locks))
+                .withPartition(ImmutableBitSet.range(clauses.limit() == null ? width : 0))
+                .asNonRepeatable();
+    }
+
+    private static List<SortKey> withAllColumns(List<SortKey> keys, int width) {
+        return Lists.concat(
+                keys,
+                SortKey.grouping(Lists.filter(
+                        Lists.range(width), column -> Lists.noneMatch(keys, key -> key.column() == column))));
     }
 
     /**
@@ -174,7 +196,7 @@ final class ResultClauses {
      * Computes a select item before the sort if ORDER BY or DISTINCT needs it. Other items are computed after it.
      */
     private Expr project(Expr item, boolean isSortKey, Projection input) {
-        if (isSortKey) {
+        if (isSortKey || item instanceof ColumnRef) {
             return input.reference(item);
         }
         return distinct || (!distinctOn.isEmpty() && clauses.orderBy().isEmpty() && Exprs.isVolatile(item))
@@ -182,13 +204,13 @@ final class ResultClauses {
                 : input.defer(item);
     }
 
-    private AnalyzedQuery sortAndLimit(AnalyzedQuery query, List<SortKey> keys, boolean sorted) {
-        RowLimit limit = clauses.limit();
-        Expr offset = limit == null ? null : rowCount(limit.offset(), "OFFSET");
-        Expr fetch = limit == null || limit.count() instanceof NullLiteral ? null : rowCount(limit.count(), "LIMIT");
-        List<SortKey> pending = sorted ? List.of() : keys;
-        boolean isVolatile = limit != null && Lists.anyMatch(OutputColumn.exprs(query.columns()), Exprs::isVolatile);
-        if (limit != null && isVolatile && offset != null) { // PostgreSQL also evaluates the rows that OFFSET skips.
+    /** Applies a limit. {@code pending} is the order of {@code keys}, or empty if the rows already have it. */
+    private AnalyzedQuery sortAndLimit(AnalyzedQuery query, List<SortKey> keys, List<SortKey> pending, RowLimit limit) {
+        Expr offset = rowCount(limit.offset(), "OFFSET");
+        Expr fetch = limit.count() instanceof NullLiteral ? null : rowCount(limit.count(), "LIMIT");
+        boolean isVolatile = Lists.anyMatch(OutputColumn.exprs(query.columns()), Exprs::isVolatile);
+        if (isVolatile && offset != null) {
+            // PostgreSQL also evaluates the rows that OFFSET skips.
             if (limit.withTies()) {
                 throw StatementErrors.unsupported("a volatile select item with OFFSET and WITH TIES", limit);
             }
@@ -198,7 +220,7 @@ final class ResultClauses {
             return AnalyzedQuery.of(Rels.sort(items, List.of(), offset, fetch), OutputColumn.columns(query.columns()));
         }
         AnalyzedQuery limited = new AnalyzedQuery(
-                limit != null && limit.withTies()
+                limit.withTies()
                         ? withTies(query.input(), keys, offset, fetch, limit)
                         : Rels.sort(query.input(), pending, offset, fetch),
                 query.columns());

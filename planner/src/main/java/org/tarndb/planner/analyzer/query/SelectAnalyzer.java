@@ -108,6 +108,14 @@ final class SelectAnalyzer {
             outputs.columns().addAll(CursorKeys.of(select, locks, from.row(), environment.context()));
         }
 
+        boolean computes = grouping != null || !calls.isEmpty() || select.qualify() != null;
+        AnalyzedQuery query = computes ? computeCalls(grouping, result, having, qualify) : result.apply(pipeline);
+        return isEmptyOnlyWithoutRows(clauses, grouping)
+                ? new AnalyzedQuery(query.input(), query.columns(), source, null)
+                : query;
+    }
+
+    private AnalyzedQuery computeCalls(@Nullable Grouping grouping, ResultClauses result, Expr having, Expr qualify) {
         if (grouping != null) {
             aggregate(grouping, neededAfter(grouping.keys(), result, having, qualify));
             pipeline.filter(having);
@@ -121,9 +129,7 @@ final class SelectAnalyzer {
         }
         AnalyzedQuery query = result.apply(pipeline);
         calls.windows().inferOffsets();
-        return isEmptyOnlyWithoutRows(clauses, grouping)
-                ? new AnalyzedQuery(query.input(), query.columns(), source, null)
-                : query;
+        return query;
     }
 
     /** Returns the expressions that are evaluated after the grouping keys. */

@@ -153,9 +153,13 @@ final class Subqueries {
 
     /** Builds a filter. Cheap conjuncts come first, and volatile ones get a node of their own, which no rule moves. */
     RelNode filter(RelNode input, Expr condition) {
-        if (Literal.TRUE.equals(condition)) {
-            return input;
-        }
+        boolean isPlain = !(condition instanceof Logical)
+                && (definitions.isEmpty() || !occurIn(condition))
+                && !Exprs.isVolatile(condition);
+        return isPlain ? Rels.filter(input, condition) : filterByConjuncts(input, condition);
+    }
+
+    private RelNode filterByConjuncts(RelNode input, Expr condition) {
         // A constant may decide an OR, as in "? IS NULL OR EXISTS (...)", and leave a subquery that can be joined.
         Expr simplified = occurIn(condition) && !Exprs.isVolatile(condition)
                 ? new ConstantConditions(compilation.sources().guards()).condition(condition)
@@ -322,7 +326,15 @@ final class Subqueries {
 
     /** Adds a condition of WHERE or ON to a join tree, and records which subqueries PostgreSQL plans as joins. */
     void addCondition(JoinTree tree, Expr condition, List<JoinTree.Side> nullable) {
-        boolean confines = !nullable.isEmpty();
+        List<Subquery> joined = new ArrayList<>();
+        tree.addCondition(definitions.isEmpty() ? condition : markSubqueries(condition, nullable, joined), nullable);
+        if (!nullable.isEmpty() || !joined.isEmpty()) {
+            tree.confineConditions();
+        }
+    }
+
+    /** Collects the subqueries among the conjuncts that become joins, and wraps the others. */
+    private Expr markSubqueries(Expr condition, List<JoinTree.Side> nullable, List<Subquery> joined) {
         List<Expr> tests = new ArrayList<>();
         for (Expr conjunct : Exprs.conjuncts(condition)) {
             boolean negated = conjunct instanceof Call call && call.function() == Intrinsic.NOT;
@@ -331,17 +343,16 @@ final class Subqueries {
                         && Lists.allMatch(nullable, side -> readsOnly(subquery, side))
                         && (isSimpleExists(definition(subquery))
                                 || (!negated && operands(subquery).stream().anyMatch(Exprs::usesColumns)));
-                confines |= joins;
+                if (joins) {
+                    joined.add(subquery);
+                }
                 // IS TRUE keeps forRecheck from seeing a join once lateral references have become columns.
                 tests.add(joins ? conjunct : Call.of(Intrinsic.IS_TRUE, SqlType.BOOLEAN, conjunct));
             } else {
                 tests.add(conjunct);
             }
         }
-        tree.addCondition(Logical.and(tests), nullable);
-        if (confines) {
-            tree.confineConditions();
-        }
+        return Logical.and(tests);
     }
 
     /** Marks an EXISTS as stable unless a condition is volatile, because a recheck must not repeat its FROM items. */

@@ -12,7 +12,6 @@ import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.optimizer.predicate.KeyAccess;
 import org.tarndb.planner.optimizer.predicate.Sargable;
 import org.tarndb.storage.catalog.IndexDef;
-import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.SystemType;
@@ -31,7 +30,7 @@ public final class KeyRangeEstimator {
     private static final int MAX_COUNTED = 16;
 
     private final TableStatistics statistics;
-    private final Map<KeyAccess, Double> estimates = new IdentityHashMap<>(8);
+    private final Map<KeyAccess, Double> estimates = new IdentityHashMap<>(2);
 
     public KeyRangeEstimator(TableStatistics statistics) {
         this.statistics = statistics;
@@ -54,19 +53,21 @@ public final class KeyRangeEstimator {
     }
 
     private double estimate(KeyAccess access) {
-        TableDef table = access.table();
-        IndexDef index = access.index();
         boolean isLongList = listsValues(access) && seeks(access) > MAX_COUNTED;
-        if (access.listsUniqueKeys()
-                || isLongList
-                || access.anyValue(value -> !PlanGuards.isObservable(value))
-                || (!access.isBounded() && index == null)) {
-            return guess(access);
-        }
+        return access.listsUniqueKeys()
+                        || isLongList
+                        || access.anyValue(value -> !PlanGuards.isObservable(value))
+                        || (!access.isBounded() && access.index() == null)
+                ? guess(access)
+                : observe(access);
+    }
+
+    private double observe(KeyAccess access) {
+        IndexDef index = access.index();
         KeyBounds bounds = access.keyBounds();
         boolean usesParameters = access.anyValue(PlanGuards::usesParameters);
         return statistics.observe(
-                table,
+                access.table(),
                 access.withoutConditions(),
                 (view, values) -> {
                     if (usesParameters && PlanGuards.isPreparing(values)) {

@@ -84,6 +84,10 @@ public final class RowEstimator {
         if (rel instanceof Project project) {
             return rows(project.getInput());
         }
+        CatalogTable table = CatalogTable.of(rel);
+        if (table != null) {
+            return statistics.rows(table.table());
+        }
         Double rows = cache.get(rel);
         if (rows == null) {
             rows = Math.min(estimate(rel), MAX_ROWS);
@@ -103,19 +107,16 @@ public final class RowEstimator {
     }
 
     private double estimate(RelNode rel) {
-        if (rel instanceof TableScan scan) {
-            CatalogTable table = CatalogTable.of(scan);
-            if (table != null) {
-                return statistics.rows(table.table());
-            }
-            ScanRel.Source source = Objects.requireNonNull(ScanRel.source(scan));
-            return source instanceof VirtualTable view ? view.estimatedRows() : ((SnapshotRelation) source).rowCount();
-        }
         if (rel instanceof Filter filter) {
             return rows(filter.getInput()) * selectivity(filter.getInput(), filter.getCondition());
         }
-        if (rel instanceof Join join) {
-            return join(join);
+        return rel instanceof Join join ? join(join) : estimateOther(rel);
+    }
+
+    private double estimateOther(RelNode rel) {
+        if (rel instanceof TableScan scan) {
+            ScanRel.Source source = Objects.requireNonNull(ScanRel.source(scan));
+            return source instanceof VirtualTable view ? view.estimatedRows() : ((SnapshotRelation) source).rowCount();
         }
         if (rel instanceof Correlate correlate) {
             return correlate(correlate);
@@ -262,8 +263,18 @@ public final class RowEstimator {
                     ? null
                     : new Origin(scan, table == null ? null : table.table(), field);
         }
-        if (rel instanceof Filter
-                || rel instanceof Sort
+        if (rel instanceof Project project && project.getProjects().get(field) instanceof RexInputRef input) {
+            return origin(project.getInput(), input.getIndex());
+        }
+        if (rel instanceof BiRel join) {
+            int left = join.getLeft().getRowType().getFieldCount();
+            return field < left ? origin(join.getLeft(), field) : origin(join.getRight(), field - left);
+        }
+        return rel instanceof Filter filter ? origin(filter.getInput(), field) : otherOrigin(rel, field);
+    }
+
+    private @Nullable Origin otherOrigin(RelNode rel, int field) {
+        if (rel instanceof Sort
                 || (rel instanceof OperatorRel operator
                         && (operator.isStreaming() || operator.partition().get(field)))) {
             return origin(rel.getInput(0), field);
@@ -281,10 +292,6 @@ public final class RowEstimator {
             return expression instanceof RexInputRef input
                     ? origin(project.getInput(), input.getIndex())
                     : expressionOrigin(project.getInput(), expression);
-        }
-        if (rel instanceof BiRel join) {
-            int left = join.getLeft().getRowType().getFieldCount();
-            return field < left ? origin(join.getLeft(), field) : origin(join.getRight(), field - left);
         }
         return rel instanceof Aggregate aggregate && field < aggregate.getGroupCount()
                 ? origin(aggregate.getInput(), aggregate.getGroupSet().nth(field))

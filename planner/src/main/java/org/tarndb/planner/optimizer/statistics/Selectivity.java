@@ -62,29 +62,33 @@ final class Selectivity {
         if (table.isPartitioned()) {
             return ofPartitions(scan, table, conjuncts);
         }
-        KeyAccess best = statistics.searches(table, conjuncts).get(0);
+        KeyAccess best = statistics.searches(table, conjuncts).all().get(0);
         if (best.unused().size() == conjuncts.size()) {
-            InvertedAccess inverted = statistics.invertedSearch(table, conjuncts);
-            if (inverted != null) {
-                double found = Math.min(1, statistics.rows(table, inverted) / Math.max(1, statistics.rows(table)));
-                return inverted.unused().isEmpty()
-                        ? found
-                        : found * withoutSamples().ofScan(scan, table, inverted.unused());
-            }
-            double product = 1;
-            double measured = 1;
-            TableDef scanned = Objects.requireNonNull(CatalogTable.of(scan)).table();
-            for (RexNode conjunct : Rexes.toRex(PartitionPruning.translate(conjuncts, table, scanned))) {
-                double factor = withoutIndex(scan, conjunct);
-                product *= factor;
-                measured *= factor < EQUALITY ? factor : 1; // Only a count or a sample yields so little.
-            }
-            return Math.max(product, Math.min(MIN_GUESS, measured));
+            return withoutKey(scan, table, conjuncts);
         }
         double fraction = Math.min(1, estimator.keys().rows(best) / Math.max(1, statistics.rows(table)));
         return best.unused().isEmpty() || best.isUniqueLookup()
                 ? fraction
                 : fraction * withoutSamples().ofScan(scan, table, best.unused());
+    }
+
+    private double withoutKey(RelNode scan, TableDef table, List<Expr> conjuncts) {
+        InvertedAccess inverted = statistics.invertedSearch(table, conjuncts);
+        if (inverted != null) {
+            double found = Math.min(1, statistics.rows(table, inverted) / Math.max(1, statistics.rows(table)));
+            return inverted.unused().isEmpty()
+                    ? found
+                    : found * withoutSamples().ofScan(scan, table, inverted.unused());
+        }
+        double product = 1;
+        double measured = 1;
+        TableDef scanned = Objects.requireNonNull(CatalogTable.of(scan)).table();
+        for (RexNode conjunct : Rexes.toRex(PartitionPruning.translate(conjuncts, table, scanned))) {
+            double factor = withoutIndex(scan, conjunct);
+            product *= factor;
+            measured *= factor < EQUALITY ? factor : 1; // Only a count or a sample yields so little.
+        }
+        return Math.max(product, Math.min(MIN_GUESS, measured));
     }
 
     /** Returns an instance for the rows that an index finds, which may cost less to read than a sample. */
@@ -182,24 +186,37 @@ final class Selectivity {
 
     /** Estimates the selectivity of join conjuncts over the left fields followed by the right fields. */
     double ofJoin(RelNode left, RelNode right, List<RexNode> conjuncts) {
+        JoinKey only = conjuncts.size() == 1 ? keyOf(left, right, conjuncts.get(0)) : null;
+        return only != null ? 1 / distinctKeys(only.left, only.right) : combine(left, right, conjuncts);
+    }
+
+    private record JoinKey(JoinColumn left, JoinColumn right) {}
+
+    /** Returns the column of each input that a conjunct equates, or null. */
+    private @Nullable JoinKey keyOf(RelNode left, RelNode right, RexNode conjunct) {
+        int leftFields = left.getRowType().getFieldCount();
+        return (conjunct.getKind() == SqlKind.EQUALS || conjunct.getKind() == SqlKind.IS_NOT_DISTINCT_FROM)
+                        && ((RexCall) conjunct).operands.get(0) instanceof RexInputRef a
+                        && ((RexCall) conjunct).operands.get(1) instanceof RexInputRef b
+                        && (a.getIndex() < leftFields) != (b.getIndex() < leftFields)
+                ? new JoinKey(
+                        new JoinColumn(left, Math.min(a.getIndex(), b.getIndex())),
+                        new JoinColumn(right, Math.max(a.getIndex(), b.getIndex()) - leftFields))
+                : null;
+    }
+
+    private double combine(RelNode left, RelNode right, List<RexNode> conjuncts) {
         int leftFields = left.getRowType().getFieldCount();
         Map<List<RelNode>, Double> keyValues = new LinkedHashMap<>();
         double result = 1;
         for (RexNode conjunct : conjuncts) {
-            if ((conjunct.isA(SqlKind.EQUALS) || conjunct.isA(SqlKind.IS_NOT_DISTINCT_FROM))
-                    && ((RexCall) conjunct).getOperands().get(0) instanceof RexInputRef a
-                    && ((RexCall) conjunct).getOperands().get(1) instanceof RexInputRef b
-                    && (a.getIndex() < leftFields) != (b.getIndex() < leftFields)) {
-                JoinColumn first = new JoinColumn(left, Math.min(a.getIndex(), b.getIndex()));
-                JoinColumn second = new JoinColumn(right, Math.max(a.getIndex(), b.getIndex()) - leftFields);
-                if (conjuncts.size() == 1) {
-                    return 1 / distinctKeys(first, second);
-                }
+            JoinKey key = keyOf(left, right, conjunct);
+            if (key != null) {
                 // Several equalities between two tables usually form one foreign key, so they are not independent.
-                double referencedRows = Math.min(estimator.rows(first.source()), estimator.rows(second.source()));
+                double referencedRows = Math.min(estimator.rows(key.left.source()), estimator.rows(key.right.source()));
                 keyValues.merge(
-                        List.of(first.source(), second.source()),
-                        distinctKeys(first, second),
+                        List.of(key.left.source(), key.right.source()),
+                        distinctKeys(key.left, key.right),
                         (x, y) -> Math.max(Math.max(x, y), Math.min(x * y, referencedRows)));
             } else {
                 result *= switch (conjunct.getKind()) {

@@ -95,7 +95,7 @@ public final class TableStatistics {
 
     /** The facts about one table, which are null or negative until they are needed. */
     private static final class TableFacts {
-        final Map<List<Expr>, List<KeyAccess>> searches = new HashMap<>();
+        final Map<List<Expr>, Searches> searches = new HashMap<>();
 
         @Nullable
         TableTerms terms;
@@ -106,6 +106,13 @@ public final class TableStatistics {
         double rows = -1;
         double rowBytes = -1;
     }
+
+    /**
+     * The result of {@link #searches}.
+     *
+     * @param conditions the analysis of the conjuncts as they were written
+     */
+    public record Searches(ScanConditions conditions, List<KeyAccess> all) {}
 
     private record PrefixKey(long tableId, long indexId, int parts) {}
 
@@ -133,7 +140,9 @@ public final class TableStatistics {
     public TableTerms terms(TableDef table) {
         TableFacts known = facts(table);
         if (known.terms == null) {
-            known.terms = terms.apply(table).usable(requirement -> guards.decideBySession(requirement, requirement));
+            TableTerms all = terms.apply(table);
+            known.terms =
+                    all.isPlain() ? all : all.usable(requirement -> guards.decideBySession(requirement, requirement));
         }
         return known.terms;
     }
@@ -192,16 +201,17 @@ public final class TableStatistics {
      *
      * <p>Statements share a result that depends only on the table definition and the condition.
      */
-    public List<KeyAccess> searches(TableDef table, List<Expr> conjuncts) {
+    public Searches searches(TableDef table, List<Expr> conjuncts) {
         boolean shared = conjuncts.size() == 1
                 && isPlainComparison(conjuncts.get(0))
                 && terms(table).isPlain();
-        Map<List<Expr>, List<KeyAccess>> cache =
+        Map<List<Expr>, Searches> cache =
                 shared ? table.derive(KeyAccess.class, same -> new ConcurrentHashMap<>()) : facts(table).searches;
         List<Expr> key = List.copyOf(conjuncts);
-        List<KeyAccess> known = cache.get(key);
+        Searches known = cache.get(key);
         if (known == null) {
-            known = List.copyOf(findSearches(table, key));
+            ScanConditions written = ScanConditions.of(key, terms(table));
+            known = new Searches(written, List.copyOf(findSearches(table, written)));
             if (shared && cache.size() >= MAX_SHARED_SEARCHES) {
                 cache.clear();
             }
@@ -225,13 +235,12 @@ public final class TableStatistics {
                 && expr.type().version() == expr.type();
     }
 
-    private List<KeyAccess> findSearches(TableDef table, List<Expr> conjuncts) {
+    private List<KeyAccess> findSearches(TableDef table, ScanConditions written) {
         TableTerms known = terms(table);
-        ScanConditions conditions = ScanConditions.of(
-                !known.hasExpressions()
-                        ? conjuncts
-                        : Lists.map(conjuncts, conjunct -> matchExpressions(conjunct, known)),
-                known);
+        List<Expr> conjuncts = written.conjuncts();
+        ScanConditions conditions = known.hasExpressions()
+                ? ScanConditions.of(Lists.map(conjuncts, conjunct -> matchExpressions(conjunct, known)), known)
+                : written;
         KeyAccess primary = conditions.access(table, null);
         if (primary.isUniqueLookup()) {
             return List.of(primary);
