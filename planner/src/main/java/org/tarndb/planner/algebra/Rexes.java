@@ -39,8 +39,6 @@ import org.tarndb.storage.type.SqlType;
  * Calcite's own operators are not used, because their table loads 500 classes.
  */
 public final class Rexes {
-    /** The operator of all calls without operands. It must be initialized before {@link #TRUE}. */
-    private static final SqlOperator LEAF = new OpaqueOperator(Literal.TRUE);
 
     /** The empty conjunction. */
     public static final RexNode TRUE = toRex(Literal.TRUE);
@@ -92,7 +90,7 @@ public final class Rexes {
         }
         List<Expr> children = Exprs.children(expr);
         if (children.isEmpty()) {
-            return new Leaf(type, expr);
+            return new ExprCall(type, new OpaqueOperator(expr), ImmutableList.of(), expr);
         }
         RexNode[] operands = new RexNode[children.size()];
         boolean lossless = true; // Calcite's columns are always nullable.
@@ -170,7 +168,8 @@ public final class Rexes {
         return fields;
     }
 
-    private static void addFields(List<RexNode> nodes, BitSet fields) {
+    /** Adds the fields that some expressions read to a set. */
+    public static void addFields(List<RexNode> nodes, BitSet fields) {
         for (int i = 0, size = nodes.size(); i < size; i++) {
             RexNode node = nodes.get(i);
             if (node instanceof RexInputRef input) {
@@ -222,8 +221,8 @@ public final class Rexes {
     }
 
     /** A call that derives each fact only once, however many passes examine it. */
-    private static class ExprCall extends RexCall {
-        boolean isVolatile;
+    private static final class ExprCall extends RexCall {
+        private final boolean isVolatile;
         private @Nullable Expr expr;
         private @Nullable List<RexNode> conjuncts;
 
@@ -257,29 +256,6 @@ public final class Rexes {
         @Override
         public RexCall clone(RelDataType newType, List<RexNode> newOperands) {
             return new ExprCall(newType, op, newOperands, null);
-        }
-    }
-
-    /** An expression without children, such as a literal or a parameter. */
-    private static final class Leaf extends ExprCall {
-        Leaf(RelDataType type, Expr expr) {
-            super(type, LEAF, ImmutableList.of(), expr);
-            isVolatile = Exprs.isVolatile(expr);
-        }
-
-        @Override
-        public RexCall clone(RelDataType newType, List<RexNode> newOperands) {
-            return new Leaf(newType, expr());
-        }
-
-        @Override
-        public boolean equals(@Nullable Object other) {
-            return other instanceof Leaf that && expr().equals(that.expr());
-        }
-
-        @Override
-        public int hashCode() {
-            return expr().hashCode();
         }
     }
 

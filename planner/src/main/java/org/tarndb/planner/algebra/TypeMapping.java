@@ -6,11 +6,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.WeakHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rel.type.RelDataTypeDigest;
 import org.apache.calcite.rel.type.RelDataTypeFactory;
@@ -43,7 +43,7 @@ public final class TypeMapping {
 
         @Override
         public RelDataType createStructType(StructKind kind, List<RelDataType> types, List<String> names) {
-            return listed(fields(types, Function.identity()));
+            return structType(types, Function.identity());
         }
 
         @Override
@@ -87,10 +87,6 @@ public final class TypeMapping {
         if (recent != null && recent.get() instanceof OpaqueType same && same.version.equals(version)) {
             return same;
         }
-        return intern(type, version, slot);
-    }
-
-    private static RelDataType intern(SqlType type, Object version, int slot) {
         synchronized (OPAQUE) {
             WeakReference<OpaqueType> known = OPAQUE.get(version);
             OpaqueType opaque = known == null ? null : known.get();
@@ -122,47 +118,39 @@ public final class TypeMapping {
         Position get(int index, RelDataType type) {
             @Nullable Position[] all = known;
             Position position = index < all.length ? all[index] : null;
-            return position != null ? position : add(index, type);
-        }
-
-        private Position add(int index, RelDataType type) {
-            Position position = new Position(index, type);
-            if (index < SHARED_POSITIONS) {
-                @Nullable Position[] all = known;
-                all = index < all.length ? all : Arrays.copyOf(all, 2 * index + 1);
-                all[index] = position;
-                known = all;
+            if (position == null) {
+                position = new Position(index, type);
+                if (index < SHARED_POSITIONS) {
+                    all = index < all.length ? all : Arrays.copyOf(all, 2 * index + 1);
+                    all[index] = position;
+                    known = all;
+                }
             }
             return position;
         }
     }
 
     public static RelDataType rowType(List<SqlType> types) {
-        return listed(fields(types, TypeMapping::toCalcite));
+        return structType(types, TypeMapping::toCalcite);
     }
 
     /** Returns the row type of a projection. The list must not change. */
     public static RelDataType rowTypeOf(List<? extends RexNode> nodes) {
-        return new RowType(nodes.size(), null) {
-            @Override
-            List<RelDataTypeField> listFields() {
-                return fields(nodes, RexNode::getType);
-            }
-        };
+        return new RowType(nodes.size(), () -> fields(nodes, RexNode::getType));
     }
 
     /** Returns the row type with the fields of two others. */
     public static RelDataType concat(RelDataType left, RelDataType right) {
-        return new Concatenation(left, right);
+        return new RowType(left.getFieldCount() + right.getFieldCount(), new Concatenation(left, right));
     }
 
     /** Returns an equal row type. Threads must not share one, because it computes its digest on demand. */
     static RelDataType copy(RelDataType rowType) {
-        return listed(rowType.getFieldList());
+        return new RowType(rowType.getFieldCount(), rowType::getFieldList);
     }
 
-    private static RelDataType listed(List<RelDataTypeField> fields) {
-        return new RowType(fields.size(), fields);
+    private static <T> RelDataType structType(List<T> columns, Function<? super T, RelDataType> type) {
+        return new RowType(fields(columns, type));
     }
 
     private static <T> List<RelDataTypeField> fields(List<T> columns, Function<? super T, RelDataType> type) {
@@ -174,18 +162,10 @@ public final class TypeMapping {
     }
 
     /** The fields of a join. It does not list those of the joins below, which would be quadratic in a chain. */
-    private static final class Concatenation extends RowType {
-        private final RelDataType left;
-        private final RelDataType right;
-
-        Concatenation(RelDataType left, RelDataType right) {
-            super(left.getFieldCount() + right.getFieldCount(), null);
-            this.left = left;
-            this.right = right;
-        }
+    private record Concatenation(RelDataType left, RelDataType right) implements Supplier<List<RelDataTypeField>> {
 
         @Override
-        List<RelDataTypeField> listFields() {
+        public List<RelDataTypeField> get() {
             List<RelDataTypeField> all = new ArrayList<>();
             collect(left, all);
             collect(right, all);
@@ -193,7 +173,7 @@ public final class TypeMapping {
         }
 
         private static void collect(RelDataType part, List<RelDataTypeField> all) {
-            if (part instanceof Concatenation both && both.fields == null) {
+            if (part instanceof RowType row && row.fields == null && row.source instanceof Concatenation both) {
                 collect(both.left, all);
                 collect(both.right, all);
             } else {
@@ -206,23 +186,22 @@ public final class TypeMapping {
      * The type of a relation. Calcite's factory would hash, print and index the fields of each one to share it. This
      * type can list its fields on demand, because most callers only count them.
      */
-    private static class RowType extends RelDataTypeImpl {
+    private static final class RowType extends RelDataTypeImpl {
+
         private final int count;
-
-        @Nullable
-        List<RelDataTypeField> fields;
-
+        private final Supplier<List<RelDataTypeField>> source;
+        private @Nullable List<RelDataTypeField> fields;
         private boolean hasDigest;
 
-        RowType(int count, @Nullable List<RelDataTypeField> fields) {
-            super(ImmutableList.of());
-            this.count = count;
+        RowType(List<RelDataTypeField> fields) {
+            this(fields.size(), () -> fields);
             this.fields = fields;
         }
 
-        /** Returns the fields. A subclass that does not pass them to the constructor overrides this method. */
-        List<RelDataTypeField> listFields() {
-            return Objects.requireNonNull(fields);
+        RowType(int count, Supplier<List<RelDataTypeField>> source) {
+            super(ImmutableList.of());
+            this.count = count;
+            this.source = source;
         }
 
         @Override
@@ -233,7 +212,7 @@ public final class TypeMapping {
         @Override
         public List<RelDataTypeField> getFieldList() {
             if (fields == null) {
-                fields = listFields();
+                fields = source.get();
             }
             return fields;
         }

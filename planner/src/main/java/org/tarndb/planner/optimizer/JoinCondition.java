@@ -14,8 +14,6 @@ import org.tarndb.planner.exec.join.HashJoin;
 import org.tarndb.planner.exec.join.JoinKind;
 import org.tarndb.planner.exec.scan.KeyBounds;
 import org.tarndb.planner.expr.Lists;
-import org.tarndb.planner.optimizer.rewrite.ColumnFacts;
-import org.tarndb.planner.optimizer.rewrite.LogicalRules;
 import org.tarndb.planner.optimizer.rewrite.Rels;
 import org.tarndb.storage.type.SqlType;
 
@@ -27,15 +25,6 @@ import org.tarndb.storage.type.SqlType;
  */
 record JoinCondition(JoinKind kind, List<HashJoin.Key> keys, List<RexNode> residual) {
     static JoinCondition of(Join join) {
-        if (!LogicalRules.onlyEquatesInputs(join)) {
-            return split(join);
-        }
-        List<HashJoin.Key> keys =
-                Lists.map(ColumnFacts.equalities(join), key -> new HashJoin.Key(key.left(), key.right(), false));
-        return new JoinCondition(kindOf(join.getJoinType()), keys, List.of());
-    }
-
-    private static JoinCondition split(Join join) {
         int leftFields = Rels.width(join.getLeft());
         List<RexNode> conjuncts = Rexes.conjuncts(join.getCondition());
         JoinKind kind = kindOf(join.getJoinType());
@@ -47,7 +36,7 @@ record JoinCondition(JoinKind kind, List<HashJoin.Key> keys, List<RexNode> resid
         List<HashJoin.Key> keys = new ArrayList<>();
         List<RexNode> rest = new ArrayList<>();
         for (RexNode conjunct : conjuncts) {
-            HashJoin.Key key = key(conjunct, leftFields);
+            HashJoin.Key key = key(conjunct, leftFields, conjunct.getKind() == SqlKind.IS_NOT_DISTINCT_FROM);
             if (key == null) {
                 rest.add(conjunct);
             } else {
@@ -72,20 +61,12 @@ record JoinCondition(JoinKind kind, List<HashJoin.Key> keys, List<RexNode> resid
     /** Recognizes {@code (a = b) IS NOT FALSE}, the anti join condition that NOT IN is rewritten to. */
     private static HashJoin.@Nullable Key notIn(RexNode conjunct, int leftFields) {
         return conjunct.getKind() == SqlKind.IS_NOT_FALSE
-                ? equality(((RexCall) conjunct).getOperands().get(0), leftFields, false)
+                ? key(((RexCall) conjunct).getOperands().get(0), leftFields, false)
                 : null;
     }
 
-    private static HashJoin.@Nullable Key key(RexNode conjunct, int leftFields) {
-        if (conjunct.getKind() == SqlKind.EQUALS) {
-            return equality(conjunct, leftFields, false);
-        }
-        return conjunct.getKind() == SqlKind.IS_NOT_DISTINCT_FROM ? equality(conjunct, leftFields, true) : null;
-    }
-
-    private static HashJoin.@Nullable Key equality(RexNode node, int leftFields, boolean nullsMatch) {
+    private static HashJoin.@Nullable Key key(RexNode node, int leftFields, boolean nullsMatch) {
         if (!(node instanceof RexCall call)
-                || call.getOperands().size() != 2
                 || (call.getKind() != SqlKind.EQUALS && !nullsMatch)
                 || !(call.getOperands().get(0) instanceof RexInputRef a)
                 || !(call.getOperands().get(1) instanceof RexInputRef b)) {

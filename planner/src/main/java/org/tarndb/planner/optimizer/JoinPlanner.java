@@ -152,13 +152,9 @@ final class JoinPlanner {
         }
         JoinKind kind = request.condition.kind();
         JoinKind swapped = keepsLeftOrder(join) ? null : swapSides(kind);
-        boolean isDecided = offerSingleLookup(request, false, kind)
-                || (swapped != null && offerSingleLookup(request, true, swapped));
-        if (!isDecided) {
+        if (!offerSingleLookup(request, false, kind)
+                && (swapped == null || !offerSingleLookup(request, true, swapped))) {
             offerAll(request, kind, swapped);
-        }
-        if (!isDecided && (kind == JoinKind.SEMI || kind == JoinKind.ANTI)) {
-            offerRewrites(request, kind);
         }
         return request.result();
     }
@@ -195,15 +191,13 @@ final class JoinPlanner {
                 && (!looksUpFirst || rowsRead(request, true) * Cost.REOPEN < request.bound)) {
             request.offer(lookup(request, true, swapped, Double.POSITIVE_INFINITY), true);
         }
-    }
 
-    private void offerRewrites(Request request, JoinKind kind) {
         if (kind == JoinKind.SEMI
-                && request.condition.hasOnlyExactKeys(request.join)
-                && isWorthSearching(request, true, planner.estimator().rows(request.join.getRight()))) {
+                && request.condition.hasOnlyExactKeys(join)
+                && isWorthSearching(request, true, planner.estimator().rows(join.getRight()))) {
             request.offer(planner.plan(joinDistinct(request), request.required), false);
         }
-        RelNode extreme = joinExtreme(request.join);
+        RelNode extreme = kind == JoinKind.SEMI || kind == JoinKind.ANTI ? joinExtreme(join) : null;
         if (extreme != null) {
             request.offer(planner.plan(extreme, request.required), false);
         }

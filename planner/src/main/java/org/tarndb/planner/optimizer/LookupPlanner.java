@@ -170,7 +170,6 @@ final class LookupPlanner {
         if ((other instanceof Project project ? project.getInput() : other) instanceof TableScan) {
             return target; // The other input has no conditions to inherit.
         }
-
         List<Expr> inherited = new ArrayList<>();
         for (ColumnFacts.Equality key : ColumnFacts.equalities(join)) {
             if (key.isTransitive()) {

@@ -59,7 +59,10 @@ public final class PhysicalPlanner {
     private final JoinPlanner joins;
 
     private final SortPlanner sorts;
+
+    /** False if the statement has no reference to an outer row. */
     private final boolean isCorrelated;
+
     private final Cancellation cancellation;
     private final RelMap<Winner> memo = new RelMap<>();
 
@@ -69,11 +72,6 @@ public final class PhysicalPlanner {
             Candidate candidate,
             @Nullable Winner earlier) {}
 
-    /**
-     * Creates a planner.
-     *
-     * @param isCorrelated false if the statement has no reference to an outer row
-     */
     public PhysicalPlanner(
             TableStatistics statistics,
             RowEstimator estimator,
@@ -114,10 +112,6 @@ public final class PhysicalPlanner {
 
     ScanPlanner scans() {
         return scans;
-    }
-
-    SnapshotPlanner snapshots() {
-        return new SnapshotPlanner(estimator);
     }
 
     /**

@@ -126,7 +126,8 @@ final class ProjectFilterPlanner {
         }
         return source instanceof VirtualTable view
                 ? SystemViewPlanner.plan(planner.estimator(), scan, view, Rexes.toRex(conjuncts), fields, required)
-                : planner.snapshots().plan(scan, (SnapshotRelation) source, Rexes.toRex(conjuncts), fields, required);
+                : new SnapshotPlanner(planner.estimator())
+                        .plan(scan, (SnapshotRelation) source, Rexes.toRex(conjuncts), fields, required);
     }
 
     /** Returns the cost of a candidate, plus the cost of sorting if it lacks the required order. */
@@ -154,7 +155,7 @@ final class ProjectFilterPlanner {
         if (pushed != null) {
             return planner.plan(pushed, required);
         }
-        List<SortKey> order = required.hasOrder() ? orderBelow(project.getProjects(), required.order()) : List.of();
+        List<SortKey> order = required.hasOrder() ? orderBelow(project, source, required.order()) : List.of();
         Candidate input = planner.plan(project.getInput(), below(required, order));
         boolean ordered = !required.hasOrder() || (input.ordered() && !order.isEmpty());
         List<Integer> plainColumns = projectedColumns(input.plan());
@@ -194,9 +195,8 @@ final class ProjectFilterPlanner {
             Exprs.collectColumns(conjuncts.get(i), read);
         }
         // The scan can output the columns directly if they are distinct and include those that the conjuncts use.
-        boolean direct = Rels.selectsColumns(project)
-                && used.cardinality() == project.getProjects().size()
-                && read.equals(used);
+        int width = project.getProjects().size();
+        boolean direct = Rels.selectsColumns(project) && used.cardinality() == width && read.cardinality() == width;
         List<Integer> scanFields =
                 direct ? Lists.map(project.getProjects(), output -> ((RexInputRef) output).getIndex()) : Lists.of(read);
         CatalogTable table = required.approximate() ? CatalogTable.of(scan) : null;
@@ -209,7 +209,7 @@ final class ProjectFilterPlanner {
                 return addProjection(project, nearest, scanFields::indexOf, true, required);
             }
         }
-        List<SortKey> order = required.hasOrder() ? orderOfScan(project, scan, required.order()) : List.of();
+        List<SortKey> order = required.hasOrder() ? orderBelow(project, scan, required.order()) : List.of();
         Candidate input = scan(scan, conjuncts, scanFields, used, below(required, order));
         boolean ordered = !required.hasOrder() || (input.ordered() && !order.isEmpty());
         if (direct) {
@@ -218,24 +218,13 @@ final class ProjectFilterPlanner {
         return addProjection(project, input, scanFields::indexOf, ordered, required);
     }
 
-    /** Maps an order to table terms. Returns an empty list if a key is neither a column nor an indexed expression. */
-    private List<SortKey> orderOfScan(Project project, TableScan scan, List<SortKey> order) {
-        CatalogTable table = CatalogTable.of(scan);
-        if (table == null) {
-            return orderBelow(project.getProjects(), order);
-        }
-        return orderBelow(project.getProjects(), order, planner.scans().terms(table));
-    }
-
-    /** Maps an order to the input of a projection. Returns an empty list if a key is a computed expression. */
-    private static List<SortKey> orderBelow(List<RexNode> expressions, List<SortKey> order) {
-        return orderBelow(expressions, order, COLUMNS_ONLY);
-    }
-
-    private static List<SortKey> orderBelow(List<RexNode> expressions, List<SortKey> order, TableTerms terms) {
+    /** Maps an order to the terms of a projection's source. Returns an empty list if a key is not a term. */
+    private List<SortKey> orderBelow(Project project, RelNode source, List<SortKey> order) {
+        CatalogTable table = CatalogTable.of(source);
+        TableTerms terms = table == null ? COLUMNS_ONLY : planner.scans().terms(table);
         List<SortKey> below = new ArrayList<>(order.size());
         for (SortKey key : order) {
-            Expr value = Rexes.toExpr(expressions.get(key.column()));
+            Expr value = Rexes.toExpr(project.getProjects().get(key.column()));
             while (terms.term(value) == TableTerms.NONE && value instanceof CastExpr cast && keepsOrder(cast)) {
                 value = cast.operand();
             }

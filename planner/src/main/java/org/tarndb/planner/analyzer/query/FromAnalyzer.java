@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -130,16 +129,19 @@ record FromAnalyzer(Environment environment, Environment lateral, Environment ou
         if (target != null) {
             return scan(target, node);
         }
+        TableAlias alias = FromItem.alias(node.alias(), node.name());
         CommonTableDefinition common = node.name().isSimple() && node.asOf() == null
                 ? environment.commonTables().get(node.name().last().text())
                 : null;
         if (common != null) {
-            FromItem item = unlockable(node, "a WITH query", () -> common.read(node, environment));
+            locks.skip(alias.name().text(), "a WITH query");
+            FromItem item = FromItem.of(common.read(node, environment), alias, null, node, environment);
             return new FromItem(item.rel(), item.row(), environment.defining().contains(common));
         }
         Variables.Table transition = environment.context().transitionTable(node.name());
         if (transition != null && node.asOf() == null) {
-            return unlockable(node, "a transition table", () -> transitionTable(transition, node));
+            locks.skip(alias.name().text(), "a transition table");
+            return FromItem.of(transitionTable(transition, node), alias, null, node, environment);
         }
         QueryCompilation compilation = environment.compilation();
         AsOfVersion version = node.asOf() == null ? null : compilation.version(node.asOf());
@@ -165,18 +167,11 @@ record FromAnalyzer(Environment environment, Environment lateral, Environment ou
         return otherRelation(relation, Objects.requireNonNull(object), name, version, node);
     }
 
-    private FromItem unlockable(NamedTable node, String kind, Supplier<AnalyzedQuery> query) {
-        TableAlias alias = FromItem.alias(node.alias(), node.name());
-        locks.skip(alias.name().text(), kind);
-        return FromItem.of(query.get(), alias, null, node, environment);
-    }
-
     private FromItem systemView(
             VirtualTable system, ObjectName name, NameResolver names, @Nullable AsOfVersion version, NamedTable node) {
         TableAlias alias = FromItem.alias(node.alias(), node.name());
-        String label = alias.name().text();
         locks.reject(
-                label,
+                alias.name().text(),
                 name.schema().equals(Catalog.INFORMATION_SCHEMA)
                         ? ErrorCode.WRONG_OBJECT_TYPE
                         : ErrorCode.FEATURE_NOT_SUPPORTED,

@@ -135,16 +135,17 @@ final class ResultClauses {
             return new AnalyzedQuery(pipeline.rel(), columns);
         }
         Projection input = new Projection();
-        Set<Expr> unclaimedKeys = new HashSet<>(Lists.map(order, key -> pipeline.resolve(key.expr())));
+        List<OrderKey> resolved = pipeline.resolveOrder(order);
+        Set<Expr> unclaimedKeys = new HashSet<>(OrderKey.exprs(resolved));
         columns = Lists.map(
                 columns, column -> column.withExpr(project(column.expr(), unclaimedKeys.remove(column.expr()), input)));
-        List<OrderKey> resolved = pipeline.resolveOrder(order);
         if (mayBreakTies() && !distinct) {
             resolved = pipeline.withTieBreakers(resolved);
         }
-        List<SortKey> keys = OrderKey.toSortKeys(resolved, input::add);
+        List<SortKey> keys = new ArrayList<>(OrderKey.toSortKeys(resolved, input::add));
         if (mayBreakTies() && distinct && clauses.limit() != null) { // The values identify a distinct row.
-            keys = withAllColumns(keys, input.size());
+            keys.addAll(SortKey.grouping(Lists.filter(
+                    Lists.range(input.size()), column -> Lists.noneMatch(keys, key -> key.column() == column))));
         }
         LockRows.Locks locks = locking.resolve(row, environment.context(), input);
         RelNode rel = environment.subqueries().project(pipeline.rel(), input.expressions());
@@ -154,27 +155,16 @@ final class ResultClauses {
         if (!distinctOn.isEmpty()) {
             rel = firstOfEachGroup(Rels.sort(rel, keys, null, null), keys);
         } else if (locks != null) {
-            rel = lock(Rels.sort(rel, keys, null, null), locks, input.size());
+            environment.compilation().planRecheck(locks.recheck());
+            rel = OperatorRel.streaming(Rels.sort(rel, keys, null, null), plan -> new LockRows(plan, locks))
+                    .withPartition(ImmutableBitSet.range(clauses.limit() == null ? input.size() : 0))
+                    .asNonRepeatable();
         }
         List<SortKey> pending = distinctOn.isEmpty() && locks == null ? keys : List.of();
         RowLimit limit = clauses.limit();
         return limit == null
                 ? new AnalyzedQuery(Rels.sort(rel, pending, null, null), columns)
                 : sortAndLimit(new AnalyzedQuery(rel, columns), keys, pending, limit);
-    }
-
-    private RelNode lock(RelNode sorted, LockRows.Locks locks, int width) {
-        environment.compilation().planRecheck(locks.recheck());
-        return OperatorRel.streaming(sorted, plan -> new LockRows(plan, locks))
-                .withPartition(ImmutableBitSet.range(clauses.limit() == null ? width : 0))
-                .asNonRepeatable();
-    }
-
-    private static List<SortKey> withAllColumns(List<SortKey> keys, int width) {
-        return Lists.concat(
-                keys,
-                SortKey.grouping(Lists.filter(
-                        Lists.range(width), column -> Lists.noneMatch(keys, key -> key.column() == column))));
     }
 
     /**
@@ -209,8 +199,7 @@ final class ResultClauses {
         Expr offset = rowCount(limit.offset(), "OFFSET");
         Expr fetch = limit.count() instanceof NullLiteral ? null : rowCount(limit.count(), "LIMIT");
         boolean isVolatile = Lists.anyMatch(OutputColumn.exprs(query.columns()), Exprs::isVolatile);
-        if (isVolatile && offset != null) {
-            // PostgreSQL also evaluates the rows that OFFSET skips.
+        if (isVolatile && offset != null) { // PostgreSQL also evaluates the rows that OFFSET skips.
             if (limit.withTies()) {
                 throw StatementErrors.unsupported("a volatile select item with OFFSET and WITH TIES", limit);
             }

@@ -165,9 +165,6 @@ final class SelectPipeline {
 
     /** Adds one window node for each distinct combination of PARTITION BY and ORDER BY. */
     void computeWindows() {
-        if (calls.ofKind(CallKind.WINDOW).isEmpty()) {
-            return;
-        }
         Map<BoundWindow, List<BoundCall>> groups = new LinkedHashMap<>();
         for (BoundCall call : calls.ofKind(CallKind.WINDOW)) {
             BoundWindow window = Objects.requireNonNull(call.window());

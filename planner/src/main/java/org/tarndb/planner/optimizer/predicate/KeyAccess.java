@@ -35,15 +35,7 @@ public record KeyAccess(
         List<Expr> unused) {
     /** Returns whether the bounds fix a whole unique key, so that at most one row matches. */
     public boolean isUniqueLookup() {
-        if (bounds.isEmpty()) {
-            return false;
-        }
-        for (int i = 0; i < bounds.size(); i++) {
-            if (!bounds.get(i).isPoint()) {
-                return false;
-            }
-        }
-        return listsUniqueKeys();
+        return !bounds.isEmpty() && Lists.allMatch(bounds, Sargable::isPoint) && listsUniqueKeys();
     }
 
     public boolean isPrimaryKeyLookup() {

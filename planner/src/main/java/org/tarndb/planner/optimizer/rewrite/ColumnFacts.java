@@ -176,11 +176,9 @@ public final class ColumnFacts {
     }
 
     private static boolean hasKey(TableDef table, List<Integer> columns, List<Integer> notNull) {
-        return (table.hasPrimaryKey() && columns.containsAll(table.primaryKey()))
-                || hasUniqueIndex(table, columns, notNull);
-    }
-
-    private static boolean hasUniqueIndex(TableDef table, List<Integer> columns, List<Integer> notNull) {
+        if (table.hasPrimaryKey() && columns.containsAll(table.primaryKey())) {
+            return true;
+        }
         for (IndexDef index : table.indexes()) {
             if (index.isAlwaysUnique()
                     && index.coversAllRows()
@@ -265,13 +263,7 @@ public final class ColumnFacts {
             collect(project.getInput(), input.getIndex(), found);
         } else if (rel instanceof Join join) {
             collectFromJoin(join, column, found);
-        } else if (!(rel instanceof TableScan)) {
-            collectFromOther(rel, column, found);
-        }
-    }
-
-    private void collectFromOther(RelNode rel, int column, List<Expr> found) {
-        if (rel instanceof OperatorRel lock && lock.isFilterableLock()) {
+        } else if (rel instanceof OperatorRel lock && lock.isFilterableLock()) {
             collectFromConjuncts(Rexes.toRex(lock.expressions()), column, found);
         } else if (rel instanceof Aggregate aggregate && column < aggregate.getGroupCount()) {
             collect(aggregate.getInput(), aggregate.getGroupSet().nth(column), found);

@@ -71,12 +71,9 @@ public final class ConstantConditions implements Rels.Rewrite {
     private static RelNode testConstantsFirst(RelNode rel) {
         List<Expr> constants = new ArrayList<>();
         RelNode rest = withoutConstants(rel, constants);
-        return constants.isEmpty() || !Rels.contains(rest, ConstantConditions::isFallibleConstant)
-                ? rel
-                : limitBy(constants, rest);
-    }
-
-    private static RelNode limitBy(List<Expr> constants, RelNode rest) {
+        if (constants.isEmpty() || !Rels.contains(rest, ConstantConditions::isFallibleConstant)) {
+            return rel;
+        }
         Case.When passes = new Case.When(Logical.and(constants), Literal.ofNull(SqlType.BIGINT));
         Expr count = new Case(List.of(passes), new Literal(SqlType.BIGINT, 0L), SqlType.BIGINT);
         return Rels.sort(rest, List.of(), null, count);

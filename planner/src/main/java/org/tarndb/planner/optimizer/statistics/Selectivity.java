@@ -186,37 +186,24 @@ final class Selectivity {
 
     /** Estimates the selectivity of join conjuncts over the left fields followed by the right fields. */
     double ofJoin(RelNode left, RelNode right, List<RexNode> conjuncts) {
-        JoinKey only = conjuncts.size() == 1 ? keyOf(left, right, conjuncts.get(0)) : null;
-        return only != null ? 1 / distinctKeys(only.left, only.right) : combine(left, right, conjuncts);
-    }
-
-    private record JoinKey(JoinColumn left, JoinColumn right) {}
-
-    /** Returns the column of each input that a conjunct equates, or null. */
-    private @Nullable JoinKey keyOf(RelNode left, RelNode right, RexNode conjunct) {
         int leftFields = left.getRowType().getFieldCount();
-        return (conjunct.getKind() == SqlKind.EQUALS || conjunct.getKind() == SqlKind.IS_NOT_DISTINCT_FROM)
-                        && ((RexCall) conjunct).operands.get(0) instanceof RexInputRef a
-                        && ((RexCall) conjunct).operands.get(1) instanceof RexInputRef b
-                        && (a.getIndex() < leftFields) != (b.getIndex() < leftFields)
-                ? new JoinKey(
-                        new JoinColumn(left, Math.min(a.getIndex(), b.getIndex())),
-                        new JoinColumn(right, Math.max(a.getIndex(), b.getIndex()) - leftFields))
-                : null;
-    }
-
-    private double combine(RelNode left, RelNode right, List<RexNode> conjuncts) {
-        int leftFields = left.getRowType().getFieldCount();
-        Map<List<RelNode>, Double> keyValues = new LinkedHashMap<>();
+        Map<List<RelNode>, Double> keyValues = conjuncts.size() == 1 ? Map.of() : new LinkedHashMap<>();
         double result = 1;
         for (RexNode conjunct : conjuncts) {
-            JoinKey key = keyOf(left, right, conjunct);
-            if (key != null) {
+            if ((conjunct.isA(SqlKind.EQUALS) || conjunct.isA(SqlKind.IS_NOT_DISTINCT_FROM))
+                    && ((RexCall) conjunct).getOperands().get(0) instanceof RexInputRef a
+                    && ((RexCall) conjunct).getOperands().get(1) instanceof RexInputRef b
+                    && (a.getIndex() < leftFields) != (b.getIndex() < leftFields)) {
+                JoinColumn first = new JoinColumn(left, Math.min(a.getIndex(), b.getIndex()));
+                JoinColumn second = new JoinColumn(right, Math.max(a.getIndex(), b.getIndex()) - leftFields);
+                if (conjuncts.size() == 1) {
+                    return 1 / distinctKeys(first, second);
+                }
                 // Several equalities between two tables usually form one foreign key, so they are not independent.
-                double referencedRows = Math.min(estimator.rows(key.left.source()), estimator.rows(key.right.source()));
+                double referencedRows = Math.min(estimator.rows(first.source()), estimator.rows(second.source()));
                 keyValues.merge(
-                        List.of(key.left.source(), key.right.source()),
-                        distinctKeys(key.left, key.right),
+                        List.of(first.source(), second.source()),
+                        distinctKeys(first, second),
                         (x, y) -> Math.max(Math.max(x, y), Math.min(x * y, referencedRows)));
             } else {
                 result *= switch (conjunct.getKind()) {
