@@ -81,11 +81,25 @@ final class LeafNode extends Node {
         return shared == null ? values[index] : shared;
     }
 
+    /** Returns how many consecutive entries, at most {@code max}, have the same key and value in another leaf. */
+    int countSameEntries(int from, LeafNode other, int otherFrom, int max) {
+        if (from == otherFrom && sharesKeysWith(other)) {
+            return firstDifference(other, from, from + max) - from;
+        }
+        int count = 0;
+        while (count < max
+                && value(from + count) == other.value(otherFrom + count)
+                && compareKey(from + count, other, otherFrom + count) == 0) {
+            count++;
+        }
+        return count;
+    }
+
     /**
      * Returns the first index in {@code [from, to)} at which the values differ, or {@code to} if there is none. Both
      * leaves must have the same keys.
      */
-    int firstDifference(LeafNode other, int from, int to) {
+    private int firstDifference(LeafNode other, int from, int to) {
         int index = from;
         if (commonValue == null && other.commonValue == null) {
             Object[] ownValues = values;

@@ -93,6 +93,21 @@ abstract class SortedKeys {
         return packed == null ? keys[index].length : packed.end(index);
     }
 
+    /** Compares a key with one of another node. */
+    final int compareKey(int index, SortedKeys other, int otherIndex) {
+        byte[] bytes = keyBytes(index);
+        byte[] otherBytes = other.keyBytes(otherIndex);
+        return bytes == otherBytes && (packed == null || index == otherIndex)
+                ? 0
+                : Keys.compare(
+                        bytes,
+                        keyStart(index),
+                        keyEnd(index),
+                        otherBytes,
+                        other.keyStart(otherIndex),
+                        other.keyEnd(otherIndex));
+    }
+
     /** Returns whether both nodes share their key storage, which implies that their keys are equal. */
     final boolean sharesKeysWith(SortedKeys other) {
         return prefixes == other.prefixes && keyCount == other.keyCount;

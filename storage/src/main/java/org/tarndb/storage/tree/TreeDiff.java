@@ -164,34 +164,28 @@ final class TreeDiff<V> implements DiffCursor<V> {
         }
 
         /**
-         * Advances both sides past identical entries if their leaves share the same keys.
+         * Advances both sides past the identical entries in their leaves.
          *
-         * @return whether both sides moved past their leaves
+         * @return whether either side moved past its leaf
          */
         boolean skipSameEntries(DiffSide other) {
-            if (level != ENTRY || other.level != ENTRY || index != other.index || !leaf.sharesKeysWith(other.leaf)) {
+            if (level != ENTRY || other.level != ENTRY) {
                 return false;
             }
-            index = leaf.firstDifference(other.leaf, index, limit);
-            other.index = index;
+            int count = leaf.countSameEntries(
+                    index, other.leaf, other.index, Math.min(limit - index, other.limit - other.index));
+            index += count;
+            other.index += count;
+            if (index < limit && other.index < other.limit) {
+                return false;
+            }
             advanceIfLeafExhausted();
             other.advanceIfLeafExhausted();
-            return level != ENTRY;
+            return true;
         }
 
         int compareKey(DiffSide other) {
-            byte[] bytes = leaf.keyBytes(index);
-            byte[] otherBytes = other.leaf.keyBytes(other.index);
-            if (bytes == otherBytes && index == other.index) {
-                return 0;
-            }
-            return Keys.compare(
-                    bytes,
-                    leaf.keyStart(index),
-                    leaf.keyEnd(index),
-                    otherBytes,
-                    other.leaf.keyStart(other.index),
-                    other.leaf.keyEnd(other.index));
+            return leaf.compareKey(index, other.leaf, other.index);
         }
 
         Object value() {
