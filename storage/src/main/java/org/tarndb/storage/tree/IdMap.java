@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /** An immutable map from object IDs, stored as a radix tree. An update copies only the path to one entry. */
 public final class IdMap<V> {
-    private static final int BITS = 4;
+    private static final int BITS = 5;
     private static final int MASK = (1 << BITS) - 1;
     private static final Object[] EMPTY_NODE = {};
     private static final IdMap<?> EMPTY = new IdMap<>(EMPTY_NODE, 0);
@@ -30,7 +30,7 @@ public final class IdMap<V> {
 
     @SuppressWarnings("unchecked") // All stored values have type V.
     public @Nullable V get(long id) {
-        if (!covers(id)) {
+        if (!covers(id, shift)) {
             return null;
         }
         @Nullable Object[] node = root;
@@ -50,9 +50,26 @@ public final class IdMap<V> {
         if (value == get(id)) {
             return this;
         }
-        return covers(id)
-                ? new IdMap<>(update(root, shift, id, value), shift)
-                : new IdMap<V>(isEmpty() ? root : new Object[] {root}, shift + BITS).with(id, value);
+        @Nullable Object[] top = root;
+        int position = shift;
+        for (; !covers(id, position); position += BITS) {
+            top = top.length == 0 ? top : new Object[] {top};
+        }
+        return new IdMap<>(update(top, position, id, value), position);
+    }
+
+    /** Returns the value with the lowest ID. The map must not be empty. */
+    @SuppressWarnings("unchecked") // All stored values have type V.
+    public V first() {
+        Object node = root;
+        for (int position = shift; position >= 0; position -= BITS) {
+            Object child = null;
+            for (int slot = 0; child == null; slot++) {
+                child = ((Object[]) node)[slot];
+            }
+            node = child;
+        }
+        return (V) node;
     }
 
     /** Returns the IDs in ascending order. */
@@ -131,7 +148,7 @@ public final class IdMap<V> {
         }
     }
 
-    private boolean covers(long id) {
+    private static boolean covers(long id, int shift) {
         return (id >>> shift & ~MASK) == 0;
     }
 

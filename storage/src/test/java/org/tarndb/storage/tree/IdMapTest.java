@@ -44,6 +44,9 @@ class IdMapTest {
             assertEquals(model.put(id, value), map.get(id));
             model.forEach((key, expected) -> assertEquals(expected, changed.get(key)));
             map = changed;
+            if (!map.isEmpty()) {
+                assertEquals(map.values().get(0), map.first());
+            }
         }
     }
 }
