@@ -540,7 +540,7 @@ public final class Catalog implements NameSource {
 
     /** Returns whether a table, view, sequence, type, primary key or index prevents reusing the name. */
     public boolean isNameInUse(ObjectName name) {
-        return !find(Namespace.RELATION, name).isEmpty();
+        return graph.names().first(new Outline.Name(Namespace.RELATION, name)) != null;
     }
 
     /** Returns the users, owners and privileges. */
@@ -705,7 +705,9 @@ public final class Catalog implements NameSource {
      * they use, so this also refreshes the copies in the object, and the copies of the object in others.
      */
     public Catalog withObject(SchemaObject object) {
-        return with(object.id(), refresh(object)).withRefreshedEmbedders(object.id());
+        Outline before = graph.outlines().get(object.id());
+        boolean isCurrent = before != null && before.staysSelfContained(object);
+        return with(object.id(), isCurrent ? object : refresh(object)).withRefreshedEmbedders(object.id());
     }
 
     /**

@@ -61,10 +61,8 @@ record ObjectGraph(
     /** Returns the first object with a name, or null. */
     @Nullable
     Outline find(Namespace namespace, ObjectName name) {
-        List<ObjectAddress> found = names.get(new Outline.Name(namespace, name));
-        return found.isEmpty() || found.get(0).kind().isPart()
-                ? null
-                : outlines.get(found.get(0).id());
+        ObjectAddress found = names.first(new Outline.Name(namespace, name));
+        return found == null || found.kind().isPart() ? null : outlines.get(found.id());
     }
 
     boolean hasType(ObjectName name) {
@@ -110,7 +108,7 @@ record ObjectGraph(
 
     private ObjectGraph with(long id, @Nullable SchemaObject object, List<String> arrayNames) {
         Outline before = outlines.get(id);
-        Outline after = object == null ? null : new Outline(object, arrayNames);
+        Outline after = object == null ? null : new Outline(object, arrayNames, before);
         if (after != null) {
             after.object.outline(after, this);
         }

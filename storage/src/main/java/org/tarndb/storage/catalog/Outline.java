@@ -37,8 +37,8 @@ final class Outline {
     /** The IDs of the objects and schemas whose names or types the definition copies, each mapped to the object's ID. */
     final Map<Long, Long> embedded = new HashMap<>();
 
-    /** Starts with the object, its schema and its columns. */
-    Outline(SchemaObject object, List<String> arrayNames) {
+    /** Starts with the object, its schema and its columns. {@code before} outlines the replaced definition. */
+    Outline(SchemaObject object, List<String> arrayNames, @Nullable Outline before) {
         this.arrayNames = arrayNames;
         this.object = object;
         ObjectAddress address = add(object.kind(), 0, object.name().name(), object.namespace());
@@ -66,7 +66,17 @@ final class Outline {
         for (TriggerDef trigger : object.triggers()) {
             addTrigger(trigger);
         }
-        findEmbedded();
+        if (before == null || !before.staysSelfContained(object)) {
+            findEmbedded();
+        }
+    }
+
+    /** Returns true only if the object's next definition also embeds nothing, and already has its own current names. */
+    boolean staysSelfContained(SchemaObject next) {
+        return embedded.isEmpty()
+                && object instanceof TableDef table
+                && next instanceof TableDef changed
+                && changed.hasSameEmbeddings(table);
     }
 
     /** Records the lookups that refreshing the definition makes. */
@@ -180,7 +190,7 @@ final class Outline {
         } else if (!index.isOwnedByForeignKey()) {
             depend(address, Dependency.Type.AUTOMATIC, owners);
         }
-        if (!index.isOwnedByForeignKey()) {
+        if (!index.isOwnedByForeignKey() && !index.shape().uses().isEmpty()) {
             // As in PostgreSQL, dropping a column that only an expression of a constraint uses needs CASCADE.
             depend(
                     address,

@@ -120,6 +120,7 @@ public final class TableDef implements SchemaObject {
         this.primaryKey = List.copyOf(builder.primaryKey);
         this.primaryKeyName = builder.primaryKeyName;
         this.keyIncluded = primaryKey.isEmpty() ? List.of() : List.copyOf(builder.keyIncluded);
+        this.primaryKeyIndex = builder.primaryKeyIndex;
         this.lastIndexBeforeKey = builder.lastIndexBeforeKey;
         this.indexes = List.copyOf(builder.indexes);
         this.options = builder.options.isEmpty()
@@ -204,7 +205,7 @@ public final class TableDef implements SchemaObject {
     }
 
     public Builder toBuilder() {
-        return new Builder(id, name)
+        Builder builder = new Builder(id, name)
                 .columns(columns)
                 .primaryKey(primaryKey, primaryKeyName)
                 .indexes(indexes)
@@ -223,6 +224,8 @@ public final class TableDef implements SchemaObject {
                 .partitionKey(partitionKey)
                 .partitionBound(partitionBound)
                 .schemas(schemas);
+        builder.primaryKeyIndex = primaryKeyIndex;
+        return builder;
     }
 
     /** Returns a table with another ID that stores rows like this one, but has no indexes, constraints or triggers. */
@@ -807,8 +810,8 @@ public final class TableDef implements SchemaObject {
 
     /** Returns the active unique indexes that are older than the primary key and have its columns. */
     public List<IndexDef> indexesBeforeKey() {
-        return indexes.isEmpty()
-                ? indexes
+        return lastIndexBeforeKey == 0
+                ? List.of()
                 : without(
                         uniqueIndexesOn(primaryKey),
                         index -> !index.isActive() || !index.isImmediateKey() || index.id() > lastIndexBeforeKey);
@@ -974,6 +977,30 @@ public final class TableDef implements SchemaObject {
                         .indexes(newIndexes)
                         .partitionKey(newKey)
                         .build();
+    }
+
+    /**
+     * Returns true only if {@link #resolve} and {@link #withTypes} find the same names and types as in an earlier
+     * version. That holds if the table has only gained indexes on plain columns, or has other foreign keys.
+     */
+    @SuppressWarnings("ReferenceEquality") // Equal definitions may hold different versions of a type.
+    boolean hasSameEmbeddings(TableDef earlier) {
+        boolean same = name == earlier.name
+                && columns == earlier.columns
+                && droppedColumnNumbers == earlier.droppedColumnNumbers
+                && primaryKeyName.equals(earlier.primaryKeyName)
+                && checks == earlier.checks
+                && triggers == earlier.triggers
+                && partitionKey == earlier.partitionKey
+                && jobs == earlier.jobs
+                && filledIndexes.isEmpty()
+                && indexes.size() >= earlier.indexes.size();
+        for (int i = 0; same && i < indexes.size(); i++) {
+            same = i < earlier.indexes.size()
+                    ? indexes.get(i) == earlier.indexes.get(i)
+                    : !indexes.get(i).shape().hasNames();
+        }
+        return same;
     }
 
     /** Returns a copy of a list with an element replaced, or the same list if the element is equal. */
@@ -1261,6 +1288,9 @@ public final class TableDef implements SchemaObject {
         private List<Integer> primaryKey = List.of();
         private String primaryKeyName = "";
         private List<Integer> keyIncluded = List.of();
+        /** The result of {@link #primaryKeyIndex()} for the three fields above, if it is known. */
+        private @Nullable IndexDef primaryKeyIndex;
+
         private long lastIndexBeforeKey;
         private List<IndexDef> indexes = List.of();
         private SortedMap<String, String> options = Collections.emptySortedMap();
@@ -1303,12 +1333,14 @@ public final class TableDef implements SchemaObject {
         public Builder primaryKey(List<Integer> ordinals, String constraintName) {
             primaryKey = ordinals;
             primaryKeyName = constraintName;
+            primaryKeyIndex = null;
             return this;
         }
 
         /** Sets the ordinals of the primary key's INCLUDE list. The key is the table itself, so they need no storage. */
         public Builder keyIncluded(List<Integer> ordinals) {
             keyIncluded = ordinals;
+            primaryKeyIndex = null;
             return this;
         }
 
