@@ -15,6 +15,7 @@ import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.SyntaxCache;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.expr.LruCache;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.function.Function.Input;
@@ -45,7 +46,7 @@ import org.tarndb.storage.type.TextStyle;
  *
  * <p>Results are cached by SQL text and column types, because each catalog change creates new table definitions that
  * request their expressions again under the commit latch. All columns are treated as nullable, so changing nullability
- * does not cause a recompilation.
+ * does not cause a recompilation of an index expression. Check constraints share the cache.
  */
 public final class RowExpressionService implements RowExpressionCompiler {
     /** The maximum number of cached expressions, far above the number of indexes in a typical database. */
@@ -56,7 +57,8 @@ public final class RowExpressionService implements RowExpressionCompiler {
             String sql,
             List<ColumnDef> columns,
             List<TypeDef> definitions,
-            @Nullable String locale) {}
+            @Nullable String locale,
+            boolean isCheck) {}
 
     private static final LruCache<Key, CompiledRowExpression> COMPILED = new LruCache<>(CAPACITY, key -> 1);
 
@@ -82,9 +84,28 @@ public final class RowExpressionService implements RowExpressionCompiler {
         }
         List<SqlType> used = columns.stream().map(ColumnDef::type).toList();
         CompiledRowExpression compiled =
-                compileCached(table, new Key(sql, columns, TypeDef.usedBy(used), table.icuLocale()));
-        return compiled.withColumns(
-                compiled.columns().stream().map(ordinals::get).toList());
+                compileCached(table, new Key(sql, columns, TypeDef.usedBy(used), table.icuLocale(), false));
+        return compiled.withColumns(Lists.map(compiled.columns(), ordinals::get));
+    }
+
+    /** Compiles a check constraint that calls no routine. It is cached if it reads only columns of built-in types. */
+    static CompiledRowExpression compileCheck(TableDef table, String sql) {
+        List<ColumnDef> columns = new ArrayList<>();
+        List<Integer> ordinals = new ArrayList<>();
+        for (String name : SyntaxCache.columnNames(sql)) {
+            int ordinal = table.ordinalOf(name);
+            ColumnDef column = ordinal < 0 ? null : table.columns().get(ordinal);
+            if (column == null
+                    || column.domain() != null
+                    || !column.embeddedTypeIds().isEmpty()) {
+                return bind(table, sql, true);
+            }
+            columns.add(column);
+            ordinals.add(ordinal);
+        }
+        CompiledRowExpression compiled =
+                compileCached(table, new Key(sql, columns, List.of(), table.icuLocale(), true));
+        return compiled.withColumns(Lists.map(compiled.columns(), ordinals::get));
     }
 
     @Override
@@ -178,12 +199,16 @@ public final class RowExpressionService implements RowExpressionCompiler {
     private static CompiledRowExpression compileCached(TableDef table, Key key) {
         CompiledRowExpression cached = COMPILED.get(key);
         if (cached == null) {
-            cached = CompiledRowExpression.of(
-                    new RowExpressionBinder(tableOf(table, key), "index expression", SyntaxCache.expression(key.sql))
-                            .bind());
+            cached = bind(tableOf(table, key), key.sql, key.isCheck);
             COMPILED.put(key, cached);
         }
         return cached;
+    }
+
+    private static CompiledRowExpression bind(TableDef table, String sql, boolean isCheck) {
+        RowExpressionBinder binder = new RowExpressionBinder(
+                table, isCheck ? "check constraint" : "index expression", SyntaxCache.expression(sql));
+        return CompiledRowExpression.of(isCheck ? binder.bindCheck() : binder.bind());
     }
 
     /** Creates a table definition that contains only the key's columns. */

@@ -96,10 +96,10 @@ public final class TableChecks {
 
     /** Compiles a stored condition. If it calls stored functions, the result is valid only for the session's catalog. */
     public static CompiledRowExpression compile(StoredSql sql, TableDef table, EvaluationContext statement) {
-        Expression node = SyntaxCache.expression(sql.text());
         if (!sql.callsRoutines()) {
-            return CompiledRowExpression.of(new RowExpressionBinder(table, "check constraint", node).bindCheck());
+            return RowExpressionService.compileCheck(table, sql.text());
         }
+        Expression node = SyntaxCache.expression(sql.text());
         // Sessions share the result, but the bodies depend on their search paths and privileges.
         BindContext context = BindContext.ofStoredSql(catalogOf(statement)).withoutInlining();
         return CompiledRowExpression.of(
