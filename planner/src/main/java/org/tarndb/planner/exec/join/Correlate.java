@@ -1,5 +1,6 @@
 package org.tarndb.planner.exec.join;
 
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.BatchBuilder;
@@ -140,15 +141,13 @@ public record Correlate(Plan left, Plan right, JoinKind kind, int correlationId,
 
         private Batch output(Batch rows) {
             int leftColumns = leftBatch.columnCount();
-            ColumnVector[] columns = new ColumnVector[leftColumns + rows.columnCount()];
+            ColumnVector[] columns = Arrays.copyOf(leftBatch.columns(), leftColumns + rows.columnCount());
             int inPlace = 0; // A chain of joins along keys need not copy the earlier columns again and again.
             while (inPlace < rows.size() && sources[inPlace] == inPlace) {
                 inPlace++;
             }
-            for (int i = 0; i < leftColumns; i++) {
-                columns[i] = inPlace == rows.size()
-                        ? leftBatch.column(i)
-                        : leftBatch.column(i).gather(sources, rows);
+            for (int i = 0; inPlace < rows.size() && i < leftColumns; i++) {
+                columns[i] = columns[i].gather(sources, rows);
             }
             System.arraycopy(rows.columns(), 0, columns, leftColumns, rows.columnCount());
             if (rows.size() == sources.length) {

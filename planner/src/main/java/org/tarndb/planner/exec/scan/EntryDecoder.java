@@ -40,7 +40,7 @@ final class EntryDecoder implements ScanDecoder {
         this.indexParts = index.columns().size();
         this.sources = new @Nullable Source[columns.size()];
         this.representations = new Representation[columns.size()];
-        int[] ordinals = new int[columns.size()];
+        Integer[] ordinals = new Integer[columns.size()];
         int partsNeeded = 0;
         for (int i = 0; i < sources.length; i++) {
             int column = columns.get(i);
@@ -55,7 +55,7 @@ final class EntryDecoder implements ScanDecoder {
         }
         this.parts = partsNeeded;
         RowLayout layout = table.entries(index).includedLayout();
-        this.included = layout == null ? null : new RowDecoder(layout, ordinals, representations);
+        this.included = layout == null ? null : new RowDecoder(layout, List.of(ordinals));
     }
 
     /** Returns the part number of a column in the combined index and row key, or -1 for an INCLUDE column. */

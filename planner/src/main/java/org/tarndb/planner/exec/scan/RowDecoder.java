@@ -13,7 +13,6 @@ import org.tarndb.storage.codec.LargeValue;
 import org.tarndb.storage.codec.RowLayout;
 import org.tarndb.storage.codec.RowReader;
 import org.tarndb.storage.type.Numbers;
-import org.tarndb.storage.type.Representation;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 import org.tarndb.storage.version.LargeValues;
@@ -26,30 +25,24 @@ final class RowDecoder implements ScanDecoder {
     /** The reader for the current block. */
     private RowReader reader;
 
-    private final int[] columns;
-    private final Representation[] representations;
+    private final List<Integer> columns;
 
     /** Creates a decoder for table columns, numbered as in {@link TableColumns}. */
     RowDecoder(TableDef table, LargeValues largeValues, List<Integer> columns) {
-        this(table.layout(), largeValues, new int[columns.size()], new Representation[columns.size()]);
+        this(table.layout(), largeValues, columns);
         this.readsLargeValues = largeValues != LargeValues.NONE && largeValues.existIn(table, columns::contains);
-        for (int i = 0; i < columns.size(); i++) {
-            this.columns[i] = columns.get(i);
-            representations[i] = TableColumns.type(table, columns.get(i)).representation();
-        }
     }
 
-    /** Creates a decoder for columns of an arbitrary row layout. The two arrays are parallel. */
-    RowDecoder(RowLayout layout, int[] columns, Representation[] representations) {
-        this(layout, LargeValues.NONE, columns, representations);
+    /** Creates a decoder for columns of an arbitrary row layout. */
+    RowDecoder(RowLayout layout, List<Integer> columns) {
+        this(layout, LargeValues.NONE, columns);
     }
 
-    private RowDecoder(RowLayout layout, LargeValues largeValues, int[] columns, Representation[] representations) {
+    private RowDecoder(RowLayout layout, LargeValues largeValues, List<Integer> columns) {
         this.largeValues = largeValues;
         this.layout = layout;
         this.reader = layout;
         this.columns = columns;
-        this.representations = representations;
     }
 
     /** Chooses a reader. If all rows use the current schema version, the reader skips the per-row version check. */
@@ -60,12 +53,7 @@ final class RowDecoder implements ScanDecoder {
 
     @Override
     public boolean needsKeys() {
-        for (int column : columns) {
-            if (column == TableColumns.KEY) {
-                return true;
-            }
-        }
-        return false;
+        return columns.contains(TableColumns.KEY);
     }
 
     @Override
@@ -85,26 +73,45 @@ final class RowDecoder implements ScanDecoder {
 
     @Override
     public int columnCount() {
-        return columns.length;
+        return columns.size();
     }
 
     @Override
     public ColumnVector decode(int output, Batch selected, byte[][] keys, byte[][] rows) {
-        SqlType type = columns[output] < 0 ? SqlType.BYTEA : layout.type(columns[output]);
+        int column = columns.get(output);
+        if (column < 0) {
+            return decodePseudocolumn(column, selected, column == TableColumns.KEY ? keys : rows);
+        }
+        SqlType type = layout.type(column);
         // Rows of older schemas may store the column differently.
         if (type.kind() == TypeKind.DECIMAL && type.width() == Long.BYTES && reader != layout) {
-            DecimalVector decimals = new DecimalVector(selected.positions(), type.scale());
-            if (decodeUnscaled(columns[output], selected, rows, decimals)) {
-                return decimals;
+            return decodeUnscaled(column, selected, rows, type.scale());
+        }
+        return switch (type.representation()) {
+            case LONG -> decodeLongs(column, selected, rows);
+            case DOUBLE -> decodeDoubles(column, selected, rows);
+            case BOOLEAN -> decodeBooleans(column, selected, rows);
+            case OBJECT -> decodeObjects(column, selected, rows);
+        };
+    }
+
+    /** Returns the encoded keys or rows. A presence column is NULL where the column that it tests is. */
+    private ColumnVector decodePseudocolumn(int column, Batch selected, byte[][] encoded) {
+        ObjectVector destination = new ObjectVector(selected.positions());
+        int tested = TableColumns.ordinalOfPresence(column);
+        for (int n = 0; n < selected.size(); n++) {
+            int i = selected.position(n);
+            if (tested >= 0 && reader.isNull(encoded[i], tested)) {
+                destination.setNull(i);
+            } else {
+                destination.values()[i] = encoded[i];
             }
         }
-        ColumnVector destination = ColumnVector.of(representations[output], selected.positions());
-        decode(output, selected, keys, rows, destination);
         return destination;
     }
 
-    /** Returns false if a value is NaN, which the vector cannot hold. */
-    private boolean decodeUnscaled(int column, Batch selected, byte[][] rows, DecimalVector destination) {
+    private ColumnVector decodeUnscaled(int column, Batch selected, byte[][] rows, int scale) {
+        DecimalVector destination = new DecimalVector(selected.positions(), scale);
         long[] values = destination.values();
         for (int n = 0; n < selected.size(); n++) {
             int i = selected.position(n);
@@ -112,44 +119,16 @@ final class RowDecoder implements ScanDecoder {
                 destination.setNull(i);
             } else {
                 values[i] = reader.getLong(rows[i], column);
-                if (values[i] == Numbers.UNSCALED_NAN) {
-                    return false;
+                if (values[i] == Numbers.UNSCALED_NAN) { // The vector cannot hold NaN.
+                    return decodeObjects(column, selected, rows);
                 }
             }
         }
-        return true;
+        return destination;
     }
 
-    private void decode(int output, Batch selected, byte[][] keys, byte[][] rows, ColumnVector destination) {
-        int column = columns[output];
-        int tested = TableColumns.ordinalOfPresence(column);
-        if (tested >= 0) {
-            for (int n = 0; n < selected.size(); n++) {
-                int i = selected.position(n);
-                destination.set(i, reader.isNull(rows[i], tested) ? null : rows[i]);
-            }
-            return;
-        }
-        if (column < 0) {
-            copyReferences(selected, column == TableColumns.KEY ? keys : rows, (ObjectVector) destination);
-            return;
-        }
-        switch (representations[output]) {
-            case LONG -> decodeLongs(column, selected, rows, (LongVector) destination);
-            case DOUBLE -> decodeDoubles(column, selected, rows, (DoubleVector) destination);
-            case BOOLEAN -> decodeBooleans(column, selected, rows, (BooleanVector) destination);
-            case OBJECT -> decodeObjects(column, selected, rows, (ObjectVector) destination);
-        }
-    }
-
-    private static void copyReferences(Batch selected, byte[][] from, ObjectVector destination) {
-        for (int n = 0; n < selected.size(); n++) {
-            int i = selected.position(n);
-            destination.values()[i] = from[i];
-        }
-    }
-
-    private void decodeLongs(int column, Batch selected, byte[][] rows, LongVector destination) {
+    private ColumnVector decodeLongs(int column, Batch selected, byte[][] rows) {
+        LongVector destination = new LongVector(selected.positions());
         long[] values = destination.values();
         for (int n = 0; n < selected.size(); n++) {
             int i = selected.position(n);
@@ -159,9 +138,11 @@ final class RowDecoder implements ScanDecoder {
                 values[i] = reader.getLong(rows[i], column);
             }
         }
+        return destination;
     }
 
-    private void decodeDoubles(int column, Batch selected, byte[][] rows, DoubleVector destination) {
+    private ColumnVector decodeDoubles(int column, Batch selected, byte[][] rows) {
+        DoubleVector destination = new DoubleVector(selected.positions());
         double[] values = destination.values();
         for (int n = 0; n < selected.size(); n++) {
             int i = selected.position(n);
@@ -171,9 +152,11 @@ final class RowDecoder implements ScanDecoder {
                 values[i] = reader.getDouble(rows[i], column);
             }
         }
+        return destination;
     }
 
-    private void decodeBooleans(int column, Batch selected, byte[][] rows, BooleanVector destination) {
+    private ColumnVector decodeBooleans(int column, Batch selected, byte[][] rows) {
+        BooleanVector destination = new BooleanVector(selected.positions());
         boolean[] values = destination.values();
         for (int n = 0; n < selected.size(); n++) {
             int i = selected.position(n);
@@ -183,9 +166,11 @@ final class RowDecoder implements ScanDecoder {
                 values[i] = reader.getBoolean(rows[i], column);
             }
         }
+        return destination;
     }
 
-    private void decodeObjects(int column, Batch selected, byte[][] rows, ObjectVector destination) {
+    private ColumnVector decodeObjects(int column, Batch selected, byte[][] rows) {
+        ObjectVector destination = new ObjectVector(selected.positions());
         for (int n = 0; n < selected.size(); n++) {
             int i = selected.position(n);
             if (readsLargeValues) {
@@ -194,5 +179,6 @@ final class RowDecoder implements ScanDecoder {
             }
             destination.set(i, reader.isNull(rows[i], column) ? null : reader.getObject(rows[i], column));
         }
+        return destination;
     }
 }

@@ -123,7 +123,7 @@ public final class ExternalSort implements Operator {
     }
 
     private int[] sortInMemory() {
-        return new RowSorter(rows.view(), keys, types, context).sort();
+        return rows.size() < 2 ? new int[rows.size()] : new RowSorter(rows.view(), order, keys, types, context).sort();
     }
 
     @Override

@@ -28,9 +28,9 @@ final class RowSorter {
     private final long[] prefixes;
     private int rowsSinceCancelCheck;
 
-    RowSorter(Batch rows, List<SortKey> keys, List<SqlType> types, ExecutionContext context) {
+    RowSorter(Batch rows, RowComparator order, List<SortKey> keys, List<SqlType> types, ExecutionContext context) {
         this.rows = rows;
-        this.order = new RowComparator(keys, types);
+        this.order = order;
         this.context = context;
 
         SortKey first = keys.isEmpty() ? null : keys.get(0);
