@@ -31,7 +31,7 @@ public final class Identifiers {
             references returning right row select session_user setof similar smallint some substring symmetric
             system_user table tablesample then time timestamp to trailing treat trim true union unique user using
             values varchar variadic verbose when where window with xmlattributes xmlconcat xmlelement xmlexists
-            xmlforest xmlnamespaces xmlparse xmlpi xmlroot xmlserialize xmltable""".split("\\s"));
+            xmlforest xmlnamespaces xmlparse xmlpi xmlroot xmlserialize xmltable""".replace('\n', ' ').split(" "));
 
     private Identifiers() {}
 

@@ -12,7 +12,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Node;
@@ -38,6 +37,7 @@ import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.pattern.LazyPattern;
 import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.ExtensionType;
@@ -54,7 +54,7 @@ import org.tarndb.storage.type.TypeKind;
 public final class Coercer {
     private static final List<String> RELATIVE_DAYS = List.of("yesterday", "today", "tomorrow");
     /** Captures a name without the parameter list or array bounds that follow it. */
-    private static final Pattern LEADING_NAME = Pattern.compile("(?s)((?:[^(\\[\"]++|\"[^\"]*+\")*+).*");
+    private static final LazyPattern LEADING_NAME = new LazyPattern("(?s)((?:[^(\\[\"]++|\"[^\"]*+\")*+).*");
 
     private final BindContext context;
     private final ParameterTypes parameters;

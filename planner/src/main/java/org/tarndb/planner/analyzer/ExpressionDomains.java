@@ -7,6 +7,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.function.ResolvedCall;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.DomainDef.Use;
@@ -82,6 +83,9 @@ public final class ExpressionDomains {
     /** Returns the domain of a call's result. Only functions that return their arguments or elements have one. */
     public static @Nullable Use ofCall(
             String function, List<Expression> arguments, TypeKind result, ResolvedTree tree) {
+        if (Lists.allMatch(arguments, argument -> tree.domainOf(argument) == null)) {
+            return null;
+        }
         Stream<@Nullable Use> all = arguments.stream().map(tree::domainOf);
         return switch (function) {
             case "greatest", "least", "any_value", "mode" -> common(all);

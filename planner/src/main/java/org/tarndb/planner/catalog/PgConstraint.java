@@ -50,8 +50,7 @@ public record PgConstraint(
     /** Returns the ordinals of the constrained columns. */
     public List<Integer> columns() {
         if (check != null) {
-            return check.condition()
-                    .columns(table)
+            return check.condition().columns(table).stream()
                     .map(column -> table.ordinalOf(column.name()))
                     .toList();
         }

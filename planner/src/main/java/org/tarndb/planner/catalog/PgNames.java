@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +24,7 @@ import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.pattern.LazyPattern;
 import org.tarndb.storage.type.BuiltinTypes;
 import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.SqlType;
@@ -37,10 +37,11 @@ import org.tarndb.storage.type.TypeOids;
  * @param quotesAll whether printed names are quoted even if that is unnecessary
  */
 public record PgNames(PgObjects objects, SearchPath path, boolean quotesAll) {
-    private static final Pattern ARRAY_BOUNDS = Pattern.compile("(?i)(?:\\sarray|\\[\\d*+])(?:\\s*+\\[\\d*+])*+\\s*+$");
+    private static final LazyPattern ARRAY_BOUNDS =
+            new LazyPattern("(?i)(?:\\sarray|\\[\\d*+])(?:\\s*+\\[\\d*+])*+\\s*+$");
 
     /** The names of built-in objects that have no quotes by default, and are not type keywords of the SQL standard. */
-    private static final Pattern BARE_NAME = Pattern.compile(
+    private static final LazyPattern BARE_NAME = new LazyPattern(
             "(?!(boolean|smallint|integer|bigint|real|numeric|character|bit|interval|json)\\b)[a-z_]\\w*(?=(\\[])?$)");
 
     public PgNames(PgObjects objects, SearchPath path) {

@@ -8,7 +8,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.statement.TransactionModes.IsolationLevel;
 import org.tarndb.planner.api.ConnectionProperty;
@@ -23,6 +22,7 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.journal.Durability;
 import org.tarndb.storage.journal.SyncPolicy;
 import org.tarndb.storage.lsm.StorageOptions;
+import org.tarndb.storage.pattern.LazyPattern;
 import org.tarndb.txn.DatabaseOptions;
 import org.tarndb.txn.access.ExternalAccess;
 import org.tarndb.txn.cluster.ClusterOptions;
@@ -47,9 +47,9 @@ record ParsedSettings(
         Map<String, String> sessionDefaults,
         ExternalAccess access) {
 
-    private static final Pattern DURATION = Pattern.compile("(\\d{1,9})\\s*(ms|s|min)");
-    private static final Pattern ADDRESS = Pattern.compile("(?:(.+)?:)?(\\d{1,5})");
-    private static final Pattern PERCENT = Pattern.compile("(\\d{1,3})\\s*%");
+    private static final LazyPattern DURATION = new LazyPattern("(\\d{1,9})\\s*(ms|s|min)");
+    private static final LazyPattern ADDRESS = new LazyPattern("(?:(.+)?:)?(\\d{1,5})");
+    private static final LazyPattern PERCENT = new LazyPattern("(\\d{1,3})\\s*%");
 
     static ParsedSettings of(ConnectionSettings settings) {
         if (settings.isSet(ConnectionProperty.TEMPLATE) && !settings.isInMemory()) {

@@ -28,7 +28,6 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
@@ -47,6 +46,7 @@ import org.tarndb.storage.env.Waits;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.journal.Durability;
+import org.tarndb.storage.pattern.LazyPattern;
 import org.tarndb.storage.type.DateTimes;
 import org.tarndb.storage.type.Interval;
 import org.tarndb.storage.type.IntervalStyle;
@@ -61,8 +61,8 @@ import org.tarndb.txn.schema.OnlineDdl;
 
 /** A session's configuration parameters, as read by SHOW and changed by SET. Not thread-safe. */
 final class SessionSettings {
-    private static final Pattern QUOTED_ZONE = Pattern.compile("<[+-][\\d:]+>([+-]?\\d\\d?(:\\d\\d){0,2})");
-    private static final Pattern INTERVAL_ZONE = Pattern.compile("(?i)interval\\s*'([^']*)'");
+    private static final LazyPattern QUOTED_ZONE = new LazyPattern("<[+-][\\d:]+>([+-]?\\d\\d?(:\\d\\d){0,2})");
+    private static final LazyPattern INTERVAL_ZONE = new LazyPattern("(?i)interval\\s*'([^']*)'");
     private static final int MAX_CUSTOM_PARAMETERS = 10_000;
     private static final long MAX_CUSTOM_CHARS = Runtime.getRuntime().maxMemory() / 128;
     /** The server reports some values in a message that libpq limits to 30,000 bytes. */

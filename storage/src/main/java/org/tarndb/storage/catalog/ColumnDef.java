@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.format.Stored;
+import org.tarndb.storage.pattern.LazyPattern;
 import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
@@ -36,7 +36,7 @@ public record ColumnDef(
     /** The names of PostgreSQL's system columns. */
     public static final Set<String> SYSTEM_NAMES = Set.of("ctid", "tableoid", "xmin", "xmax", "cmin", "cmax");
 
-    private static final Pattern NEXTVAL = Pattern.compile("^nextval\\('(?:public\\.)?([^']*)'\\)$");
+    private static final LazyPattern NEXTVAL = new LazyPattern("^nextval\\('(?:public\\.)?([^']*)'\\)$");
 
     private static final int MAX_TYPE_FIELDS = 10_000;
     private static final int MAX_TYPE_DEPTH = 40;

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.format.Stored;
 import org.tarndb.storage.index.DistanceClass;
 import org.tarndb.storage.index.IndexMethod;
+import org.tarndb.storage.pattern.LazyPattern;
 
 /**
  * The part of an index definition that determines the index's contents.
@@ -44,8 +45,8 @@ public record IndexShape(
     public static final String OVERLAPS = "&&";
 
     /** A quoted or unquoted name before a parenthesis. */
-    private static final Pattern CALL =
-            Pattern.compile("(?:\"([^\"\\n]++)\"|(?<![\\w\\P{ASCII}])([\\w\\P{ASCII}]++))\\s*+\\(");
+    private static final LazyPattern CALL =
+            new LazyPattern("(?:\"([^\"\\n]++)\"|(?<![\\w\\P{ASCII}])([\\w\\P{ASCII}]++))\\s*+\\(");
 
     /**
      * The declared method of an index.

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.format.Stored;
 import org.tarndb.storage.format.StoredAs;
+import org.tarndb.storage.pattern.LazyPattern;
 
 /**
  * An expression or query in the catalog: SQL text with a {@link SqlReference} in place of each name that can change.
@@ -24,7 +25,7 @@ public final class StoredSql {
     public static final String PLACEHOLDER = "\0";
 
     /** Matches quoted text, or else a comment that users do not see. Captures the ID in a {@link SqlReference.Name#mark}. */
-    private static final Pattern CALL = Pattern.compile("'[^']*'|\"[^\"]*\"|/\\* tarn:(?:added|id (\\d+)) \\*/ ");
+    private static final LazyPattern CALL = new LazyPattern("'[^']*'|\"[^\"]*\"|/\\* tarn:(?:added|id (\\d+)) \\*/ ");
 
     record Template(
             @Stored(1) String text,
@@ -117,10 +118,14 @@ public final class StoredSql {
     }
 
     /** Returns the columns that an expression of a table reads. */
-    public Stream<ColumnDef> columns(TableDef table) {
-        return uses().stream()
-                .filter(used -> used.kind() == ObjectKind.COLUMN && used.id() == 0)
-                .map(used -> table.columns().get(table.ordinalOfNumber(used.part())));
+    public List<ColumnDef> columns(TableDef table) {
+        List<ColumnDef> columns = new ArrayList<>();
+        for (ObjectAddress used : uses()) {
+            if (used.kind() == ObjectKind.COLUMN && used.id() == 0) {
+                columns.add(table.columns().get(table.ordinalOfNumber(used.part())));
+            }
+        }
+        return columns;
     }
 
     public boolean callsRoutines() {

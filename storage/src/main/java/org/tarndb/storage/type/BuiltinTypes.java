@@ -10,11 +10,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.pattern.LazyPattern;
 
 /** The names of the built-in types: those of PostgreSQL and the SQL standard, and those of {@code java.sql.Types}. */
 public final class BuiltinTypes {
@@ -50,7 +50,7 @@ public final class BuiltinTypes {
             "cardinal_number",
             SqlType.INTEGER);
 
-    private static final Pattern MODIFIERS = Pattern.compile(" ?\\((\\d{1,9})(?:, ?(-?\\d{1,9}))?\\)");
+    private static final LazyPattern MODIFIERS = new LazyPattern(" ?\\((\\d{1,9})(?:, ?(-?\\d{1,9}))?\\)");
     /** The PostgreSQL types that Tarn lacks, each with its OID and that of its array type. */
     private static final Map<String, List<Integer>> UNSUPPORTED = Map.ofEntries(
             Map.entry("lseg", List.of(601, 1018)),

@@ -5,12 +5,13 @@ import java.math.RoundingMode;
 import java.nio.ByteBuffer;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
-import java.util.regex.Pattern;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.pattern.LazyPattern;
 
 /** The SMALLINT, INTEGER and BIGINT types, and OID, which is the only one with a precision. */
 final class IntegerType extends LongType {
-    private static final Pattern UNSIGNED = Pattern.compile("\\s*+[-+]?(0[xX]\\p{XDigit}++|0[0-7]*+|[1-9]\\d*+)\\s*+");
+    private static final LazyPattern UNSIGNED =
+            new LazyPattern("\\s*+[-+]?(0[xX]\\p{XDigit}++|0[0-7]*+|[1-9]\\d*+)\\s*+");
 
     IntegerType(TypeKind kind, int precision) {
         super(

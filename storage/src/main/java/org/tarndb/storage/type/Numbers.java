@@ -6,10 +6,10 @@ import java.math.MathContext;
 import java.math.RoundingMode;
 import java.util.Locale;
 import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.pattern.LazyPattern;
 
 /** Range checks, rounding and parsing of numbers. Range errors have the code NUMERIC_OUT_OF_RANGE. */
 public final class Numbers {
@@ -22,11 +22,11 @@ public final class Numbers {
     public static final long UNSCALED_NAN = Long.MAX_VALUE;
 
     private static final String DIGITS = "\\d++(?:_\\d++)*+";
-    private static final Pattern INTEGER = Pattern.compile("[+-]?" + DIGITS);
-    private static final Pattern DECIMAL =
-            Pattern.compile("[+-]?(?:D(?:\\.(?:D)?)?|\\.D)(?:[eE][+-]?D)?".replace("D", DIGITS));
-    private static final Pattern NON_DECIMAL =
-            Pattern.compile("(?i)([+-]?)0(?:x((?:_?[0-9a-f])++)|o((?:_?[0-7])++)|b((?:_?[01])++))");
+    private static final LazyPattern INTEGER = new LazyPattern("[+-]?" + DIGITS);
+    private static final LazyPattern DECIMAL =
+            new LazyPattern("[+-]?(?:D(?:\\.(?:D)?)?|\\.D)(?:[eE][+-]?D)?".replace("D", DIGITS));
+    private static final LazyPattern NON_DECIMAL =
+            new LazyPattern("(?i)([+-]?)0(?:x((?:_?[0-9a-f])++)|o((?:_?[0-7])++)|b((?:_?[01])++))");
 
     private Numbers() {}
 

@@ -5,9 +5,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.format.Stored;
+import org.tarndb.storage.pattern.LazyPattern;
 
 /**
  * The session settings that select the text form of values: {@code DateStyle}, {@code IntervalStyle},
@@ -31,7 +31,7 @@ public record TextStyle(
             ALL_CHANGED.withBytea(ByteaOutput.HEX).withExtraFloatDigits(1).withQuotesAll(false);
 
     /** The most common input, which need not be parsed in every style. */
-    private static final Pattern UNAMBIGUOUS = Pattern.compile("\\d{4}-|\\d+ (day|hour|minute|second)s?\\z");
+    private static final LazyPattern UNAMBIGUOUS = new LazyPattern("\\d{4}-|\\d+ (day|hour|minute|second)s?\\z");
 
     /** One style for each way to read input. */
     private static final List<TextStyle> INPUT_STYLES = List.of(

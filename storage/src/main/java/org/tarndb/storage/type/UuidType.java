@@ -4,12 +4,12 @@ import java.nio.ByteBuffer;
 import java.time.ZoneId;
 import java.util.HexFormat;
 import java.util.UUID;
-import java.util.regex.Pattern;
+import org.tarndb.storage.pattern.LazyPattern;
 
 /** The UUID type. Values compare as unsigned bytes. */
 final class UuidType extends SqlType {
     private static final int BYTES = 16;
-    private static final Pattern DIGITS = Pattern.compile("(\\p{XDigit}{4}-?){7}\\p{XDigit}{4}");
+    private static final LazyPattern DIGITS = new LazyPattern("(\\p{XDigit}{4}-?){7}\\p{XDigit}{4}");
 
     UuidType() {
         super(TypeKind.UUID);

@@ -5,13 +5,13 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.env.UserPath;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.pattern.LazyPattern;
 
 /**
  * The policy that decides which files, URIs and stores SQL may reach. Immutable.
@@ -24,8 +24,8 @@ public final class ExternalAccess {
     public static final ExternalAccess NONE = allowing("");
 
     private static final String STORE_NAME = "[a-z0-9_-]+";
-    private static final Pattern STORE_PROPERTY =
-            Pattern.compile("manifest_store\\." + STORE_NAME + "|object_store\\." + STORE_NAME + "\\.\\w+");
+    private static final LazyPattern STORE_PROPERTY =
+            new LazyPattern("manifest_store\\." + STORE_NAME + "|object_store\\." + STORE_NAME + "\\.\\w+");
 
     private final AllowedLocations locations;
     /** The values are secret and must not appear in messages. */

@@ -2,7 +2,6 @@ package org.tarndb.txn.job;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -179,7 +178,7 @@ public final class Jobs implements AutoCloseable {
                 }
             }
         }
-        found.sort(Comparator.comparingLong(Job::id)); // A parent has a lower ID than its jobs, and starts first.
+        found.sort((a, b) -> Long.compare(a.id(), b.id())); // A parent has a lower ID than its jobs, and starts first.
         found.forEach(this::launch);
     }
 

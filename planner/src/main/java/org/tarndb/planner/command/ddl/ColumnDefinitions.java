@@ -248,7 +248,7 @@ final class ColumnDefinitions {
                     ErrorCode.INVALID_OBJECT_DEFINITION,
                     "cannot use whole-row variable in column generation expression");
         }
-        sql.columns(row).filter(ColumnDef::isGenerated).forEach(used -> {
+        sql.columns(row).stream().filter(ColumnDef::isGenerated).forEach(used -> {
             throw errorAt(
                     value,
                     ErrorCode.INVALID_OBJECT_DEFINITION,

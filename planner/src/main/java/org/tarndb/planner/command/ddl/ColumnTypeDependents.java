@@ -128,7 +128,9 @@ final class ColumnTypeDependents {
         };
         List<CheckDef> checks = table.checks().stream()
                 .filter(check -> !check.notNull()
-                        && check.condition().columns(table).map(ColumnDef::name).anyMatch(columns::contains))
+                        && check.condition().columns(table).stream()
+                                .map(ColumnDef::name)
+                                .anyMatch(columns::contains))
                 .map(check -> check.withCondition(print.apply(check.condition())))
                 .toList();
         SortedMap<Long, IndexShape> shapes = new TreeMap<>();

@@ -157,7 +157,7 @@ final class ConstraintSpecs {
         if (ObjectReferences.hasWholeRow(sql, table, context.tree())) { // Schema changes track only columns.
             throw StatementErrors.unsupported("a whole-row reference in a check constraint", node);
         }
-        List<String> columns = sql.columns(table).map(ColumnDef::name).toList();
+        List<String> columns = Lists.map(sql.columns(table), ColumnDef::name);
         return new CheckDef(name(node.name(), columns.size() == 1 ? columns : List.of(), "check"), sql);
     }
 

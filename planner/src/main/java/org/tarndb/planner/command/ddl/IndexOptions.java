@@ -181,7 +181,7 @@ final class IndexOptions {
      */
     static UnaryOperator<JobSettings> parseChanges(List<Option> options) {
         Set<IndexOption> seen = EnumSet.noneOf(IndexOption.class);
-        UnaryOperator<JobSettings> change = UnaryOperator.identity();
+        UnaryOperator<JobSettings> change = settings -> settings;
         for (Option node : options) {
             IndexOption option = option(node);
             if (!seen.add(option)) {

@@ -384,7 +384,7 @@ final class IndexShapeBuilder {
     }
 
     private int ordinal(ColumnReference reference) {
-        int ordinal = RowScope.of(table).column(reference.name()) == null
+        int ordinal = !reference.name().isSimple() && RowScope.of(table).column(reference.name()) == null
                 ? -1
                 : table.ordinalOf(reference.name().last().text());
         return ordinal >= 0 ? ordinal : NameResolver.requireColumn(table, flatten(reference));

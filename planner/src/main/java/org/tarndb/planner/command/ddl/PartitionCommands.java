@@ -103,7 +103,7 @@ final class PartitionCommands {
                     ErrorCode.SYNTAX_ERROR,
                     "a partition key cannot have a sort order");
             require(
-                    sql == null || sql.columns(table).findAny().isPresent(),
+                    sql == null || !sql.columns(table).isEmpty(),
                     part.item(),
                     ErrorCode.INVALID_OBJECT_DEFINITION,
                     "cannot use constant expression as partition key");

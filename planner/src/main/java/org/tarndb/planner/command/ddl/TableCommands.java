@@ -375,6 +375,9 @@ public final class TableCommands {
 
     static SortedMap<String, String> validateOptions(List<Option> nodes) {
         SortedMap<String, String> options = new TreeMap<>();
+        if (nodes.isEmpty()) {
+            return options;
+        }
         for (var option : parseOptions(nodes, List.of()).entrySet()) {
             if (option.getValue() != null) {
                 options.put(option.getKey().name(), option.getKey().validate(option.getValue()));

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.scan.KeyBounds;
 import org.tarndb.planner.exec.scan.KeyBounds.Match;
@@ -26,6 +25,7 @@ import org.tarndb.planner.function.ConstantContext;
 import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.planner.optimizer.predicate.Sargable.Interval;
 import org.tarndb.planner.optimizer.predicate.Sargable.Point;
+import org.tarndb.storage.pattern.LazyPattern;
 import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.SqlType;
@@ -35,8 +35,8 @@ import org.tarndb.storage.type.TypeKind;
  * A matcher that converts conditions to {@link Sargable} form. Its methods return null if a condition does not match.
  */
 final class SargableMatcher {
-    private static final Map<String, Pattern> EXACT_PATTERNS =
-            Map.of("~~", Pattern.compile("([^%_\\\\]*)"), "~", Pattern.compile("\\^\\((\\w+)\\)\\$"));
+    private static final Map<String, LazyPattern> EXACT_PATTERNS =
+            Map.of("~~", new LazyPattern("([^%_\\\\]*)"), "~", new LazyPattern("\\^\\((\\w+)\\)\\$"));
 
     private final TableTerms terms;
 
@@ -375,7 +375,7 @@ final class SargableMatcher {
 
     /** Matches a pattern that accepts only one string, such as the {@code ~ '^(name)$'} that psql sends. */
     private @Nullable Sargable onlyMatch(Call call) {
-        Pattern form = EXACT_PATTERNS.get(call.function().sqlName());
+        LazyPattern form = EXACT_PATTERNS.get(call.function().sqlName());
         Target target = form == null || call.arguments().size() != 2
                 ? null
                 : target(call.arguments().get(0));
