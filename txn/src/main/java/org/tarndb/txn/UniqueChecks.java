@@ -44,9 +44,6 @@ import org.tarndb.txn.view.WriteSet;
 final class UniqueChecks {
     private static final int MAX_SKIPPED_RANGES = 64;
 
-    /** The number of written rows up to which comparing a key with each of them costs less than indexing them. */
-    private static final int MAX_COMPARED_ROWS = 24;
-
     private record AddedKey(TableDef table, IndexEntries index, byte[] key, byte[] rowKey) {}
 
     private final TransactionState transaction;
@@ -227,9 +224,7 @@ final class UniqueChecks {
         byte[] row = own.get(added.rowKey);
         // The statement may have changed the row again.
         if (Arrays.equals(keyOf(added.index, row), added.key)) {
-            if (own.size() > 1) {
-                checkOwn(added, own);
-            }
+            checkOwn(added, own);
             if (index.index().deferral().isDeferrable()) {
                 statement.lockKey(added.table, lockOf(index, key), LockMode.EXCLUSIVE);
                 awaitWriterOfHolder(added, own);
@@ -255,19 +250,9 @@ final class UniqueChecks {
     }
 
     private void checkOwn(AddedKey added, TableWrites own) {
-        IndexEntries index = added.index;
-        if (own.size() <= MAX_COMPARED_ROWS
-                && !own.hasRuns()
-                && !index.isComputed()
-                && !index.isTask()
-                && !index.index().shape().isExclusion()) {
-            for (Cursor<byte[]> rows = own.cursor(); rows.next(); ) {
-                if (!Arrays.equals(rows.key(), added.rowKey) && Arrays.equals(keyOf(index, rows.value()), added.key)) {
-                    throw DuplicateKeys.violation(index, added.key, added.key);
-                }
-            }
-        } else {
-            byte[] holder = DuplicateKeys.findDuplicate(ownEntries(index, own), index, added.key, added.rowKey);
+        if (own.size() > 1) {
+            SortedStore entries = ownEntries(added.index, own);
+            byte[] holder = DuplicateKeys.findDuplicate(entries, added.index, added.key, added.rowKey);
             if (holder != null) {
                 throw DuplicateKeys.violation(added.index, added.key, holder);
             }
