@@ -857,3 +857,53 @@ w: INSERT INTO t VALUES (1)
 --> w: 1
 m: COMMIT; SELECT nextval('t_n_seq') > max(n) FROM t
 --> m: [[true]]
+
+-- It also holds for a name that is not one word.
+m: CREATE TABLE t (id int PRIMARY KEY, n bigint); INSERT INTO t VALUES (1, -1)
+--> m: 1
+m: SET online_ddl = require; BEGIN; ALTER TABLE t ADD a int; CREATE SEQUENCE "a-b" AS int
+m: UPDATE t SET n = coalesce(n, nextval('a-b'))
+--> m: 1
+m: ALTER SEQUENCE "a-b" AS bigint
+w: INSERT INTO t VALUES (2, NULL)
+--> w: 1
+m: COMMIT; SELECT nextval('"a-b"') > max(n), count(n) FROM t
+--> m: [[true, 2]]
+
+-- It also holds for a name that a routine computes from a literal with a cast.
+m: CREATE TABLE t (id int PRIMARY KEY, n bigint); INSERT INTO t VALUES (1, -1)
+--> m: 1
+m: SET online_ddl = require; BEGIN; ALTER TABLE t ADD a int; CREATE SEQUENCE s2 AS int
+m: CREATE FUNCTION f(i int) RETURNS bigint LANGUAGE plpgsql AS $$BEGIN RETURN nextval('s'::text || i);END$$
+m: UPDATE t SET n = coalesce(n, f(id))
+--> m: 1
+m: ALTER SEQUENCE s2 AS bigint
+w: INSERT INTO t VALUES (2, NULL)
+--> w: 1
+m: COMMIT; SELECT nextval('s2') > max(n), count(n) FROM t
+--> m: [[true, 2]]
+
+-- It also holds for the default of a parameter.
+m: CREATE TABLE t (id int PRIMARY KEY, n bigint); INSERT INTO t VALUES (1, -1)
+--> m: 1
+m: SET online_ddl = require; BEGIN; ALTER TABLE t ADD a int; CREATE SEQUENCE s AS int
+m: CREATE FUNCTION g(x bigint DEFAULT nextval('s')) RETURNS bigint LANGUAGE plpgsql AS $$BEGIN RETURN x;END$$
+m: CREATE FUNCTION f() RETURNS bigint LANGUAGE plpgsql AS $$BEGIN RETURN g();END$$
+m: UPDATE t SET n = coalesce(n, f())
+--> m: 1
+m: ALTER SEQUENCE s AS bigint
+w: INSERT INTO t VALUES (2, NULL)
+--> w: 1
+m: COMMIT; SELECT nextval('s') > max(n), count(n) FROM t
+--> m: [[true, 2]]
+
+-- It also holds for a USING clause.
+m: CREATE TABLE t (id int PRIMARY KEY, n bigint); INSERT INTO t VALUES (1, -1)
+--> m: 1
+m: SET online_ddl = require; BEGIN; ALTER TABLE t ADD a int; CREATE SEQUENCE s AS int
+m: ALTER TABLE t ALTER n TYPE numeric USING coalesce(n, nextval('s'))
+m: ALTER SEQUENCE s AS bigint
+w: INSERT INTO t VALUES (2, NULL)
+--> w: 1
+m: COMMIT; SELECT nextval('s') > max(n), count(n) FROM t
+--> m: [[true, 2]]

@@ -22,6 +22,7 @@ import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.SequenceDef;
+import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.job.StatementJob;
@@ -34,7 +35,14 @@ import org.tarndb.txn.job.StatementJob;
 final class LateBoundNames {
     private static final Pattern WORD = Pattern.compile("(?U)[\\w$]+|\"(?=([^\"]+)\")");
     private static final Pattern SEQUENCE = Pattern.compile("(?i)nextval\\s*\\(\\s*'([^']*)'");
-    private static final Pattern COMPUTED_SEQUENCE = Pattern.compile("(?i)nextval\\s*\\(\\s*+(?!'[^']*'\\s*(\\)|::))");
+
+    /** A qualified name whose parts {@link #wordsOf} returns. {@code nextval} also accepts others, such as a-b. */
+    private static final Pattern PLAIN_NAME =
+            Pattern.compile("P(?:\\.P)*".replace("P", "(?:[a-zA-Z_][\\w$]*|\"[^\"']+\")"));
+
+    /** A call of {@code nextval} whose argument is anything other than a plain name in a literal, with optional casts. */
+    private static final Pattern COMPUTED_SEQUENCE =
+            Pattern.compile("(?i)nextval\"?\\s*\\(\\s*+(?!'" + PLAIN_NAME + "'\\s*(::\\s*\\w+\\s*)*\\))");
 
     private final SearchPath path;
     private final Set<String> names = new HashSet<>();
@@ -55,13 +63,24 @@ final class LateBoundNames {
         if (!routines.add(routine)) {
             return false;
         }
-        names.addAll(wordsOf(routine.body().text()));
-        computesSequence |= COMPUTED_SEQUENCE.matcher(routine.body().text()).find();
+        addCode(routine.body());
+        for (RoutineDef.Parameter parameter : routine.parameters()) {
+            StoredSql defaultValue = parameter.value().expression();
+            if (defaultValue != null) { // The plan lacks the defaults of calls in other routines.
+                addCode(defaultValue);
+                computesSequence |= defaultValue.callsRoutines();
+            }
+        }
         if (!mayChangePath && (routine.attributes().changesSession() || names.contains("search_path"))) {
             mayChangePath = true;
             routines.retainAll(Set.of(routine)); // The names in the others can now refer to more objects.
         }
         return true;
+    }
+
+    private void addCode(StoredSql code) {
+        names.addAll(wordsOf(code.text()));
+        computesSequence |= COMPUTED_SEQUENCE.matcher(code.text()).find();
     }
 
     /** Returns the objects to which a name may refer, with or without the name of their schema. */
@@ -73,7 +92,7 @@ final class LateBoundNames {
     }
 
     /**
-     * Returns the sequences from which the statement may draw values, or null if it computes the name of one.
+     * Returns the sequences from which the statement may draw values, or null if they are unknown.
      *
      * @param arguments the names that the plan passes to {@code nextval}, including those in defaults and views
      */
@@ -85,8 +104,11 @@ final class LateBoundNames {
         Set<String> words = new HashSet<>(names);
         try {
             for (Expr argument : arguments) {
-                words.addAll(
-                        wordsOf(String.valueOf(ExprCompiler.compile(argument).value(context))));
+                String name = String.valueOf(ExprCompiler.compile(argument).value(context));
+                if (!PLAIN_NAME.matcher(name).matches()) {
+                    return null;
+                }
+                words.addAll(wordsOf(name));
             }
         } catch (TarnException e) {
             return null; // The statement reports the error if a row reaches the call.

@@ -102,12 +102,12 @@ final class SchemaStage extends Stage {
                 || after.indexes().stream().anyMatch(index -> before.index(index.id()) == null);
     }
 
-    /** Returns whether a conversion draws from a sequence, but no row has shown yet which one. */
+    /** Returns whether a repair may draw from a sequence that the rows so far have not used. */
     boolean hasUnknownSequences() {
-        return writtenRows() == 0
-                && rewrites.stream()
-                        .map(rewrite -> rewrite.step().using())
-                        .anyMatch(sql -> sql != null && sql.contains("nextval"));
+        return rewrites.stream().anyMatch(rewrite -> {
+            String sql = rewrite.step().using();
+            return rewrite.needsSession() || (writtenRows() == 0 && sql != null && sql.contains("nextval"));
+        });
     }
 
     @Override

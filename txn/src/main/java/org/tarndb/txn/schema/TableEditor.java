@@ -266,7 +266,8 @@ final class TableEditor {
                 using == null ? step.converter(null, null) : step.converter(using.value(), using.type());
         if (rows == null) {
             transaction.setDeferred(transaction.deferred().withRewrite(step));
-            schema.recorder().addRewrite(new DdlRecorder.Rewrite(step, converter));
+            schema.recorder()
+                    .addRewrite(new DdlRecorder.Rewrite(step, converter, using != null && using.sql() == null));
         } else {
             rows.rewrite(step, converter);
         }

@@ -26,8 +26,12 @@ import org.tarndb.txn.view.WriteSet;
  * that exclude writers to the cut-over. Not thread-safe.
  */
 public final class DdlRecorder {
-    /** A rewrite, with the function that converts a row in the transaction's session. */
-    public record Rewrite(RowConversion.Step step, UnaryOperator<byte[]> converter) {}
+    /**
+     * A rewrite, with the function that converts a row in the transaction's session.
+     *
+     * @param needsSession whether the function evaluates an expression that a job cannot, and that the step therefore lacks
+     */
+    public record Rewrite(RowConversion.Step step, UnaryOperator<byte[]> converter, boolean needsSession) {}
 
     private final RunningStatement statement;
     private final TransactionState transaction;
