@@ -20,6 +20,10 @@ final class ParserTrimmer {
 
     private static final Pattern CHILD_ACCESS = Pattern.compile("getRuleContext(s?)\\((\\w)(\\w*)Context\\.class");
 
+    /** The method of a rule that has arguments or is left-recursive. */
+    private static final Pattern RULE_WITH_ARGUMENTS =
+            Pattern.compile("(\\w+)\\([^()]+\\) throws RecognitionException");
+
     /** A switch on the next token. Its labels and its closing brace have the same indentation as its first line. */
     private static final Pattern SWITCH =
             Pattern.compile("(?ms)^(\\t+)switch \\(nextType\\) \\{(\\R\\1case .*?^\\1\\})");
@@ -42,6 +46,10 @@ final class ParserTrimmer {
 
     /** Returns the rewritten source. A second run changes nothing. */
     static String trim(String source) {
+        Matcher unsupported = RULE_WITH_ARGUMENTS.matcher(source);
+        if (unsupported.find()) { // Its calls would lose the states that full LL prediction reads.
+            throw new IllegalArgumentException("rule " + unsupported.group(1) + " is left-recursive or has arguments");
+        }
         String trimmed = source
                 // Prediction reads only the states in which rules were invoked.
                 .replaceAll("setState\\(\\d+\\);\\s*(?!(\\S+ = )?\\w+\\(\\);|\\s)", "")

@@ -1,6 +1,7 @@
 package org.tarndb.desugar;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -76,8 +77,16 @@ class ParserTrimmerTest {
                         + rest.replace("NEXT", "nextType"));
     }
 
+    @Test
+    void rejectsRuleWithArguments() {
+        assertThrows(
+                IllegalArgumentException.class,
+                () -> ParserTrimmer.trim("private ValueContext value(int _p) throws RecognitionException {"));
+    }
+
     private static void assertTrims(String source, String expected) {
         assertEquals(expected, ParserTrimmer.trim(source));
         assertEquals(expected, ParserTrimmer.trim(expected));
+        assertEquals(expected, ParserTrimmer.trim(source.replace("\n", "\r\n")).replace("\r\n", "\n"));
     }
 }
