@@ -36,7 +36,6 @@ import org.tarndb.storage.error.TarnException;
 class TarnStatement implements Statement, JdbcWrapper, JobWatcher, CopyStreams {
     private static final long NO_UPDATE_COUNT = -1;
     private static final Parameters NO_PARAMETERS = new Parameters(0);
-
     private static final Outcome ONE_ROW = new Outcome(null, 1);
 
     private final List<String> batch = new ArrayList<>();

@@ -54,7 +54,7 @@ public record StatementShape(String text, List<Object> values) {
             List<Token> list = tokens.list();
             for (int i = 0, size = list.size(); i < size; i++) {
                 int type = list.get(i).getType();
-                // After one name or dot, another changes nothing.
+                // Only the first token of a qualified name affects the state.
                 if (isPartOfName(type) && isPartOfName(previous)) {
                     continue;
                 }

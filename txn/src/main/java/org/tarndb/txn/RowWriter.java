@@ -455,7 +455,7 @@ public final class RowWriter {
         update(planned, key, oldRow, newRow, LockMode.KEY_WRITE);
     }
 
-    /** Replaces a row, given the result of {@link #modeToUpdate}, which saves comparing the keys again. */
+    /** Replaces a locked row. {@code mode} must be KEY_WRITE unless {@link #modeToUpdate} has returned WRITE for it. */
     public void update(TableDef planned, byte[] key, byte[] oldRow, byte[] newRow, LockMode mode) {
         TableDef table = statement.currentTable(planned);
         byte[] originalKey = key;

@@ -39,7 +39,6 @@ import org.tarndb.storage.type.SqlType;
  * Calcite's own operators are not used, because their table loads 500 classes.
  */
 public final class Rexes {
-
     /** The empty conjunction. */
     public static final RexNode TRUE = toRex(Literal.TRUE);
 

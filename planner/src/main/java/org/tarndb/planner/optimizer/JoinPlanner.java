@@ -558,7 +558,6 @@ final class JoinPlanner {
     }
 
     private boolean mayWinBySearching(Request request, RelNode inner, boolean left, double runs) {
-
         double estimate = Rels.countLeaves(inner)
                 * (runs * Cost.REOPEN + Math.min(request.rows, request.required.rows()) * Cost.SEEK);
         int offset = left ? 0 : request.leftFields();

@@ -53,11 +53,9 @@ public final class PhysicalPlanner {
 
     private final RowEstimator estimator;
     private final ScanPlanner scans;
-
     private final ProjectFilterPlanner projections;
     private final LookupPlanner lookups;
     private final JoinPlanner joins;
-
     private final SortPlanner sorts;
 
     /** False if the statement has no reference to an outer row. */
@@ -152,7 +150,6 @@ public final class PhysicalPlanner {
         if (rel instanceof Aggregate aggregate) {
             return new AggregatePlanner(this).plan(aggregate, required);
         }
-
         return rel instanceof SetOp setOp ? setOperation(setOp, required) : operator((OperatorRel) rel, required);
     }
 

@@ -119,7 +119,6 @@ final class ProjectFilterPlanner {
      */
     private Candidate scan(
             TableScan scan, List<Expr> conjuncts, List<Integer> fields, BitSet used, RequiredProperties required) {
-
         ScanRel.Source source = Objects.requireNonNull(ScanRel.source(scan));
         if (source instanceof CatalogTable table) {
             return planner.scans().plan(planner.scans().request(scan, table, conjuncts, fields, used, required));

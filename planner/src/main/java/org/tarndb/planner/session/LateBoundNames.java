@@ -40,7 +40,7 @@ final class LateBoundNames {
     private static final Pattern PLAIN_NAME =
             Pattern.compile("P(?:\\.P)*".replace("P", "(?:[a-zA-Z_][\\w$]*|\"[^\"']+\")"));
 
-    /** A call of {@code nextval} whose argument is anything other than a plain name in a literal, with optional casts. */
+    /** A call of {@code nextval} whose argument is not a literal with a plain name and optional casts. */
     private static final Pattern COMPUTED_SEQUENCE =
             Pattern.compile("(?i)nextval\"?\\s*\\(\\s*+(?!'" + PLAIN_NAME + "'\\s*(::\\s*\\w+\\s*)*\\))");
 

@@ -48,7 +48,7 @@ final class MigrationRules {
         this.session = session;
     }
 
-    /** Starts a statement, and returns whether it needs the other checks, starting with {@link #admit}. */
+    /** Starts a statement. Returns false if it needs neither {@link #admit} nor {@link #openTables}. */
     boolean beforeStatement(OnlineDdl setting, boolean isOutermost) {
         boolean wasRequired = required;
         required = setting == OnlineDdl.REQUIRE;

@@ -31,7 +31,10 @@ final class SessionIdentity {
     private boolean loggedIn;
     private boolean restricted;
 
-    /** Whether the built-in user has logged in and is the current user. No change to the catalog affects that. */
+    /**
+     * Whether the built-in user is both the authenticated and the current user. No change to the catalog affects that,
+     * but each assignment to the fields below must be followed by {@link #refresh}.
+     */
     private boolean builtIn;
 
     private UserDef authenticated = UserDef.BUILT_IN;

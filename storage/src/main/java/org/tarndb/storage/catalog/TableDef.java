@@ -938,7 +938,7 @@ public final class TableDef implements SchemaObject {
                         .build();
     }
 
-    @Override
+    @Override // hasSameEmbeddings must compare every part that this method or withTypes reads.
     @SuppressWarnings("ReferenceEquality") // An unchanged list is not copied.
     public TableDef resolve(NameSource names) {
         List<ColumnDef> newColumns = columns;
@@ -981,7 +981,7 @@ public final class TableDef implements SchemaObject {
 
     /**
      * Returns true only if {@link #resolve} and {@link #withTypes} find the same names and types as in an earlier
-     * version. That holds if the table has only gained indexes on plain columns, or has other foreign keys.
+     * version. That holds if, for example, the table has only gained indexes on plain columns or foreign keys.
      */
     @SuppressWarnings("ReferenceEquality") // Equal definitions may hold different versions of a type.
     boolean hasSameEmbeddings(TableDef earlier) {

@@ -306,7 +306,6 @@ final class JournalWorker {
     }
 
     private void release(long csn) {
-
         SegmentWriter segment = segments.current();
         if (segment != null && segments.isWorthReplacing(csn)) {
             force(segment); // Unlike a failed deletion, a failed force is fatal.

@@ -253,7 +253,6 @@ public final class ChangesPreparation implements Preparation {
 
     /** Rejects the duplicates that hints lead to. Statements have checked only the hints that existed at the time. */
     private void checkHints(CommitPipeline pipeline) {
-
         pipeline.keyHints().forEach((indexId, hints) -> {
             DatabaseVersion tip = pipeline.tip();
             Catalog catalog = changes.applyTo(tip.catalog());

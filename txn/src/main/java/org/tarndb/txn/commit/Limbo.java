@@ -8,7 +8,10 @@ import org.tarndb.storage.error.TarnException;
 
 /** The queue of prepared, unconfirmed commits in CSN order. Guarded by the commit latch. */
 final class Limbo implements Iterable<PendingCommit> {
-    /** A list, because an OutOfMemoryError while an ArrayDeque grows would corrupt the queue. */
+    /**
+     * A list, because an OutOfMemoryError while an ArrayDeque grows would corrupt the queue. Removing the first element
+     * is cheap: committers wait for their commits, so the list is short.
+     */
     private final List<PendingCommit> queue = new ArrayList<>();
     /** All records up to this CSN are durable. */
     private long durableCsn = Long.MIN_VALUE;
@@ -23,12 +26,16 @@ final class Limbo implements Iterable<PendingCommit> {
     }
 
     void add(PendingCommit commit) {
-        PendingCommit last = queue.isEmpty() ? null : queue.get(queue.size() - 1);
+        PendingCommit last = last();
         if (last != null && last.version() != commit.before()) {
             throw TarnException.internal(
                     "commit " + commit.csn() + " is not based on the last version in the limbo, CSN " + last.csn());
         }
         queue.add(commit);
+    }
+
+    private @Nullable PendingCommit last() {
+        return queue.isEmpty() ? null : queue.get(queue.size() - 1);
     }
 
     void removeLast() {
@@ -59,7 +66,7 @@ final class Limbo implements Iterable<PendingCommit> {
     /** Returns the newest commit if its CSN is at least {@code csn}; otherwise returns null. */
     @Nullable
     PendingCommit lastFrom(long csn) {
-        PendingCommit last = queue.isEmpty() ? null : queue.get(queue.size() - 1);
+        PendingCommit last = last();
         return last != null && last.csn() >= csn ? last : null;
     }
 }

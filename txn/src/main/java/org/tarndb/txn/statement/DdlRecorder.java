@@ -29,7 +29,7 @@ public final class DdlRecorder {
     /**
      * A rewrite, with the function that converts a row in the transaction's session.
      *
-     * @param needsSession whether the function evaluates an expression that a job cannot, and that the step therefore lacks
+     * @param needsSession whether only the session can evaluate the expression, which the step therefore lacks
      */
     public record Rewrite(RowConversion.Step step, UnaryOperator<byte[]> converter, boolean needsSession) {}
 

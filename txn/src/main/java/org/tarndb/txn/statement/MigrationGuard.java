@@ -760,7 +760,7 @@ public final class MigrationGuard implements VersionReadView.Guard {
         }
     }
 
-    /** Announces the routines that a migration's commit replaces. The tip must not include that commit yet. */
+    /** Announces the routines that the commit replaces. It must be a migration's, and not yet part of the tip. */
     void beforeVisible(Set<Long> lockedIds) {
         Catalog before = transaction.context().pipeline.tip().catalog();
         Set<Long> tableIds =

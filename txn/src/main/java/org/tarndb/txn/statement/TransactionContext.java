@@ -161,7 +161,6 @@ public final class TransactionContext {
 
     /** Slows a commit that changes a table whose job or backfill cannot catch up otherwise. Throws if canceled. */
     public void awaitJobs(WriteSet writeSet, Cancellation cancellation) {
-
         for (WriteDelay delay : pipeline.writeDelays()) {
             for (long nanos = delay.nanosFor(writeSet);
                     nanos > 0 && !delay.lifted().isSet();

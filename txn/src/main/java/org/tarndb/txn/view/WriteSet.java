@@ -30,7 +30,9 @@ public final class WriteSet {
     private final long[] tableIds;
 
     private final TableWrites[] tables;
+    /** The length of {@code tables}. It is a field so that the build inlines its accessor. */
     private final int tableCount;
+
     private final int truncations;
     private final long heapBytes;
     private final long writtenBytes;
@@ -143,7 +145,6 @@ public final class WriteSet {
         for (TableWrites table : tables) {
             size += table.size();
         }
-
         return size;
     }
 

@@ -95,7 +95,6 @@ final class CommonTableDefinition {
 
     /** Makes each run of a query evaluate the correlated, materialized tables of its WITH clause again. */
     static AnalyzedQuery scope(AnalyzedQuery query, Environment outside, Environment inside) {
-
         List<CommonTableDefinition> tables = inside.commonTables().values().stream()
                 .filter(table -> table.correlated
                         && table.reads > 0

@@ -93,7 +93,9 @@ public final class StatementContext implements PooledContext, VersionResolver {
     private short maxRows;
     private boolean inReadOnlyCall;
     private @Nullable StatementContext caller;
+    /** Whether there is no caller. It is a field so that the build inlines its accessor. */
     private boolean outermost = true;
+
     private Tables tables = id -> false;
     private @Nullable ReadView view;
     private @Nullable Catalog startCatalog;

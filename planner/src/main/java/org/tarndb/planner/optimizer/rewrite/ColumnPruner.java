@@ -88,7 +88,6 @@ public final class ColumnPruner {
             return aggregate(aggregate, fields);
         }
         if (rel instanceof Union union && union.all) {
-
             return Rels.mapInputs(union, input -> exactly(input, fields));
         }
         if (rel instanceof OperatorRel operator && operator.readColumns() != null) {
