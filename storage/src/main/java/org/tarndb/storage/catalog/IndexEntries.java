@@ -369,7 +369,12 @@ public sealed class IndexEntries permits TaskEntries {
      * @param isNew whether the commit builds the index, and so must check all rows that it writes
      */
     public boolean ignores(byte @Nullable [] before, byte @Nullable [] after, boolean isNew) {
-        return !isNew && (table.layout().sameVersion(before, after) ? !followsFills() : keepsEntries(before, after));
+        if (isNew) {
+            return false;
+        }
+        return followsFills()
+                ? !table.layout().sameVersion(before, after) && keepsEntries(before, after)
+                : keepsEntries(before, after) || table.layout().sameVersion(before, after);
     }
 
     /**

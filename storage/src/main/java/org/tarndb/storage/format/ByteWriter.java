@@ -64,7 +64,10 @@ public final class ByteWriter {
             length = Varint.put(part, length, value);
             return this;
         }
-        // The varint may cross a part boundary.
+        return putVarintAcrossParts(value);
+    }
+
+    private ByteWriter putVarintAcrossParts(long value) {
         byte[] encoded = new byte[Varint.MAX_LONG_BYTES];
         int end = Varint.put(encoded, 0, value);
         for (int i = 0; i < end; i++) {

@@ -93,6 +93,13 @@ final class InnerNode extends Node {
         insertKey(index - 1, separator, capacity - 1);
     }
 
+    /** Splits the private copy of a child in half. This node must be a new copy that may have one more child. */
+    void splitLeaf(int slot, LeafNode leaf) {
+        LeafNode right = leaf.splitOff(leaf.size() / 2);
+        insertChild(slot + 1, right.key(0), right, size() + 1); // Growing the arrays also unshares the counts.
+        counts[slot] = leaf.size();
+    }
+
     /** Removes a child. A sibling takes over its key range. */
     void removeChild(int index) {
         removeKey(Math.max(0, index - 1));

@@ -91,9 +91,14 @@ public final class Tree<V> {
                     changed.counts[child] = Math.incrementExact(changed.counts[child]);
                 }
                 copy = changed;
-            } else if (added == 0 && node.keyCount <= fanout.singleUpdateLeaf()) {
+            } else if (added == 0
+                    && (node.keyCount <= fanout.singleUpdateLeaf()
+                            || (parent != null && parent.size() < fanout.inner()))) {
                 LeafNode leaf = new LeafNode(null, (LeafNode) node, node.keyCount);
                 leaf.setValue(found, value);
+                if (parent != null && leaf.keyCount > fanout.singleUpdateLeaf()) {
+                    parent.splitLeaf(slot, leaf);
+                }
                 copy = leaf;
             } else if (node.keyCount < fanout.singleInsertLeaf()) {
                 LeafNode leaf = new LeafNode(null, (LeafNode) node, node.keyCount + 1);
