@@ -198,7 +198,7 @@ final class UniqueChecks {
                     return;
                 }
             }
-            check(added.index, added.key, added.rowKey);
+            check(added, own);
         });
     }
 
@@ -218,15 +218,19 @@ final class UniqueChecks {
 
     /** Checks a key that a row has received. Throws UNIQUE_VIOLATION. */
     void check(IndexEntries index, byte[] key, byte[] rowKey) {
-        AddedKey added = new AddedKey(index.table(), index, key, rowKey);
+        check(
+                new AddedKey(index.table(), index, key, rowKey),
+                transaction.changes().writeSet().writesOf(index.table().id()));
+    }
+
+    private void check(AddedKey added, TableWrites own) {
         statement.cancellation().throwIfCancelled();
-        TableWrites own = transaction.changes().writeSet().writesOf(added.table.id());
         byte[] row = own.get(added.rowKey);
         // The statement may have changed the row again.
         if (Arrays.equals(keyOf(added.index, row), added.key)) {
             checkOwn(added, own);
-            if (index.index().deferral().isDeferrable()) {
-                statement.lockKey(added.table, lockOf(index, key), LockMode.EXCLUSIVE);
+            if (added.index.index().deferral().isDeferrable()) {
+                statement.lockKey(added.table, lockOf(added.index, added.key), LockMode.EXCLUSIVE);
                 awaitWriterOfHolder(added, own);
             }
             checkOthers(added, own);
@@ -311,7 +315,7 @@ final class UniqueChecks {
 
     /** Returns the row key of another row with a conflicting key, ignoring rows in the write set, or null. */
     private byte @Nullable [] findConflict(DatabaseVersion database, AddedKey added, TableWrites own) {
-        if (transaction.changes().writeSet().isTruncated(added.table.id())) {
+        if (own.isTruncated()) {
             return null; // All rows are in the write set.
         }
         long indexId = added.index.index().id();

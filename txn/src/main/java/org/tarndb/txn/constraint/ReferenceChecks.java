@@ -72,9 +72,15 @@ final class ReferenceChecks {
      * @throws TarnException FOREIGN_KEY_VIOLATION, or SERIALIZATION_FAILURE if that row has since lost the key
      */
     void requireKeyVisible(ForeignKeyMapping mapping, byte[] referencedKey) {
+        if (statement.transaction().isolation() != IsolationLevel.READ_COMMITTED) {
+            requireKeyInSnapshot(mapping, referencedKey);
+        }
+        requireKeyExists(mapping, referencedKey);
+    }
+
+    private void requireKeyInSnapshot(ForeignKeyMapping mapping, byte[] referencedKey) {
         RowLookup rows = mapping.rowsWith(referencedKey, statement);
-        if (statement.transaction().isolation() != IsolationLevel.READ_COMMITTED
-                && rows.firstInWriteSet(statement) == null) {
+        if (rows.firstInWriteSet(statement) == null) {
             // After a rewrite, this may find the wrong row, so the key must also exist in the tip.
             FoundRow visible = findInSnapshot(rows);
             if (visible == null || !keepsKey(rows, visible)) {
@@ -89,7 +95,6 @@ final class ReferenceChecks {
                 }
             }
         }
-        requireKeyExists(mapping, referencedKey);
     }
 
     private boolean isNewerThanSnapshot(TableDef table) {

@@ -36,8 +36,9 @@ record RowLookup(
         @Nullable IndexEntries index,
         List<byte[]> prefixes,
         @Nullable Predicate<byte[]> filter) {
-    RowLookup(TableDef table, @Nullable IndexEntries index, byte[] prefix) {
-        this(table, index, List.of(prefix), null);
+    /** Creates a lookup of one complete key, which is the only kind without a filter. */
+    RowLookup(TableDef table, @Nullable IndexEntries index, byte[] key) {
+        this(table, index, List.of(key), null);
     }
 
     /** Returns whether a row has the key of a lookup of one complete key. */
@@ -71,6 +72,10 @@ record RowLookup(
     /** Returns the first match in the write set, or null. */
     @Nullable
     FoundRow firstInWriteSet(RunningStatement statement) {
+        if (index == null && filter == null) { // The prefix is a complete primary key.
+            byte[] row = statement.changes().writeSet().writesOf(table.id()).get(prefixes.get(0));
+            return row == null || row == WriteSet.DELETED ? null : new FoundRow(prefixes.get(0), row);
+        }
         List<FoundRow> found = new ArrayList<>(1);
         forEachOwn(statement, row -> !found.add(row));
         return found.isEmpty() ? null : found.get(0);

@@ -105,7 +105,7 @@ public final class TableWrites {
         if (found < 0 && oldRow != null) {
             copy[position + OLD_ROW] = LargeValue.detachAll(oldRow);
         }
-        return new TableWrites(
+        TableWrites changed = new TableWrites(
                 base,
                 copy,
                 array.length == 0 || readAs == definition ? definition : null,
@@ -113,6 +113,12 @@ public final class TableWrites {
                 addedRows + addedRows(oldRow, row),
                 isAdoptable && isAdoptable(oldRow, row),
                 heapBytes + growthBytes);
+        // The checks that have needed the store will need it again, and compare it with its previous state.
+        SortedStore rows = array.length == 0 ? null : store;
+        if (rows != null && !rows.hasRuns()) {
+            changed.store = rows.put(key, row);
+        }
+        return changed;
     }
 
     /** Returns the position of a key, or the complement of its insertion point. */
@@ -132,7 +138,12 @@ public final class TableWrites {
     }
 
     public boolean isEmpty() {
-        return size() == 0;
+        return size == 0;
+    }
+
+    /** See {@link WriteSet#isTruncated}. */
+    public boolean isTruncated() {
+        return base == TableVersion.empty();
     }
 
     /** Returns whether the rows have spilled. */

@@ -103,7 +103,7 @@ public final class WriteSet {
 
     /** Returns whether the table was truncated or rewritten, in which case all of its rows are in the write set. */
     public boolean isTruncated(long tableId) {
-        return ownBase(tableId) == TableVersion.empty();
+        return writesOf(tableId).isTruncated();
     }
 
     /** Returns whether the table was truncated or {@linkplain #withBase replaced}, which hides its committed data. */
@@ -217,7 +217,7 @@ public final class WriteSet {
         for (int i = 0; i < tables.length; i++) {
             if (retained.test(tableIds[i])) {
                 result = result.with(tableIds[i], tables[i], 0);
-            } else if (tables[i].base == TableVersion.empty()) {
+            } else if (tables[i].isTruncated()) {
                 result = result.truncate(tableIds[i]);
             }
         }
