@@ -409,6 +409,12 @@ public final class RowWriter {
         return changesKeys(lockTable(table), oldRow, newRow) ? LockMode.KEY_WRITE : LockMode.WRITE;
     }
 
+    /** Acts like {@link #modeToUpdate} for an update that assigns no key column of the planned definition. */
+    public LockMode modeToUpdateNonKeys(TableDef planned, byte[] oldRow, byte[] newRow) {
+        TableDef table = lockTable(planned); // A unique index may have been registered since planning.
+        return table != planned && changesKeys(table, oldRow, newRow) ? LockMode.KEY_WRITE : LockMode.WRITE;
+    }
+
     /** Returns whether two versions of a row differ in a key that a foreign key could reference. */
     private boolean changesKeys(TableDef table, byte[] before, byte[] after) {
         byte[] oldRow = statement.values().attachKeys(table, before);
@@ -459,22 +465,15 @@ public final class RowWriter {
     public void update(TableDef planned, byte[] key, byte[] oldRow, byte[] newRow, LockMode mode) {
         TableDef table = statement.currentTable(planned);
         byte[] originalKey = key;
-        byte[] keyed = statement.values().attachKeys(table, newRow);
-        byte[] newKey = mode == LockMode.WRITE || keepsPrimaryKey(table, oldRow, keyed)
-                ? key
-                : table.keyCodec().keyOf(table.layout(), keyed);
+        byte[] newKey = mode == LockMode.WRITE ? key : keyAfterUpdate(table, key, oldRow, newRow);
         if (transaction.isInSandbox()) {
-            SandboxUpdateCheck.check(
-                    statement,
-                    table,
-                    oldRow,
-                    newRow,
-                    Arrays.equals(key, newKey) && isInBounds(table, ordinal -> read(table, newRow, ordinal)));
+            checkInSandbox(table, oldRow, newRow, Arrays.equals(key, newKey));
         }
         check(table, newKey, newRow);
         byte[] filled = fillIndexes(table, newRow, oldRow, false);
         if (hasForeignKeys(table)) {
             originalKey = foreignKeys().originalKey(table, key);
+            byte[] keyed = statement.values().attachKeys(table, newRow);
             foreignKeys().beforeUpdate(table, key, statement.values().attachKeys(table, oldRow), newKey, keyed);
         }
 
@@ -489,6 +488,20 @@ public final class RowWriter {
             recordMove(table, key, newKey);
         }
         count(table, Counter.ROWS_UPDATED);
+    }
+
+    private byte[] keyAfterUpdate(TableDef table, byte[] key, byte[] oldRow, byte[] newRow) {
+        byte[] keyed = statement.values().attachKeys(table, newRow);
+        return keepsPrimaryKey(table, oldRow, keyed) ? key : table.keyCodec().keyOf(table.layout(), keyed);
+    }
+
+    private void checkInSandbox(TableDef table, byte[] oldRow, byte[] newRow, boolean keepsKey) {
+        SandboxUpdateCheck.check(
+                statement,
+                table,
+                oldRow,
+                newRow,
+                keepsKey && isInBounds(table, ordinal -> read(table, newRow, ordinal)));
     }
 
     /** Returns whether this statement or a nested one has already written the row with a key. */
@@ -538,9 +551,7 @@ public final class RowWriter {
      */
     public LockedRow lockRow(TableDef planned, byte[] key, byte[] row, LockMode mode, LockWait wait) {
         if (planned.isPartitioned()) {
-            long id = Partitions.partitionId(key);
-            LockedRow locked = lockRow(partition(id), Partitions.rowKey(key), row, mode, wait);
-            return new LockedRow(Partitions.qualify(locked.key, id), locked.row, locked.isDeleted);
+            return lockInPartition(key, row, mode, wait);
         }
         TableDef table = lockTable(planned);
         int lockCount = transaction.owner().heldCount();
@@ -549,7 +560,7 @@ public final class RowWriter {
         }
         byte[] own = transaction.ownRow(table.id(), key);
         if (own == null && isUnchangedInTip(table, key)) {
-            return new LockedRow(key, row);
+            return new LockedRow(key, row, false);
         }
         byte[] current = own != null ? own : statement.rowIn(statement.tip(), table, key);
         if (table.layout().sameVersion(current, row)
@@ -567,6 +578,12 @@ public final class RowWriter {
             throw RunningStatement.concurrentUpdate(table, key);
         }
         return skipModified(table, key, mode);
+    }
+
+    private LockedRow lockInPartition(byte[] key, byte[] row, LockMode mode, LockWait wait) {
+        long id = Partitions.partitionId(key);
+        LockedRow locked = lockRow(partition(id), Partitions.rowKey(key), row, mode, wait);
+        return new LockedRow(Partitions.qualify(locked.key, id), locked.row, locked.isDeleted);
     }
 
     /**
@@ -763,30 +780,31 @@ public final class RowWriter {
                 }
                 continue;
             }
-            if (index.keepsEntries(oldRow, newRow)) {
-                continue;
+            if (!index.keepsEntries(oldRow, newRow)) {
+                lockUniqueKey(table, index, rowKey, oldRow, newRow);
             }
-            byte[] oldKey = oldRow == null
-                    ? null
-                    : keyIfConstrained(
-                            index, index.keyIfComputable(statement.values().attach(index, oldRow)));
-            byte[] newKey = newRow == null ? null : keyIfConstrained(index, checkedKey(index, rowKey, newRow));
-            if (Arrays.equals(oldKey, newKey)) {
-                continue;
-            }
-            if (index.index().deferral().isDeferrable()) {
-                if (newKey != null) {
-                    addDeferrableKey(index, newKey, rowKey);
-                }
-                continue;
-            }
-            if (oldKey != null) {
-                statement.lockKey(table, UniqueChecks.lockOf(index, oldKey), LockMode.EXCLUSIVE);
-            }
-            if (newKey != null) {
-                statement.lockKey(table, UniqueChecks.lockOf(index, newKey), LockMode.EXCLUSIVE);
-                uniqueChecks().add(index, newKey, rowKey);
-            }
+        }
+    }
+
+    private void lockUniqueKey(
+            TableDef table, IndexEntries index, byte[] rowKey, byte @Nullable [] oldRow, byte @Nullable [] newRow) {
+        byte[] oldKey = oldRow == null
+                ? null
+                : keyIfConstrained(
+                        index, index.keyIfComputable(statement.values().attach(index, oldRow)));
+        byte[] newKey = newRow == null ? null : keyIfConstrained(index, checkedKey(index, rowKey, newRow));
+        if (Arrays.equals(oldKey, newKey)) {
+            return;
+        }
+        boolean isDeferrable = index.index().deferral().isDeferrable();
+        if (oldKey != null && !isDeferrable) {
+            statement.lockKey(table, UniqueChecks.lockOf(index, oldKey), LockMode.EXCLUSIVE);
+        }
+        if (newKey != null && isDeferrable) {
+            addDeferrableKey(index, newKey, rowKey);
+        } else if (newKey != null) {
+            statement.lockKey(table, UniqueChecks.lockOf(index, newKey), LockMode.EXCLUSIVE);
+            uniqueChecks().add(index, newKey, rowKey);
         }
     }
 

@@ -33,6 +33,7 @@ import org.tarndb.txn.commit.ConcurrentRegistrations;
 import org.tarndb.txn.commit.PendingCommit;
 import org.tarndb.txn.constraint.ForeignKeyEnforcer;
 import org.tarndb.txn.ddl.BlockingRequiredException;
+import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.ddl.DdlPlan;
 import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.isolation.ReadSet;
@@ -192,6 +193,11 @@ public final class Transaction {
         return state.becameReadOnly();
     }
 
+    /** Returns whether the transaction began as read-only or has become so. */
+    public boolean isReadOnlyNow() {
+        return readOnly || state.becameReadOnly();
+    }
+
     /** Records whether the caller has stopped admitting writes, which monitoring reports as read-only. */
     public void setBecameReadOnly(boolean value) {
         state.setBecameReadOnly(value);
@@ -208,6 +214,11 @@ public final class Transaction {
     /** Returns the table that a running ALTER TABLE is rewriting, or null. Its rows are incomplete meanwhile. */
     public @Nullable TableDef rewrittenTable() {
         return state.rewrittenTable();
+    }
+
+    /** Returns whether the running statement is in a sandbox or has a {@link #rewrittenTable}. */
+    public boolean hidesTables() {
+        return state.isInSandbox() || state.rewrittenTable() != null;
     }
 
     /** Sets the guarantees that {@link #commit} waits for. */
@@ -637,8 +648,11 @@ public final class Transaction {
                 } catch (StatementRestart e) {
                     version = restart(e, scope, frame);
                 } finally {
-                    scope.rows().flushCount();
+                    if (!done) {
+                        scope.rows().flushCount();
+                    }
                 }
+                state.advanceReadVersion(version); // Functions and later statements must not read an older version.
             }
         } catch (TarnException e) {
             if (!inMigration) {
@@ -773,7 +787,7 @@ public final class Transaction {
     private StatementScope beginAttempt(DatabaseVersion version, Cancellation cancellation) {
         state.abortSignal().throwIfCancelled();
         cancellation.throwIfCancelled();
-        state.advanceReadVersion(version); // Its functions and later statements must not read an older one.
+
         StatementScope scope = new StatementScope(state, version, cancellation);
         running = scope;
         return scope;
@@ -852,8 +866,9 @@ public final class Transaction {
     }
 
     private boolean hasDdlSince(TransactionState.Mark mark) {
-        return state.changes().catalogChanges().size()
-                > mark.changes().catalogChanges().size();
+        List<CatalogChange> now = state.changes().catalogChanges();
+        List<CatalogChange> before = mark.changes().catalogChanges();
+        return now != before && now.size() > before.size();
     }
 
     /** Acquires a lock that is released at prepare, and returns false if that requires a wait or nothing is written. */
@@ -1077,11 +1092,12 @@ public final class Transaction {
             state.reserveIndexEntries(); // An exhausted heap would stop the node.
             context.pipeline.awaitCapacity(context.env.waits());
         }
-        context.throttle(state.changes(), state.abortSignal());
+        Changes changes = state.changes();
+        context.throttle(changes, state.abortSignal());
         if (!context.pipeline.writeDelays().isEmpty()) {
-            context.awaitJobs(state.changes().writeSet(), state.abortSignal());
+            context.awaitJobs(changes.writeSet(), state.abortSignal());
         }
-        context.releaseDiskReserveFor(state.changes());
+        context.releaseDiskReserveFor(changes);
         Catalog known = state.firstCatalog();
         while (true) {
             Catalog checked = context.pipeline.tipFor(state).catalog();
@@ -1094,16 +1110,21 @@ public final class Transaction {
             } catch (ConcurrentRegistrations.MissedException e) {
                 known = checked;
             } catch (TarnException e) {
-                state.abortSignal().throwIfCancelled(); // The rows may belong to DDL that has been rolled back.
-                if (ConcurrentRegistrations.between(
-                                checked,
-                                context.pipeline.tip().catalog(),
-                                state.changes().writeSet())
-                        .isEmpty()) {
-                    throw e;
-                }
+                requireRegistrationSince(checked, e);
                 known = checked; // A job that was registered meanwhile has found a row without its fills.
             }
+        }
+    }
+
+    /** Throws the error of a preparation unless a registration since a catalog may have caused it. */
+    private void requireRegistrationSince(Catalog checked, TarnException error) {
+        state.abortSignal().throwIfCancelled(); // The rows may belong to DDL that has been rolled back.
+        if (ConcurrentRegistrations.between(
+                        checked,
+                        context.pipeline.tip().catalog(),
+                        state.changes().writeSet())
+                .isEmpty()) {
+            throw error;
         }
     }
 

@@ -86,7 +86,11 @@ public final class SessionActivity {
 
     /** Counts one search for a single row. */
     public void onLookup(TableDef table, @Nullable IndexDef index, boolean found) {
-        onIndexScan(table, index, 1, found ? 1 : 0, found ? 1 : 0);
+        if (database != null) {
+            Counters counters = scanned(database, DatabaseActivity.keyOf(table, index), table, 1);
+            add(counters, Counter.INDEX_SCANS, 1);
+            add(counters, Counter.INDEX_ROWS, found ? 1 : 0);
+        }
     }
 
     /** Counts inserted, updated or deleted rows. */

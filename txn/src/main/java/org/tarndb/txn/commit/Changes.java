@@ -38,13 +38,13 @@ public record Changes(
 
     public static final Changes NONE = new Changes(List.of(), WriteSet.EMPTY, Map.of());
 
-    public Changes {
-        catalogChanges = catalogChanges instanceof ChangeList ? catalogChanges : List.copyOf(catalogChanges);
-        builtIndexes = Map.copyOf(builtIndexes);
-    }
-
+    /** Copies the collections. The canonical constructor runs for each written row, and requires immutable ones. */
     public Changes(List<CatalogChange> catalogChanges, WriteSet writeSet, Map<Long, SortedStore> builtIndexes) {
-        this(catalogChanges, writeSet, builtIndexes, SortedStore.empty());
+        this(
+                catalogChanges instanceof ChangeList ? catalogChanges : List.copyOf(catalogChanges),
+                writeSet,
+                Map.copyOf(builtIndexes),
+                SortedStore.empty());
     }
 
     public static Changes ofCatalog(CatalogChange change) {
@@ -98,7 +98,7 @@ public record Changes(
     public Changes withEntries(long indexId, SortedStore entries) {
         Map<Long, SortedStore> built = new HashMap<>(builtIndexes);
         built.put(indexId, entries);
-        return new Changes(catalogChanges, writeSet, built, deferredKeys);
+        return new Changes(catalogChanges, writeSet, Map.copyOf(built), deferredKeys);
     }
 
     /** Returns the data to which the write set applies, with the entries that have been built for it. */
@@ -124,7 +124,7 @@ public record Changes(
         List<CatalogChange> changed = new ArrayList<>(catalogChanges);
         changed.remove(earlier);
         changed.add(0, new CatalogChange.CutOver(tableId, jobIds));
-        return new Changes(changed, writeSet, builtIndexes, deferredKeys);
+        return new Changes(List.copyOf(changed), writeSet, builtIndexes, deferredKeys);
     }
 
     public CatalogChange.@Nullable CutOver cutOverOf(long tableId) {

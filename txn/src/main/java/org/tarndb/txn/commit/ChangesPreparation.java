@@ -105,7 +105,13 @@ public final class ChangesPreparation implements Preparation {
                 && (changes.catalogChanges().isEmpty() || !writesRuns(pipeline.tip(), null));
         this.id = transaction == null || !endsTransaction ? null : transaction.id();
 
-        for (int i = 0; spool != null && i < allRows.tableCount(); i++) {
+        if (spool != null) {
+            collectSpilled(all);
+        }
+    }
+
+    private void collectSpilled(Changes all) {
+        for (int i = 0; i < allRows.tableCount(); i++) {
             if (allRows.writes(i).hasRuns()) {
                 sorts.stores().changeSpace().flatten(allRows.changes(i), cancellation::throwIfCancelled);
                 if (!ChangeApplier.isDropped(all, allRows.tableId(i))) {
@@ -312,6 +318,11 @@ public final class ChangesPreparation implements Preparation {
         DatabaseVersion version = small || lastRound || base == null || applied == null
                 ? new ChangeApplier(changes, false, SortSpace.HEAP).applyTo(tip, prefetched)
                 : rebase(base, applied, tip);
+        return spool == null ? version : linkSpilled(version);
+    }
+
+    private DatabaseVersion linkSpilled(DatabaseVersion base) {
+        DatabaseVersion version = base;
         for (int i = 0; i < spilled.size(); i++) {
             version = spilled.get(i).applyTo(version, !lastRound);
             if (version == null) {

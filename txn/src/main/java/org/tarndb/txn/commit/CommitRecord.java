@@ -111,18 +111,10 @@ public final class CommitRecord {
             TableWrites writes = writeSet.writes(i);
             boolean hasBlocks = sink != null && writes.hasRuns();
             writer.putVarint(writeSet.tableId(i))
-                    .putByte((writeSet.isTruncated(writeSet.tableId(i)) ? TRUNCATED : 0) | (hasBlocks ? HAS_BLOCKS : 0))
+                    .putByte((writes.isTruncated() ? TRUNCATED : 0) | (hasBlocks ? HAS_BLOCKS : 0))
                     .putVarint(writes.size());
             if (hasBlocks) {
-                SortedStore spilled = writeSet.changes(i);
-                if (spilled.heapBytes() > 0
-                        || spilled.runs().stream().mapToLong(Run::entries).sum() != spilled.size()) {
-                    throw TarnException.internal("spilled rows have not been flattened");
-                }
-                for (Run run : spilled.runs()) {
-                    run.forEachStoredBlock(block ->
-                            writer.putBytes(block).putVarint(checksum(block)).drainTo(Objects.requireNonNull(sink)));
-                }
+                writeBlocks(writer, writes.rows(), Objects.requireNonNull(sink));
                 continue;
             }
             Cursor<byte[]> rows = writes.cursor();
@@ -132,6 +124,18 @@ public final class CommitRecord {
                     writer.drainTo(sink);
                 }
             }
+        }
+    }
+
+    private static void writeBlocks(ByteWriter writer, SortedStore spilled, Consumer<byte[]> sink) {
+
+        if (spilled.heapBytes() > 0
+                || spilled.runs().stream().mapToLong(Run::entries).sum() != spilled.size()) {
+            throw TarnException.internal("spilled rows have not been flattened");
+        }
+        for (Run run : spilled.runs()) {
+            run.forEachStoredBlock(
+                    block -> writer.putBytes(block).putVarint(checksum(block)).drainTo(sink));
         }
     }
 

@@ -172,7 +172,7 @@ public final class PendingCommit {
 
     /** Returns null once the commit is confirmed. A timeout leaves it in the limbo, because it may still commit. */
     private @Nullable TarnException awaitFailure(Waits waits) {
-        return awaitWithinTimeout(waits)
+        return isDecided() || awaitWithinTimeout(waits)
                 ? rollbackCause
                 : new TarnException(ErrorCode.OUTCOME_UNKNOWN, "no quorum responded within limbo_timeout");
     }

@@ -107,11 +107,9 @@ final class RowChangeApplier {
         List<IndexEntries> all = table.entries();
         for (int i = 0; i < all.size(); i++) {
             IndexEntries index = all.get(i);
-            if (index.ignores(
-                    oldRow,
-                    newRow,
-                    !builtIndexIds.isEmpty()
-                            && builtIndexIds.contains(index.index().id()))) {
+            boolean newlyBuilt = !builtIndexIds.isEmpty()
+                    && builtIndexIds.contains(index.index().id());
+            if (index.ignores(oldRow, newRow, newlyBuilt)) {
                 continue;
             }
             indexes = indexes == NO_INDEXES ? new IndexUpdate[all.size()] : indexes;
@@ -120,7 +118,7 @@ final class RowChangeApplier {
             indexes[i] = update;
             boolean covered = update.version.cursor().covers(key);
             LargeValues values = before.largeValues();
-            boolean indexed = covered && !update.newlyBuilt;
+            boolean indexed = covered && !newlyBuilt;
             if (!index.isInverted()) {
                 EntryChange change = EntryChange.of(index, values, key, oldRow, newRow, indexed, !checksUniqueness);
                 if (change != null) {
@@ -156,7 +154,7 @@ final class RowChangeApplier {
     private final class IndexUpdate {
         private final IndexEntries index;
         private final IndexVersion version;
-        private final boolean newlyBuilt;
+
         private final StoreEditor editor;
         private final @Nullable StoreEditor writtenKeys;
         private final List<AddedKey> uniqueKeys;
@@ -174,7 +172,7 @@ final class RowChangeApplier {
             this.uniqueKeys = index.index().unique() ? new ArrayList<>() : List.of();
             this.postponed = index.endsWithRowKey() ? List.of() : new ArrayList<>();
             this.version = found;
-            this.newlyBuilt = builtIndexIds.contains(found.indexId());
+
             this.editor = found.entries().edit();
             this.writtenKeys = index.index().unique() && !found.isComplete()
                     ? found.writtenKeys().edit()
@@ -211,7 +209,14 @@ final class RowChangeApplier {
             }
             SortedStore entries = editor.build();
             SortedStore written = writtenKeys == null ? version.writtenKeys() : writtenKeys.build();
-            for (int i = 0; checksUniqueness && i < uniqueKeys.size(); i++) {
+            if (checksUniqueness && !uniqueKeys.isEmpty()) {
+                requireUnique(entries, written);
+            }
+            return version.withEntries(entries).withWrittenKeys(written);
+        }
+
+        private void requireUnique(SortedStore entries, SortedStore written) {
+            for (int i = 0; i < uniqueKeys.size(); i++) {
                 AddedKey added = uniqueKeys.get(i);
                 byte[] holder = prefetched != null && prefetched.isUnused(version, added.key)
                         ? null
@@ -223,7 +228,6 @@ final class RowChangeApplier {
                     throw DuplicateKeys.violation(index, added.key, holder);
                 }
             }
-            return version.withEntries(entries).withWrittenKeys(written);
         }
     }
 }

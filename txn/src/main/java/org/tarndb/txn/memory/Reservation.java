@@ -44,6 +44,8 @@ public final class Reservation {
     }
     /** Returns all memory to the pool. The reservation can be used again. */
     public void release() {
-        resize(0);
+        if (bytes != 0) {
+            resize(0);
+        }
     }
 }

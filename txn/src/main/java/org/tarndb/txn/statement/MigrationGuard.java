@@ -438,6 +438,11 @@ public final class MigrationGuard implements VersionReadView.Guard {
             return version;
         }
 
+        return openInMigration(table, version);
+    }
+
+    private DatabaseVersion openInMigration(TableDef table, DatabaseVersion version) {
+        long id = table.id();
         StatementFrame frame = transaction.frame();
         Cancellation cancellation = frame == null ? Cancellation.never() : frame.cancellation;
         if (!isShared(table, version)) {

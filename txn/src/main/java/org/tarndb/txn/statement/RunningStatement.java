@@ -180,14 +180,7 @@ public final class RunningStatement {
             return planned;
         }
         if (firstWriteCatalog != null && isLocked(planned)) {
-            TableDef current = catalog().table(planned.id());
-            // Invariant I9. Only a cursor can outlast its own transaction's DDL, unless that changes triggers.
-            if (current == null || !current.hasSameRowRules(planned)) {
-                throwIfCancelled();
-                throw new TarnException(
-                        ErrorCode.OBJECT_IN_USE, planned.describe() + " was altered while a statement was using it");
-            }
-            return current;
+            return requireSameRowRules(planned);
         }
         if (transaction.isInSandbox()) {
             transaction.checkSandbox(planned, true);
@@ -212,6 +205,18 @@ public final class RunningStatement {
         } else {
             lockedTables = Arrays.copyOf(lockedTables, lockedTables.length + 1);
             lockedTables[lockedTables.length - 1] = planned;
+        }
+        return current;
+    }
+
+    /** Returns the current definition of a table that the statement has already locked. */
+    private TableDef requireSameRowRules(TableDef planned) {
+        TableDef current = catalog().table(planned.id());
+        // Invariant I9. Only a cursor can outlast its own transaction's DDL, unless that changes triggers.
+        if (current == null || !current.hasSameRowRules(planned)) {
+            throwIfCancelled();
+            throw new TarnException(
+                    ErrorCode.OBJECT_IN_USE, planned.describe() + " was altered while a statement was using it");
         }
         return current;
     }

@@ -452,28 +452,22 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
     }
 
     private VersionReadView guardedView(DatabaseVersion version, Set<Long> stale) {
-        Catalog catalog = changes.catalogChanges().isEmpty()
-                ? version.usableCatalog()
-                : viewCatalog(version, version.usableCatalog());
-        Catalog newest =
-                snapshot == null ? version.catalog() : context.pipeline.tip().catalog();
-        if (firstCatalog != null && (firstCatalog != version.catalog() || newest != version.catalog())) {
-            catalog = orSandbox(catalogs().read)
-                    .withUncheckedKeys(
-                            catalog,
-                            version.catalog(),
-                            firstCatalog,
-                            newest,
-                            changes().writeSet());
+        WriteSet writeSet = changes().writeSet();
+        boolean hasDdl = !changes.catalogChanges().isEmpty();
+        Catalog declared = version.catalog();
+        Catalog catalog = hasDdl ? viewCatalog(version, version.usableCatalog()) : version.usableCatalog();
+        Catalog newest = snapshot == null ? declared : context.pipeline.tip().catalog();
+        if (firstCatalog != null && (firstCatalog != declared || newest != declared)) {
+            catalog = orSandbox(catalogs().read).withUncheckedKeys(catalog, declared, firstCatalog, newest, writeSet);
         }
         return new VersionReadView(
                 version,
                 catalog,
-                changes().writeSet(),
-                changes.writeSet().isEmpty() ? VersionReadView.NO_INDEXES : this,
+                writeSet,
+                writeSet.isEmpty() ? VersionReadView.NO_INDEXES : this,
                 reads,
                 stale,
-                deferred == DeferredDdl.NONE && changes.catalogChanges().isEmpty() ? null : bases(),
+                hasDdl || deferred != DeferredDdl.NONE ? bases() : null,
                 migration);
     }
 
