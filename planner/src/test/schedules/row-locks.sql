@@ -286,3 +286,14 @@ b: UPDATE t SET id = 2
 a: DELETE FROM t WHERE CURRENT OF c
 --> a: error 40001
 a: ROLLBACK
+
+-- An update that changes a key only through a generated column waits for FOR KEY SHARE.
+a: CREATE TABLE t (id int PRIMARY KEY, n int, u int GENERATED ALWAYS AS (n + 1) STORED UNIQUE)
+a: INSERT INTO t VALUES (1, 1)
+--> a: 1
+a: BEGIN; SELECT n FROM t FOR KEY SHARE
+--> a: [[1]]
+b: UPDATE t SET n = 2 WHERE id = 1
+--> b waits
+a: COMMIT
+--> b: 1

@@ -14,6 +14,7 @@ import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.SnapshotSource;
 import org.tarndb.planner.exec.modify.LockRows;
 import org.tarndb.planner.exec.modify.ModifyScan;
+import org.tarndb.planner.exec.modify.TableModify;
 import org.tarndb.planner.exec.scan.AsOf;
 import org.tarndb.planner.exec.scan.CountRows;
 import org.tarndb.planner.exec.scan.InvertedScan;
@@ -27,6 +28,7 @@ import org.tarndb.planner.exec.statement.ExportPlan;
 import org.tarndb.planner.exec.statement.RowsPlan;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.exec.statement.StatementPlan;
+import org.tarndb.planner.exec.subquery.WithSubPlans;
 import org.tarndb.planner.optimizer.statistics.PlanGuards;
 import org.tarndb.planner.optimizer.statistics.PlanVariants;
 import org.tarndb.storage.catalog.Catalog;
@@ -172,7 +174,12 @@ public record PlannedStatement(
             }
             TableDef table = tableOf(node);
             if (table != null) {
-                boolean ignoresSize = node instanceof PartitionScan scan && scan.lookup() != null;
+                // No other plan is better for a statement that only looks up one row by its primary key.
+                boolean ignoresSize = node instanceof PartitionScan scan
+                        ? scan.lookup() != null
+                        : plan instanceof TableModify modify
+                                && modify.readsOneRow()
+                                && !(modify.operators() instanceof WithSubPlans);
                 sizes.add(new TableSize(table, ignoresSize ? TableSize.ANY : view.estimateRows(table)));
             }
             List<Plan> inputs = node instanceof PartitionScan ? List.of() : node.inputs(); // It checks them itself.

@@ -86,6 +86,10 @@ public final class RowAssembler {
     }
 
     /** Returns whether the table or any of its partitions has triggers. */
+    boolean hasGeneratedColumns() {
+        return !generated.isEmpty();
+    }
+
     boolean hasTriggers() {
         return partitions == null ? !table.triggers().isEmpty() : partitions.hasTriggers;
     }

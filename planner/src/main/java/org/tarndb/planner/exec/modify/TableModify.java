@@ -19,6 +19,7 @@ import org.tarndb.planner.exec.statement.DmlPlan;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.exec.subquery.WithSubPlans;
 import org.tarndb.planner.vector.Batch;
+import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -40,6 +41,7 @@ import org.tarndb.txn.lock.LockMode;
  * @param returning the expression for each of {@code columns}
  * @param isVolatile whether an action assigns a volatile value
  * @param readsOneRow whether the source is a {@link SingleRowSource}
+ * @param mayChangeKeys false if no action can change a key that a foreign key could reference
  */
 public record TableModify(
         Operation operation,
@@ -53,7 +55,8 @@ public record TableModify(
         List<ResultColumn> columns,
         List<SqlType> parameterTypes,
         boolean isVolatile,
-        boolean readsOneRow)
+        boolean readsOneRow,
+        boolean mayChangeKeys)
         implements DmlPlan {
     static final Object[] NO_COLUMNS = {};
 
@@ -82,7 +85,8 @@ public record TableModify(
                 isVolatile(actions),
                 operation != Operation.INSERT
                         && operators != null
-                        && SingleRowSource.accepts(operators, target.table()));
+                        && SingleRowSource.accepts(operators, target.table()),
+                operation != Operation.UPDATE || mayChangeKeys(target, actions));
     }
 
     /** The kind of statement. */
@@ -106,16 +110,21 @@ public record TableModify(
          * Chooses the row lock from the assigned columns, as PostgreSQL does, because a later upgrade could deadlock.
          */
         public LockMode updateMode(TableDef table) {
-            return values.stream().anyMatch(value -> isKey(table, value.ordinal()))
-                    ? LockMode.KEY_WRITE
-                    : LockMode.WRITE;
+            for (ColumnValue value : values) {
+                if (isKey(table, value.ordinal())) {
+                    return LockMode.KEY_WRITE;
+                }
+            }
+            return LockMode.WRITE;
         }
 
         private static boolean isKey(TableDef table, int ordinal) {
-            return table.primaryKey().contains(ordinal)
-                    || table.entries().stream()
-                            .anyMatch(index ->
-                                    index.index().shape().isKey() && !index.isComputed() && index.usesColumn(ordinal));
+            for (IndexEntries index : table.entries()) {
+                if (index.index().shape().isKey() && !index.isComputed() && index.usesColumn(ordinal)) {
+                    return true;
+                }
+            }
+            return table.primaryKey().contains(ordinal);
         }
     }
 
@@ -148,6 +157,14 @@ public record TableModify(
     public static TableModify insertInto(RowAssembler target) {
         return new TableModify(
                 Operation.INSERT, target, null, List.of(), null, null, List.of(), List.of(), List.of(), List.of());
+    }
+
+    private static boolean mayChangeKeys(RowAssembler target, List<Action> actions) {
+        boolean found = target.table().isPartitioned() || target.hasGeneratedColumns();
+        for (int i = 0; !found && i < actions.size(); i++) {
+            found = actions.get(i).updateMode(target.table()) == LockMode.KEY_WRITE;
+        }
+        return found;
     }
 
     private static boolean isVolatile(List<Action> actions) {

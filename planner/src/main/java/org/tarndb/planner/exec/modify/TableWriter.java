@@ -404,7 +404,13 @@ public final class TableWriter {
         if (action.kind() == Action.Kind.UPDATE && !rows.isModified(stored, key)) {
             values = updatedValues(action, row);
             updated = before == null && !leavesPartition() ? encode(values) : null;
-            mode = updated != null ? rows.modeToUpdate(stored, row, updated) : action.updateMode(stored);
+            if (updated == null) {
+                mode = action.updateMode(stored);
+            } else if (plan.mayChangeKeys()) {
+                mode = rows.modeToUpdate(stored, row, updated);
+            } else {
+                mode = rows.modeToUpdateNonKeys(stored, row, updated);
+            }
         }
         RowWriter.LockedRow locked = rows.lockRow(stored, key, row, mode, LockWait.DEFAULT);
         if (locked.row() == row) {
@@ -424,7 +430,13 @@ public final class TableWriter {
             }
             afterRow(action.kind(), row, updated);
             recordChange();
-        } else if (locked.row() != null || locked.isDeleted() || !rows.isModified(stored, locked.key())) {
+        } else {
+            onChangedRow(stored, locked);
+        }
+    }
+
+    private void onChangedRow(TableDef stored, RowWriter.LockedRow locked) {
+        if (locked.row() != null || locked.isDeleted() || !rows.isModified(stored, locked.key())) {
             recheck(locked);
         } else if (plan.operation() == Operation.MERGE) {
             throw new TarnException(ErrorCode.MORE_THAN_ONE_ROW, "MERGE command cannot affect row a second time")
@@ -649,9 +661,10 @@ public final class TableWriter {
         @Override
         public @Nullable Object get(int column) {
             int output = column - layout.source(0);
-            if (output >= 0) {
-                return source[output];
-            }
+            return output >= 0 ? source[output] : targetColumn(column);
+        }
+
+        private @Nullable Object targetColumn(int column) {
             if (column == layout.action()) {
                 return kind.name();
             }
