@@ -605,7 +605,7 @@ final class TarnResultSet implements ResultSet, JdbcWrapper {
     @Override
     public @Nullable Object getObject(int column) throws SQLException {
         ColumnReader reader = reader(column);
-        if (!wasNull && rows.columns().get(column - 1).type().kind() == TypeKind.REFCURSOR) {
+        if (!wasNull && reader.kind() == TypeKind.REFCURSOR) {
             return fetchCursor((String) rows.getObject(column - 1));
         }
         return wasNull ? null : reader.readObject(rows, column - 1);

@@ -143,6 +143,10 @@ public final class ColumnReader {
         this.kind = type.kind();
     }
 
+    public TypeKind kind() {
+        return kind;
+    }
+
     public static ColumnReader of(SqlType type, ArrayValue.Owner owner) {
         return new ColumnReader(type, owner);
     }

@@ -147,16 +147,19 @@ final class MigrationRules {
         return writeListener;
     }
 
-    /** Returns whether rows count toward the limits. The rounds of a backfill have limits of their own. */
+    /** Returns whether rows count toward required limits. The rounds of a backfill have limits of their own. */
     private boolean countsRows() {
-        Transaction transaction = required ? session.writing() : null;
-        return required && (transaction == null || !transaction.isInSandbox());
+        Transaction transaction = session.writing();
+        return transaction == null || !transaction.isInSandbox();
     }
 
     void onRead(int rows) {
+        if (!required) {
+            return;
+        }
         if (countsRows()) {
             read = check(read + rows, "reads");
-        } else if (required) {
+        } else {
             Objects.requireNonNull(session.writing()).migration().pollWriters();
         }
     }
@@ -170,7 +173,7 @@ final class MigrationRules {
         if (writeObserver != null) {
             writeObserver.run();
         }
-        if (countsRows()) {
+        if (required && countsRows()) {
             written = check(written + 1, "writes");
         }
     }

@@ -720,9 +720,7 @@ final class SessionTransaction {
     }
 
     boolean readOnly() {
-        return open != null
-                ? open.isReadOnly() || open.becameReadOnly()
-                : nextReadOnly != null ? nextReadOnly : sessionReadOnly;
+        return open != null ? open.isReadOnlyNow() : nextReadOnly != null ? nextReadOnly : sessionReadOnly;
     }
 
     /** Returns the durability mode of the open transaction, or else of the next one. */
@@ -876,15 +874,20 @@ final class SessionTransaction {
     /** Rejects a nested statement that would see the incomplete rows of a table that its caller is rewriting. */
     void requireNoRewrite(PlannedStatement statement) {
         Transaction transaction = writing();
-        if (transaction != null
-                && transaction.isInSandbox()
+        if (transaction != null && transaction.hidesTables()) {
+            requireNoHiddenTable(statement, transaction);
+        }
+    }
+
+    private static void requireNoHiddenTable(PlannedStatement statement, Transaction transaction) {
+        if (transaction.isInSandbox()
                 && (statement.plan() instanceof CommandPlan
                         || !statement.sizes().isEmpty()
                         || !statement.sources().isEmpty()
                         || !statement.targets().isEmpty())) {
             throw new BlockingRequiredException("A function or trigger uses a table or runs a command.");
         }
-        TableDef table = transaction == null ? null : transaction.rewrittenTable();
+        TableDef table = transaction.rewrittenTable();
         if (table != null && statement.usesTable(table.id())) {
             throw new TarnException(
                             ErrorCode.FEATURE_NOT_SUPPORTED,

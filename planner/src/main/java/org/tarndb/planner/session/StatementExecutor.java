@@ -234,7 +234,7 @@ final class StatementExecutor {
 
                 // 3. Run the plan. Each branch validates it against the data that it reads.
                 StatementPlan plan = beforeRun(prepared, context, mode);
-                long limit = prepared.planned().plan() instanceof ExportPlan ? 0 : wantedRows;
+                long limit = wantedRows == 0 || prepared.planned().plan() instanceof ExportPlan ? 0 : wantedRows;
                 if (plan instanceof QueryPlan) {
                     outcome = query(prepared, context, mode, limit);
                 } else if (plan instanceof CommandPlan) {
@@ -246,9 +246,7 @@ final class StatementExecutor {
                             : inTransaction(prepared, false, prepared.sql(), cancellation, body, Transaction::execute);
                 }
                 if (prepared.planned().plan() instanceof ExportPlan export) {
-                    try (Rows rows = Objects.requireNonNull(outcome.rows())) {
-                        outcome = Result.ofCount(export.export(rows, context));
-                    }
+                    outcome = export(export, outcome, context);
                 }
 
                 // 4. Commit, if nested statements have postponed the auto-commit.
@@ -279,6 +277,12 @@ final class StatementExecutor {
             }
         }
         return Objects.requireNonNull(result);
+    }
+
+    private static Result export(ExportPlan plan, Result result, StatementContext context) {
+        try (Rows rows = Objects.requireNonNull(result.rows())) {
+            return Result.ofCount(plan.export(rows, context));
+        }
     }
 
     /** Accepts a statement that no routine has sent, and returns its caller, such as EXECUTE, if it has one. */
@@ -335,12 +339,7 @@ final class StatementExecutor {
             pin.close();
             context.setView(null);
         } else if (pin != Pin.NONE) {
-            context.memory().hold(pin);
-            Rows pinned = new RowsWithCleanup(rows, context::close, true);
-            // If older readers already retain too much heap, reading to the end releases the read snapshot.
-            long retainedBytes = engine.database().stores().directory().retainedHeapBytes();
-            return Result.ofRows(
-                    retainedBytes > engine.database().memory().limitBytes() ? session.materialize(pinned, 0) : pinned);
+            return holdUntilLastRow(rows, context, pin);
         }
         if (rows == null) {
             context.close();
@@ -348,6 +347,15 @@ final class StatementExecutor {
         }
         // Validating the plan has already opened every table snapshot that the rows will read.
         return context.holdsResources() ? Result.ofRows(new RowsWithCleanup(rows, context::close, true)) : result;
+    }
+
+    private Result holdUntilLastRow(Rows rows, StatementContext context, Pin pin) {
+        context.memory().hold(pin);
+        Rows pinned = new RowsWithCleanup(rows, context::close, true);
+        // If older readers already retain too much heap, reading to the end releases the read snapshot.
+        long retainedBytes = engine.database().stores().directory().retainedHeapBytes();
+        return Result.ofRows(
+                retainedBytes > engine.database().memory().limitBytes() ? session.materialize(pinned, 0) : pinned);
     }
 
     /** Stops a timer after the last row of a result, or now if there are no rows. */
@@ -516,15 +524,20 @@ final class StatementExecutor {
         }
         // The result of a query with side effects, or of a query in a DO block or volatile function, can be stored.
         if (calls > 0 || prepared.planned().executable() instanceof EagerQueryPlan) {
-            while (transaction.lockSources(prepared.planned().sources(), context.cancellation())) {
-                preparer.revalidate(prepared, transaction.view(), context);
-            }
-            if (prepared.planned().executable() instanceof EagerQueryPlan
-                    && transaction.commitsEachStatement()
-                    && (transaction.usesSnapshot() || settings.onlineDdl() != OnlineDdl.OFF)) {
-                return transaction.withSnapshot(
-                        context.cancellation(), own -> query(prepared, own, context, mode, limit));
-            }
+            return storableQuery(prepared, context, mode, limit);
+        }
+        return query(prepared, transaction.viewForQuery(context.cancellation()), context, mode, limit);
+    }
+
+    /** Runs a query whose result can be stored, which must first lock its sources. */
+    private Result storableQuery(DefaultPreparedSql prepared, StatementContext context, Mode mode, long limit) {
+        while (transaction.lockSources(prepared.planned().sources(), context.cancellation())) {
+            preparer.revalidate(prepared, transaction.view(), context);
+        }
+        if (prepared.planned().executable() instanceof EagerQueryPlan
+                && transaction.commitsEachStatement()
+                && (transaction.usesSnapshot() || settings.onlineDdl() != OnlineDdl.OFF)) {
+            return transaction.withSnapshot(context.cancellation(), own -> query(prepared, own, context, mode, limit));
         }
         return query(prepared, transaction.viewForQuery(context.cancellation()), context, mode, limit);
     }
@@ -699,7 +712,7 @@ final class StatementExecutor {
                 try {
                     if (writer != null) {
                         transaction.countEffect();
-                        if (current.isReadOnly() || transaction.becameReadOnly()) {
+                        if (current.isReadOnlyNow() || (isImplicit && transaction.becameReadOnly())) {
                             requireWritable(current, writer);
                         }
                     }
@@ -713,16 +726,7 @@ final class StatementExecutor {
                     }
                     return result;
                 } catch (RuntimeException | Error e) {
-                    if (isImplicit) {
-                        current.rollback();
-                        if (e instanceof BlockingRequiredException && transaction.commitsAfterNested()) {
-                            session.rollBackUnit(); // The blocking form starts with a new transaction.
-                        }
-                    }
-                    boolean conflicts = e instanceof TarnException error
-                            && error.code() == ErrorCode.SCHEMA_CHANGED
-                            && !current.isConflictPending();
-                    if (!isImplicit || !conflicts || attempt == MAX_ATTEMPTS || transaction.commitsAfterNested()) {
+                    if (!isImplicit || !rollBackForRetry(current, e) || attempt == MAX_ATTEMPTS) {
                         throw e;
                     }
                     current = transaction.beginImplicit(current);
@@ -734,6 +738,18 @@ final class StatementExecutor {
                 transaction.endImplicit();
             }
         }
+    }
+
+    /** Rolls back the transaction of an auto-commit statement, and returns whether the statement may run again. */
+    private boolean rollBackForRetry(Transaction failed, Throwable cause) {
+        failed.rollback();
+        if (cause instanceof BlockingRequiredException && transaction.commitsAfterNested()) {
+            session.rollBackUnit(); // The blocking form starts with a new transaction.
+        }
+        return cause instanceof TarnException error
+                && error.code() == ErrorCode.SCHEMA_CHANGED
+                && !failed.isConflictPending()
+                && !transaction.commitsAfterNested();
     }
 
     /** Runs an action that may call routines as a statement of the open transaction. */
@@ -794,24 +810,27 @@ final class StatementExecutor {
             throw e;
         }
         Transaction current = Objects.requireNonNull(transaction.writing());
-        if (current.isReadOnly() || transaction.becameReadOnly()) {
+        if (current.isReadOnlyNow()) {
             requireWritable(current, prepared); // The new plan may have other targets.
         }
         // The plan may have newer domains than the rows that it copies, so the locks verify the view's definitions.
+        PlannedStatement planned = prepared.planned();
         Catalog read = scope.view().catalog();
-        boolean isSame = read == prepared.planned().catalog();
-        if (!prepared.planned().sources().isEmpty()) {
-            lockSources(prepared.planned(), scope, true); // A migration drops a view before it alters the table.
+        boolean hasSources = !planned.sources().isEmpty();
+        if (hasSources) {
+            lockSources(planned, scope, true); // A migration drops a view before it alters the table.
         }
-        List<TableDef> targets = prepared.planned().targets();
-        for (int i = 0; i < targets.size(); i++) {
+        List<TableDef> targets = planned.targets();
+        for (int i = 0, count = targets.size(); i < count; i++) {
             TableDef target = targets.get(i);
-            scope.lockTarget(isSame ? target : Objects.requireNonNull(read.table(target.id())), session.searchPath());
+            scope.lockTarget(
+                    read == planned.catalog() ? target : Objects.requireNonNull(read.table(target.id())),
+                    session.searchPath());
         }
-        if (!prepared.planned().sources().isEmpty()) {
-            lockSources(prepared.planned(), scope, false);
+        if (hasSources) {
+            lockSources(planned, scope, false);
         }
-        transaction.openDefinitions(prepared.planned(), true, context.cancellation());
+        transaction.openDefinitions(planned, true, context.cancellation());
         context.setView(scope.view());
         ConcurrentDdl ddl = context.isOutermost() ? null : transaction.concurrentDdl(context);
         if (ddl != null) {

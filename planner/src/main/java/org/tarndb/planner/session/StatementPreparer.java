@@ -186,20 +186,12 @@ final class StatementPreparer {
         Statement statement = prepared.parsed().statement();
         ReadView view =
                 statement instanceof Commit || statement instanceof Rollback ? read : transaction.forPlanning(read);
-        if (prepared.hasStaleTypes(view.catalog())) {
-            prepared.retype(
-                    context.parameters(), parsed -> planOrPlaceholder(parsed, view, context), context.cancellation());
-        }
-        if (prepared.fixedParameters() != null) {
-            prepared.requireSameInference(view.catalog(), source -> planOrPlaceholder(source, view, context));
+        if (prepared.fixedParameters() != null || prepared.hasStaleTypes(view.catalog())) {
+            followTypes(prepared, view, context);
         }
         PlannedStatement planned = prepared.planned();
         if (!planned.isValidFor(view, context) || prepared.parsed().statement() instanceof SessionStatement) {
-            ParsedStatement parsed = prepared.parsedForReplanning(view.catalog(), context.cancellation());
-            planned = engine.plan(session, parsed, view, context);
-            // The old plan stays if this fails, so that an automatic retry cannot hide the error from the client.
-            DefaultPreparedSql.requireSameEncoding(prepared.planned(), planned);
-            prepared.setPlanned(parsed, planned);
+            planned = replan(prepared, view, context);
         }
         if (!planned.guards().isEmpty()) {
             planned = forValues(prepared.parsed(), planned, view, context);
@@ -213,5 +205,25 @@ final class StatementPreparer {
         transaction.requireNoRewrite(planned);
         context.setTables(planned);
         return planned;
+    }
+
+    private PlannedStatement replan(DefaultPreparedSql prepared, ReadView view, StatementContext context) {
+        ParsedStatement parsed = prepared.parsedForReplanning(view.catalog(), context.cancellation());
+        PlannedStatement planned = engine.plan(session, parsed, view, context);
+        // The old plan stays if this fails, so that an automatic retry cannot hide the error from the client.
+        DefaultPreparedSql.requireSameEncoding(prepared.planned(), planned);
+        prepared.setPlanned(parsed, planned);
+        return planned;
+    }
+
+    /** Updates or verifies the parameter types, which depend on the catalog. */
+    private void followTypes(DefaultPreparedSql prepared, ReadView view, StatementContext context) {
+        if (prepared.hasStaleTypes(view.catalog())) {
+            prepared.retype(
+                    context.parameters(), parsed -> planOrPlaceholder(parsed, view, context), context.cancellation());
+        }
+        if (prepared.fixedParameters() != null) {
+            prepared.requireSameInference(view.catalog(), source -> planOrPlaceholder(source, view, context));
+        }
     }
 }

@@ -101,9 +101,12 @@ public final class PointQuery implements QueryPlan {
             return fallback.open(view, context);
         }
         byte[] encoded = key.codec.encode(values);
-        if (!table.isPartitioned()) {
-            return open(table, encoded, ordinals, view, context);
-        }
+        return table.isPartitioned()
+                ? openPartition(values, encoded, view, context)
+                : open(table, encoded, ordinals, view, context);
+    }
+
+    private Rows openPartition(@Nullable Object[] values, byte[] encoded, ReadView view, StatementContext context) {
         TableDef leaf =
                 Partitions.route(table, ordinal -> values[table.primaryKey().indexOf(ordinal)], id -> view.catalog());
         if (view.tracksReads()) {
@@ -184,15 +187,16 @@ public final class PointQuery implements QueryPlan {
         /** Returns the values of the key, or null if a parameter is NULL, is out of range or needs conversion. */
         @Nullable
         Object @Nullable [] values(Parameters arguments) {
-            @Nullable Object[] values = Arrays.copyOf(constants, constants.length); // In cold code, clone() is slower.
+            @Nullable Object[] values = new @Nullable Object[parameters.length];
             for (int i = 0; i < values.length; i++) {
                 int parameter = parameters[i];
-                if (parameter >= 0) {
-                    Object value = arguments.value(parameter);
-                    if (!isExact(value, arguments.type(parameter), codec.part(i).type())) {
-                        return null;
-                    }
-                    values[i] = value;
+                values[i] = parameter < 0 ? constants[i] : arguments.value(parameter);
+                if (parameter >= 0
+                        && !isExact(
+                                values[i],
+                                arguments.type(parameter),
+                                codec.part(i).type())) {
+                    return null;
                 }
             }
             return values;
