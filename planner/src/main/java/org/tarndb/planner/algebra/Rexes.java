@@ -5,9 +5,11 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.Iterator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.IntUnaryOperator;
 import java.util.function.Supplier;
 import org.apache.calcite.plan.RelOptUtil;
@@ -17,7 +19,6 @@ import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
-import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlOperator;
 import org.apache.calcite.sql.SqlSpecialOperator;
@@ -84,9 +85,10 @@ public final class Rexes {
 
     public static RexNode toRex(Expr expr) {
         RelDataType type = TypeMapping.toCalcite(expr.type());
-        if (expr instanceof ColumnRef column) {
-            return reference(column.index(), type);
-        }
+        return expr instanceof ColumnRef column ? reference(column.index(), type) : toCall(expr, type);
+    }
+
+    private static RexNode toCall(Expr expr, RelDataType type) {
         List<Expr> children = Exprs.children(expr);
         if (children.isEmpty()) {
             return new ExprCall(type, new OpaqueOperator(expr), ImmutableList.of(), expr);
@@ -211,9 +213,14 @@ public final class Rexes {
 
     /** Returns the conjunction of some conditions, without duplicates. */
     public static RexNode and(List<RexNode> conjuncts) {
-        List<RexNode> flat = conjuncts.size() == 1 && conjuncts.get(0).getKind() != SqlKind.AND
-                ? conjuncts
-                : RexUtil.flattenAnd(conjuncts);
+        if (conjuncts.size() == 1 && conjuncts.get(0).getKind() != SqlKind.AND) {
+            return conjuncts.get(0);
+        }
+        Set<RexNode> distinct = new LinkedHashSet<>();
+        for (RexNode conjunct : conjuncts) {
+            distinct.addAll(conjuncts(conjunct));
+        }
+        List<RexNode> flat = new ArrayList<>(distinct);
         return flat.size() > 1
                 ? new ExprCall(TRUE.getType(), Objects.requireNonNull(STANDARD.get(Logical.Kind.AND)), flat, null)
                 : flat.isEmpty() ? TRUE : flat.get(0);
@@ -250,6 +257,19 @@ public final class Rexes {
                 expr = convert(this);
             }
             return expr;
+        }
+
+        /** Ignores the order of the operands, because {@code a < b} equals {@code b > a}. Calcite would normalize it. */
+        @Override
+        public int hashCode() {
+            if (hash == 0) {
+                int sum = op instanceof OpaqueOperator ? op.hashCode() : 1;
+                for (int i = 0; i < operands.size(); i++) {
+                    sum += operands.get(i).hashCode();
+                }
+                hash = 31 * sum;
+            }
+            return hash;
         }
 
         @Override

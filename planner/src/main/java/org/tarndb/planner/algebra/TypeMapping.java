@@ -81,12 +81,15 @@ public final class TypeMapping {
         if (type.kind() == TypeKind.BOOLEAN) {
             return BOOLEAN;
         }
-        Object version = type.version();
         int slot = type.hashCode() & (RECENT.length() - 1);
         WeakReference<?> recent = RECENT.get(slot);
-        if (recent != null && recent.get() instanceof OpaqueType same && same.version.equals(version)) {
-            return same;
-        }
+        return recent != null && recent.get() instanceof OpaqueType same && same.version.equals(type.version())
+                ? same
+                : intern(type, slot);
+    }
+
+    private static OpaqueType intern(SqlType type, int slot) {
+        Object version = type.version();
         synchronized (OPAQUE) {
             WeakReference<OpaqueType> known = OPAQUE.get(version);
             OpaqueType opaque = known == null ? null : known.get();
@@ -118,13 +121,15 @@ public final class TypeMapping {
         Position get(int index, RelDataType type) {
             @Nullable Position[] all = known;
             Position position = index < all.length ? all[index] : null;
-            if (position == null) {
-                position = new Position(index, type);
-                if (index < SHARED_POSITIONS) {
-                    all = index < all.length ? all : Arrays.copyOf(all, 2 * index + 1);
-                    all[index] = position;
-                    known = all;
-                }
+            return position != null ? position : add(new Position(index, type), index);
+        }
+
+        private Position add(Position position, int index) {
+            if (index < SHARED_POSITIONS) {
+                @Nullable Position[] all = known;
+                all = index < all.length ? all : Arrays.copyOf(all, 2 * index + 1);
+                all[index] = position;
+                known = all;
             }
             return position;
         }
@@ -137,6 +142,11 @@ public final class TypeMapping {
     /** Returns the row type of a projection. The list must not change. */
     public static RelDataType rowTypeOf(List<? extends RexNode> nodes) {
         return new RowType(nodes.size(), () -> fields(nodes, RexNode::getType));
+    }
+
+    /** Returns a row type whose column types are computed on demand. */
+    static RelDataType rowType(int width, Supplier<List<RelDataType>> types) {
+        return new RowType(width, () -> fields(types.get(), Function.identity()));
     }
 
     /** Returns the row type with the fields of two others. */
@@ -154,11 +164,11 @@ public final class TypeMapping {
     }
 
     private static <T> List<RelDataTypeField> fields(List<T> columns, Function<? super T, RelDataType> type) {
-        ImmutableList.Builder<RelDataTypeField> fields = ImmutableList.builderWithExpectedSize(columns.size());
-        for (int i = 0; i < columns.size(); i++) {
-            fields.add(position(i, type.apply(columns.get(i))).field);
+        RelDataTypeField[] fields = new RelDataTypeField[columns.size()];
+        for (int i = 0; i < fields.length; i++) {
+            fields[i] = position(i, type.apply(columns.get(i))).field;
         }
-        return fields.build();
+        return List.of(fields);
     }
 
     /** The fields of a join. It does not list those of the joins below, which would be quadratic in a chain. */

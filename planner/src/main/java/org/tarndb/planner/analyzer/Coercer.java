@@ -351,20 +351,28 @@ public final class Coercer {
     public Expr assign(Expr value, ColumnDef target, Node node) {
         tree().record(node).target = target;
         Expr typed = parameters.assign(value, target);
-        Expr expr = StatementErrors.locate(
-                node, () -> requireConstructor(typed, target.type(), Coercions.Context.ASSIGNMENT));
-        if (!Coercions.isAllowed(expr.type(), target.type(), Coercions.Context.ASSIGNMENT)) {
-            throw errorAt(
-                            node,
-                            ErrorCode.DATATYPE_MISMATCH,
-                            "column \"" + target.name() + "\" is of type " + target.type()
-                                    + " but expression is of type " + expr.type())
-                    .withHint("Rewrite or cast the expression.");
+        try {
+            Expr expr = requireConstructor(typed, target.type(), Coercions.Context.ASSIGNMENT);
+            if (!Coercions.isAllowed(expr.type(), target.type(), Coercions.Context.ASSIGNMENT)) {
+                throw notAssignable(expr, target, node);
+            }
+            boolean takesFields = target.type().baseType().compositeDef() != null
+                    || (isUnknown(expr)
+                            && expr instanceof Literal
+                            && target.type().kind() == TypeKind.INTERVAL);
+            return takesFields ? coerce(expr, target.type()) : resolveLike(expr, target.type());
+        } catch (TarnException e) {
+            throw StatementErrors.locate(node, e);
         }
-        boolean takesFields = target.type().baseType().compositeDef() != null
-                || (isUnknown(expr) && expr instanceof Literal && target.type().kind() == TypeKind.INTERVAL);
-        return StatementErrors.locate(
-                node, () -> takesFields ? coerce(expr, target.type()) : resolveLike(expr, target.type()));
+    }
+
+    private static TarnException notAssignable(Expr value, ColumnDef target, Node node) {
+        return errorAt(
+                        node,
+                        ErrorCode.DATATYPE_MISMATCH,
+                        "column \"" + target.name() + "\" is of type " + target.type() + " but expression is of type "
+                                + value.type())
+                .withHint("Rewrite or cast the expression.");
     }
 
     /** Records whether a field of a row constructor has a type. An untyped literal can become a field of any type. */
@@ -504,10 +512,13 @@ public final class Coercer {
 
     /** Returns an expression whose order is that of a value under the default collation of the database. */
     public Expr sortKey(Expr value) {
-        Collation fallback = context.names().catalog().collation();
-        if (fallback.isIcu() && ExtensionType.isString(value.type())) {
+        return context.names().catalog().collation().isIcu() ? icuSortKey(value) : value;
+    }
+
+    private Expr icuSortKey(Expr value) {
+        if (ExtensionType.isString(value.type())) {
             return context.call("lower", List.of(new CastExpr(value, SqlType.TEXT)));
-        } else if (fallback.isIcu() && value.type().kind() == TypeKind.JSONB) {
+        } else if (value.type().kind() == TypeKind.JSONB) {
             return context.call("_jsonb_sort_key", List.of(value, new Literal(SqlType.TEXT, "")));
         }
         requireCollatable(value.type());

@@ -174,9 +174,10 @@ public final class DomainBinder {
     /** Checks the fields of a row, or array of rows, that was converted from a type. Returns any other value unchanged. */
     public static Expr checkFields(Expr value, SqlType from, BindContext context) {
         SqlType row = value.type().baseType();
-        if (row.kind() != TypeKind.ROW) {
-            return value;
-        }
+        return row.kind() == TypeKind.ROW ? checkFields(value, row, from, context) : value;
+    }
+
+    private static Expr checkFields(Expr value, SqlType row, SqlType from, BindContext context) {
         List<SqlType.Field> sources =
                 from.baseType().kind() == TypeKind.ROW ? from.baseType().fields() : List.of();
         List<Expr> checks = new ArrayList<>();

@@ -412,6 +412,11 @@ public final class ExpressionBinder {
             context.tree().addColumn(column, node);
             return column;
         }
+        return requireWholeRow(name);
+    }
+
+    /** Binds a name that denotes no column. Throws an error unless it denotes a FROM item. */
+    private OutputColumn requireWholeRow(QualifiedName name) {
         if (scope.columns(name) != null) {
             return wholeRow(name);
         }

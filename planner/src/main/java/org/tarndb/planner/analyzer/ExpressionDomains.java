@@ -83,9 +83,13 @@ public final class ExpressionDomains {
     /** Returns the domain of a call's result. Only functions that return their arguments or elements have one. */
     public static @Nullable Use ofCall(
             String function, List<Expression> arguments, TypeKind result, ResolvedTree tree) {
-        if (Lists.allMatch(arguments, argument -> tree.domainOf(argument) == null)) {
-            return null;
-        }
+        return Lists.allMatch(arguments, argument -> tree.domainOf(argument) == null)
+                ? null
+                : ofCallWithDomains(function, arguments, result, tree);
+    }
+
+    private static @Nullable Use ofCallWithDomains(
+            String function, List<Expression> arguments, TypeKind result, ResolvedTree tree) {
         Stream<@Nullable Use> all = arguments.stream().map(tree::domainOf);
         return switch (function) {
             case "greatest", "least", "any_value", "mode" -> common(all);

@@ -109,16 +109,17 @@ public record OutputColumn(
         if (value.type() == column.type() && value.nullable() == column.nullable()) {
             return value == expr ? this : new OutputColumn(value, column, field);
         }
-        return new OutputColumn(
-                value,
-                new ResultColumn(
-                        label(),
-                        column.name(),
-                        value.type(),
-                        value.nullable(),
-                        column.table(),
-                        column.autoIncrement(),
-                        value.type().equals(column.type()) ? column.domain() : null),
-                field);
+        return new OutputColumn(value, describe(value), field);
+    }
+
+    private ResultColumn describe(Expr value) {
+        return new ResultColumn(
+                label(),
+                column.name(),
+                value.type(),
+                value.nullable(),
+                column.table(),
+                column.autoIncrement(),
+                value.type().equals(column.type()) ? column.domain() : null);
     }
 }

@@ -99,7 +99,6 @@ public final class RoutineBinder {
     /** Returns the binder for a call, or null if it cannot denote a stored routine. Stored SQL calls by ID. */
     public static @Nullable RoutineBinder of(BindContext context, FunctionCall node) {
         QualifiedName name = node.name();
-        String last = name.last().text();
         NameResolver names = context.names();
         if (context.isStoredSql()) {
             return name.signature() instanceof QualifiedName.RoutineId called
@@ -112,9 +111,33 @@ public final class RoutineBinder {
         if (name.parts().size() > 2) {
             names.resolve(name); // Checks the name of the database.
         }
+        List<String> schemas = PgRoutines.schemasFor(name.texts(), names.path(), names.catalog());
+        RoutineBinder binder = null;
+        for (String schema : schemas) {
+            if (!names.catalog()
+                    .routines(new ObjectName(schema, name.last().text()))
+                    .isEmpty()) {
+                binder = inSchemas(context, node, schemas);
+                break;
+            }
+        }
+        if (binder == null) {
+            SearchPath searched = names.path();
+            context.privileges()
+                    .addBuiltIn(catalog -> Routines.visible(new NameResolver(catalog, searched), name)
+                            .isEmpty());
+        }
+        return binder;
+    }
+
+    /** Returns the binder for the candidates in some schemas, or null if none is a stored routine. */
+    private static @Nullable RoutineBinder inSchemas(BindContext context, FunctionCall node, List<String> schemas) {
+        QualifiedName name = node.name();
+        String last = name.last().text();
+        NameResolver names = context.names();
         List<@Nullable List<RoutineDef>> path = new ArrayList<>();
         boolean found = false;
-        for (String schema : PgRoutines.schemasFor(name.texts(), names.path(), names.catalog())) {
+        for (String schema : schemas) {
             List<RoutineDef> routines = names.catalog().routines(new ObjectName(schema, last));
             if (!routines.isEmpty() && !names.path().hasUsage(schema, names.catalog())) {
                 throw errorAt(name, ErrorCode.INSUFFICIENT_PRIVILEGE, "permission denied for schema " + schema);
@@ -132,18 +155,14 @@ public final class RoutineBinder {
                 path.add(null);
             }
         }
-        if (found) {
-            context.privileges().dependOnCatalog(); // Any DDL may add a better match.
-        } else {
-            SearchPath searched = names.path();
-            context.privileges()
-                    .addBuiltIn(catalog -> Routines.visible(new NameResolver(catalog, searched), name)
-                            .isEmpty());
+        if (!found) {
+            return null;
         }
-        if (found && Collections.frequency(path, null) > 1 && !BuiltinFunctions.REGISTRY.contains(last)) {
+        context.privileges().dependOnCatalog(); // Any DDL may add a better match.
+        if (Collections.frequency(path, null) > 1 && !BuiltinFunctions.REGISTRY.contains(last)) {
             path.remove(null); // The functions of an extension take the position of its schema.
         }
-        return found ? new RoutineBinder(context, node, path) : null;
+        return new RoutineBinder(context, node, path);
     }
 
     /** Returns whether a call stands for syntax such as TRIM or SIMILAR TO, which always denotes a built-in function. */

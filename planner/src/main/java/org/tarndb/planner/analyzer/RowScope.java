@@ -415,22 +415,12 @@ public final class RowScope implements Scope {
 
     @Override
     public @Nullable OutputColumn column(QualifiedName name) {
-        for (int i = 0; i < absent.size(); i++) {
-            Absent column = absent.get(i);
-            if (column.label.equals(name.last().text())
-                    && (name.isSimple() || name.texts().get(0).equals(column.item))) {
-                throw column.error();
-            }
+        if (!absent.isEmpty()) {
+            rejectAbsent(name);
         }
         if (name.isSimple()) {
             OutputColumn column = find(visible, name.last());
-            return column != null || !isTableColumn(name)
-                    ? column
-                    : find(
-                            relations.stream()
-                                    .flatMap(item -> Stream.ofNullable(tableColumn(item, name)))
-                                    .toList(),
-                            name.last());
+            return column != null || !isTableColumn(name) ? column : tableColumn(name);
         }
         Relation relation = relation(name, name.parts().size() - 1);
         if (relation == null) {
@@ -442,6 +432,25 @@ public final class RowScope implements Scope {
             throw undefinedColumn(name, relation.columns);
         }
         return column;
+    }
+
+    private void rejectAbsent(QualifiedName name) {
+        for (int i = 0; i < absent.size(); i++) {
+            Absent column = absent.get(i);
+            if (column.label.equals(name.last().text())
+                    && (name.isSimple() || name.texts().get(0).equals(column.item))) {
+                throw column.error();
+            }
+        }
+    }
+
+    /** Returns the system column with an unqualified name, or null. */
+    private @Nullable OutputColumn tableColumn(QualifiedName name) {
+        return find(
+                relations.stream()
+                        .flatMap(item -> Stream.ofNullable(tableColumn(item, name)))
+                        .toList(),
+                name.last());
     }
 
     /** Returns references to the columns of a table. All statements share them. */

@@ -79,6 +79,10 @@ public final class Exprs {
         if (expr instanceof Call call) {
             return Call.of(call.function(), call.type(), Lists.map(call.arguments(), operator));
         }
+        return isLeaf(expr) ? expr : mapOperands(expr, operator);
+    }
+
+    private static Expr mapOperands(Expr expr, UnaryOperator<Expr> operator) {
         if (expr instanceof CompositeExpr composite) {
             return composite.withChildren(Lists.map(composite.children(), operator));
         }

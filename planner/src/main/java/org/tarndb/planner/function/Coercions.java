@@ -51,9 +51,10 @@ public final class Coercions {
         if (context == Context.EXPLICIT) {
             return Casts.exists(from, to);
         }
-        if (from.kind() == TypeKind.UNKNOWN) {
-            return true;
-        }
+        return from.kind() == TypeKind.UNKNOWN || from.equals(to) || convertsWithoutCast(from, to, context);
+    }
+
+    private static boolean convertsWithoutCast(SqlType from, SqlType to, Context context) {
         if (to.kind() == TypeKind.OID_ALIAS) {
             return category(from) == TypeKind.TEXT
                     ? to.equals(OidAlias.REGCLASS.type()) && isGeneralString(from) && from.kind() != TypeKind.CHAR

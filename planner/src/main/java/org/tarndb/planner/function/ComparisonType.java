@@ -47,6 +47,12 @@ public record ComparisonType(SqlType target) {
             }
             return a.isInteger() && b.isInteger() ? SqlType.BIGINT : SqlType.NUMERIC;
         }
+        return commonNonNumeric(left, right);
+    }
+
+    private static SqlType commonNonNumeric(SqlType left, SqlType right) {
+        TypeKind a = left.kind();
+        TypeKind b = right.kind();
         if ((a.isNamedOid() && b.isInteger()) || (b.isNamedOid() && a.isInteger())) {
             return SqlType.BIGINT;
         }

@@ -149,9 +149,13 @@ public final class FunctionRegistry {
     public ResolvedCall resolve(String name, List<SqlType> argumentTypes, List<String> argumentNames) {
         if (Signature.isInternal(name)) {
             throw new OverloadResolver(name, argumentTypes).undefined();
-        } else if (argumentNames.isEmpty()) {
-            return resolve(name, argumentTypes);
         }
+        return argumentNames.isEmpty()
+                ? resolve(name, argumentTypes)
+                : resolveNamed(name, argumentTypes, argumentNames);
+    }
+
+    private ResolvedCall resolveNamed(String name, List<SqlType> argumentTypes, List<String> argumentNames) {
         Map<FunctionDefinition, FunctionDefinition> originals = new HashMap<>();
         boolean acceptsNames =
                 name.matches(ACCEPTS_NAMES) || !application.find(name).isEmpty();

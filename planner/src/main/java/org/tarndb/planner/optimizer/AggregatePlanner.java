@@ -9,8 +9,8 @@ import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.algebra.AggregateRel;
 import org.tarndb.planner.algebra.CatalogTable;
-import org.tarndb.planner.algebra.OpaqueAggregate;
 import org.tarndb.planner.algebra.Rexes;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.aggregate.AggregateCall;
@@ -47,7 +47,7 @@ final class AggregatePlanner {
 
     Candidate plan(Aggregate aggregate, RequiredProperties required) {
         boolean ordered = !required.hasOrder() || isUngrouped(aggregate);
-        List<AggregateCall> calls = OpaqueAggregate.calls(aggregate);
+        List<AggregateCall> calls = AggregateRel.calls(aggregate);
         Candidate count =
                 isUngrouped(aggregate) && calls.size() == 1 ? countRows(aggregate.getInput(), calls.get(0)) : null;
         if (count != null) {
@@ -57,7 +57,11 @@ final class AggregatePlanner {
         Candidate allRows = hashAggregate(aggregate, input, ordered);
         if (!isUngrouped(aggregate)) {
             Candidate best = required.rows() < allRows.rows() ? firstGroups(aggregate, required, allRows) : allRows;
-            Candidate firstRows = firstOfEachGroup(aggregate);
+            // A loose index scan reads at least one group, and its aggregation returns the same rows.
+            double minLooseCost = ScanPlanner.LOOSE_GROUP_COST + allRows.rows() * Cost.HASH_INSERT;
+            Candidate firstRows = required.rows() >= allRows.rows() && allRows.cost() <= minLooseCost
+                    ? null
+                    : firstOfEachGroup(aggregate);
             return firstRows == null
                     ? best
                     : JoinPlanner.cheapest(List.of(best, hashAggregate(aggregate, firstRows, ordered)), required);
@@ -72,7 +76,7 @@ final class AggregatePlanner {
 
     /** Plans the input of DISTINCT, or of one MIN or MAX for each group, as a loose index scan. May return null. */
     private @Nullable Candidate firstOfEachGroup(Aggregate aggregate) {
-        List<AggregateCall> calls = OpaqueAggregate.calls(aggregate);
+        List<AggregateCall> calls = AggregateRel.calls(aggregate);
         if (calls.size() > 1
                 || !Lists.allMatch(calls, AggregatePlanner::isMinOrMax)
                 || !Rels.isSingleTable(aggregate.getInput())) {
@@ -111,7 +115,7 @@ final class AggregatePlanner {
                         .map(column -> List.of(new SortKey(column, false, false)))
                         .toList();
         double inputRows = planner.estimator().rows(aggregate.getInput());
-        if (!required.hasOrder() && aggregate.getAggCallList().isEmpty()) {
+        if (!required.hasOrder() && AggregateRel.calls(aggregate).isEmpty()) {
             double rows = inputRows * required.rows() / allRows.rows();
             Candidate input = planner.plan(aggregate.getInput(), new RequiredProperties(List.of(), rows));
             Plan values = ProjectFilterPlanner.selectColumns(input.plan(), columns);
@@ -140,7 +144,7 @@ final class AggregatePlanner {
         return org.tarndb.planner.exec.aggregate.Aggregate.of(
                 input,
                 aggregate.getGroupSet().toList(),
-                OpaqueAggregate.calls(aggregate),
+                AggregateRel.calls(aggregate),
                 planner.estimator().rows(aggregate));
     }
 
@@ -151,7 +155,7 @@ final class AggregatePlanner {
     private Candidate hashAggregate(Aggregate aggregate, Candidate input, boolean ordered) {
         Plan plan = operator(aggregate, input.plan());
         double perRow =
-                Cost.HASH_PROBE + Cost.EVALUATE * aggregate.getAggCallList().size();
+                Cost.HASH_PROBE + Cost.EVALUATE * AggregateRel.calls(aggregate).size();
         return new Candidate(
                 plan, input.cost() + input.rows() * perRow + plan.estimatedRows() * Cost.HASH_INSERT, ordered);
     }
@@ -217,7 +221,7 @@ final class AggregatePlanner {
      */
     private @Nullable Candidate minMaxByIndex(Aggregate aggregate) {
         RelNode input = aggregate.getInput();
-        List<AggregateCall> calls = OpaqueAggregate.calls(aggregate);
+        List<AggregateCall> calls = AggregateRel.calls(aggregate);
         if (calls.isEmpty() || !Rels.isRepeatable(input)) {
             return null;
         }

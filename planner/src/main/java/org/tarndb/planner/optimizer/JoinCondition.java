@@ -15,7 +15,6 @@ import org.tarndb.planner.exec.join.JoinKind;
 import org.tarndb.planner.exec.scan.KeyBounds;
 import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.optimizer.rewrite.Rels;
-import org.tarndb.storage.type.SqlType;
 
 /**
  * A join condition split into hash keys and a residual.
@@ -84,10 +83,11 @@ record JoinCondition(JoinKind kind, List<HashJoin.Key> keys, List<RexNode> resid
 
     /** Returns whether the condition consists of keys for which a left value equals at most one distinct right value. */
     boolean hasOnlyExactKeys(Join join) {
-        List<SqlType> left = Rels.types(join.getLeft());
-        List<SqlType> right = Rels.types(join.getRight());
         return residual.isEmpty()
                 && !keys.isEmpty()
-                && Lists.allMatch(keys, key -> KeyBounds.isSearchable(right.get(key.right()), left.get(key.left())));
+                && Lists.allMatch(
+                        keys,
+                        key -> KeyBounds.isSearchable(
+                                Rels.type(join.getRight(), key.right()), Rels.type(join.getLeft(), key.left())));
     }
 }

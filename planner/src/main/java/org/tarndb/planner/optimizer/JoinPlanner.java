@@ -255,8 +255,7 @@ final class JoinPlanner {
 
     /** IS NULL does not show whether a comparison of rows is NULL. */
     private static boolean hasRowKey(Request request) {
-        return Rels.types(request.join.getLeft())
-                        .get(request.condition.keys().get(0).left())
+        return Rels.type(request.join.getLeft(), request.condition.keys().get(0).left())
                         .kind()
                 == TypeKind.ROW;
     }

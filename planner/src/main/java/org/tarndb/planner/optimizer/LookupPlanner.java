@@ -208,6 +208,11 @@ final class LookupPlanner {
                                 Rexes.toExpr(conjunct), part -> part instanceof CorrelationRef && !isVariable(part)))) {
             return plain;
         }
+        return withHashTable(rel, source, conjuncts, required, plain);
+    }
+
+    private Candidate withHashTable(
+            RelNode rel, RelNode source, List<RexNode> conjuncts, RequiredProperties required, Candidate plain) {
         List<Expr> terms = new ArrayList<>();
         List<Expr> values = new ArrayList<>();
         List<Expr> invariant = new ArrayList<>();

@@ -91,8 +91,8 @@ final class OrderMatcher {
     private boolean identifyRow(BitSet terms) {
         IndexDef index = access.index();
         boolean unique = index != null && index.isAlwaysUnique();
-        for (int part = 0; index != null && part < index.columns().size(); part++) {
-            unique &= has(terms, key.get(part))
+        for (int part = 0; index != null && unique && part < index.columns().size(); part++) {
+            unique = has(terms, key.get(part))
                     && !(mayBeNull(part) && index.shape().nullsDistinct());
         }
         return unique

@@ -6,7 +6,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.IntUnaryOperator;
-import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.core.TableScan;
@@ -94,7 +93,7 @@ final class ProjectFilterPlanner {
         if (source instanceof Project project
                 && Rels.isSingleTable(project)
                 && Lists.noneMatch(conjuncts, Rexes::isVolatile)) {
-            List<RexNode> below = RelOptUtil.pushPastProjectUnlessBloat(conjuncts, project, RelOptUtil.DEFAULT_BLOAT);
+            List<RexNode> below = Rels.pushPast(conjuncts, project);
             if (below != null) {
                 return planner.plan(
                         project.copy(project.getTraitSet(), List.of(Rels.filter(project.getInput(), below))), required);

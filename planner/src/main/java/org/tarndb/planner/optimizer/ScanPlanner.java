@@ -64,6 +64,9 @@ final class ScanPlanner {
     /** The cost of each value of a skipped part, which the guard and the scan both find and then search. */
     private static final double SKIP_COST = 10 * Cost.SEEK;
 
+    /** The least cost of each group of a loose index scan. */
+    static final double LOOSE_GROUP_COST = SKIP_COST / 2;
+
     /** The largest part of a table that a search for the value of a subquery is assumed to read. */
     private static final double SUBQUERY_FRACTION = 0.05;
 
@@ -165,12 +168,28 @@ final class ScanPlanner {
 
         /** Returns the scan columns, with UNUSED in place of those that neither the filter nor the parent reads. */
         List<Integer> columnsUsed(List<Expr> filter) {
+            BitSet needed = fieldsUsed(filter);
+            return Lists.map(fields, field -> needed.get(field) ? source.column(field) : TableColumns.UNUSED);
+        }
+
+        /** Returns whether an index has all columns that the filter or the parent reads. */
+        boolean isCoveredBy(IndexDef index, List<Expr> filter) {
+            BitSet needed = fieldsUsed(filter);
+            for (int i = 0; i < fields.size(); i++) {
+                if (needed.get(fields.get(i)) && !EntryColumns.covers(table(), index, source.column(fields.get(i)))) {
+                    return false;
+                }
+            }
+            return true;
+        }
+
+        private BitSet fieldsUsed(List<Expr> filter) {
             BitSet needed = new BitSet();
+            needed.or(used);
             for (Expr condition : filter) {
                 Exprs.collectColumns(condition, needed);
             }
-            return Lists.map(
-                    fields, field -> used.get(field) || needed.get(field) ? source.column(field) : TableColumns.UNUSED);
+            return needed;
         }
     }
 
@@ -258,15 +277,20 @@ final class ScanPlanner {
         }
         Path best = cheapest(paths, request);
         if (best.cost > CHEAP) {
-            for (KeyAccess access : searches) {
-                KeyAccess skip = access.unused().isEmpty() ? null : conditions.skipScan(access.table(), access.index());
-                if (skip != null && keys.prefixes(skip, skip.listedParts() + 1) <= MAX_SKIPPED_VALUES) {
-                    addPaths(request, skip, fixed, resultRows, paths);
-                }
-            }
+            addSkipScans(request, searches, conditions, resultRows, paths);
             best = cheapest(paths, request);
         }
         return best.ordered && best.fullCost >= 2 * CHEAP ? withFallback(request, best, paths) : best.build(request);
+    }
+
+    private void addSkipScans(
+            Request request, List<KeyAccess> searches, ScanConditions conditions, double resultRows, List<Path> paths) {
+        for (KeyAccess access : searches) {
+            KeyAccess skip = access.unused().isEmpty() ? null : conditions.skipScan(access.table(), access.index());
+            if (skip != null && keys.prefixes(skip, skip.listedParts() + 1) <= MAX_SKIPPED_VALUES) {
+                addPaths(request, skip, conditions.fixedTerms(), resultRows, paths);
+            }
+        }
     }
 
     /** Returns a lower bound for the cost of a search, which is useful if the search must read every row. */
@@ -348,7 +372,7 @@ final class ScanPlanner {
             read = Math.min(read, request.required.rows() * (scanned / result + risk));
         }
         ScanOrder direction = order == null ? ScanOrder.FORWARD : order;
-        boolean fetches = index != null && !covers(request.table(), index, request.columnsUsed(access.residual()));
+        boolean fetches = index != null && !request.isCoveredBy(index, access.residual());
         double random = Cost.randomAccess(statistics.rows(request.table()));
         double perRow = (access.isBounded() ? 1 : entryCost(request, access))
                 + (fetches ? Cost.FETCH * random : 0)
@@ -407,9 +431,7 @@ final class ScanPlanner {
     }
 
     private Plan invertedScan(Request request, InvertedAccess access, boolean descending, double rows) {
-        BitSet needed = new BitSet();
-        needed.or(request.used);
-        access.unused().forEach(condition -> Exprs.collectColumns(condition, needed));
+        BitSet needed = request.fieldsUsed(access.unused());
         List<Integer> columns = columnsToRead(request, request.conjuncts);
         List<Integer> exactColumns = IntStream.range(0, columns.size())
                 .mapToObj(i -> columns.get(i) < 0 || needed.get(request.fields.get(i))
@@ -469,7 +491,7 @@ final class ScanPlanner {
             parts = Math.max(parts, part + 1);
         }
         double groups = Math.max(1, scan.estimatedRows() / statistics.rowsPerValue(scan.table(), index, parts));
-        double cost = groups * SKIP_COST / 2 * Cost.randomAccess(statistics.rows(scan.table()));
+        double cost = groups * LOOSE_GROUP_COST * Cost.randomAccess(statistics.rows(scan.table()));
         return new Candidate(scan.withGroupParts(parts, groups), cost, true);
     }
 
@@ -478,7 +500,7 @@ final class ScanPlanner {
         IndexDef index = access.index();
         return index != null
                         && statistics.rows(request.table()) > CHEAP
-                        && covers(request.table(), index, request.columnsUsed(access.residual()))
+                        && request.isCoveredBy(index, access.residual())
                 ? Math.min(1, NARROW_ROW_BYTES / statistics.rowBytes(request.table()))
                 : 1;
     }
@@ -520,12 +542,6 @@ final class ScanPlanner {
                 collectValues(child, columns);
             }
         }
-    }
-
-    /** Returns whether an index covers all of the columns. */
-    private static boolean covers(TableDef table, IndexDef index, List<Integer> columns) {
-        return Lists.allMatch(
-                columns, column -> column == TableColumns.UNUSED || EntryColumns.covers(table, index, column));
     }
 
     /** Returns the operands of an OR, combining neighbors that one search can cover. */

@@ -147,6 +147,9 @@ record Grouping(List<Expr> keys, List<ImmutableBitSet> sets) {
 
     private static List<ImmutableBitSet> product(List<ImmutableBitSet> left, List<ImmutableBitSet> right) {
         BindContext.checkLimit((long) left.size() * right.size(), MAX_SETS, "grouping sets");
+        if (left.size() == 1 && left.get(0).isEmpty()) {
+            return right;
+        }
         List<ImmutableBitSet> product = new ArrayList<>();
         for (ImmutableBitSet first : left) {
             for (ImmutableBitSet second : right) {

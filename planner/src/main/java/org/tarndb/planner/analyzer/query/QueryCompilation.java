@@ -346,7 +346,7 @@ public final class QueryCompilation implements QueryPlanner {
 
     /** Returns whether a test holds for a query, or for that of a common table expression that it reads. */
     boolean anyQuery(RelNode query, Predicate<RelNode> test) {
-        return test.test(query) || anyCommonTable(query, test, new HashSet<>());
+        return test.test(query) || (!commonTableScans.isEmpty() && anyCommonTable(query, test, new HashSet<>()));
     }
 
     /** Visits a query, and those of the common table expressions that it reads. */

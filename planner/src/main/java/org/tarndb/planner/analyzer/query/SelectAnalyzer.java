@@ -96,7 +96,9 @@ final class SelectAnalyzer {
         Grouping keys = select.groupBy() == null ? null : Grouping.bind(select.groupBy(), this::groupingKey);
         ResultClauses result = new ResultClauses(environment, from.row(), select, clauses, outputs, locks);
         Grouping grouping = keys == null ? implicitGrouping() : keys;
-        checkLocking(grouping != null);
+        if (!locks.isEmpty()) {
+            checkLocking(grouping != null);
+        }
         if (grouping == null
                 && !select.distinct()
                 && select.distinctOn().isEmpty()

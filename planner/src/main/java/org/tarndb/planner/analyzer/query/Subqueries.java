@@ -79,7 +79,9 @@ final class Subqueries {
 
     private final QueryCompilation compilation;
     private final Map<Subquery.Body, Definition> definitions = new IdentityHashMap<>(2);
-    private final Map<Occurrence, Expr> expressions = new HashMap<>();
+
+    /** The subqueries so far. It becomes a hash table only with the second, because hashing prints the SQL. */
+    private Map<Occurrence, Expr> expressions = Map.of();
 
     /**
      * The logical form of a subquery.
@@ -93,10 +95,38 @@ final class Subqueries {
     }
 
     /** The identity of a subquery. A repetition gets the same expression, so that it can match a grouping or sort key. */
-    private record Occurrence(RowScope row, String sql, Kind kind, SqlType type, List<Expr> values, Expr test) {
+    private record Occurrence(RowScope row, SqlText sql, Kind kind, SqlType type, List<Expr> values, Expr test) {
         @Override
         public int hashCode() {
             return sql.hashCode();
+        }
+    }
+
+    /** The text of a query, which is printed on first use. */
+    private static final class SqlText {
+        private final Query query;
+        private @Nullable String text;
+
+        SqlText(Query query) {
+            this.query = query;
+        }
+
+        @Override
+        public String toString() {
+            if (text == null) {
+                text = SqlPrinter.print(query);
+            }
+            return text;
+        }
+
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof SqlText that && toString().equals(that.toString());
+        }
+
+        @Override
+        public int hashCode() {
+            return toString().hashCode();
         }
     }
 
@@ -128,7 +158,16 @@ final class Subqueries {
                         scope.environment().withOuter(outer).withRecursionBarrier("a subquery"))
                 .analyzeTyped(query);
         return new Analyzed(
-                SqlPrinter.print(query), analyzed, outer, compilation.context().sideEffects() != sideEffects);
+                new SqlText(query), analyzed, outer, compilation.context().sideEffects() != sideEffects);
+    }
+
+    private void remember(Occurrence occurrence, Expr subquery) {
+        if (expressions.isEmpty()) {
+            expressions = Map.of(occurrence, subquery);
+        } else {
+            expressions = expressions instanceof HashMap ? expressions : new HashMap<>(expressions);
+            expressions.put(occurrence, subquery);
+        }
     }
 
     /** Plans the subqueries that remain in a tree. */
@@ -649,12 +688,12 @@ final class Subqueries {
     }
 
     private final class Analyzed implements BoundSubquery {
-        private final String sql;
+        private final SqlText sql;
         private final AnalyzedQuery query;
         private final OuterRow outer;
         private final boolean hasSideEffects;
 
-        Analyzed(String sql, AnalyzedQuery query, OuterRow outer, boolean hasSideEffects) {
+        Analyzed(SqlText sql, AnalyzedQuery query, OuterRow outer, boolean hasSideEffects) {
             this.sql = sql;
             this.query = query;
             this.outer = outer;
@@ -744,7 +783,7 @@ final class Subqueries {
             if (outer.scope().standalone()) {
                 planAll(subquery);
             }
-            expressions.put(occurrence, subquery);
+            remember(occurrence, subquery);
             return subquery;
         }
     }

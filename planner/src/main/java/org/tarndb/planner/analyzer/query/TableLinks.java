@@ -25,8 +25,8 @@ import org.apache.calcite.rel.core.Sort;
 import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rel.core.Union;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.algebra.AggregateRel;
 import org.tarndb.planner.algebra.CatalogTable;
-import org.tarndb.planner.algebra.OpaqueAggregate;
 import org.tarndb.planner.algebra.OperatorRel;
 import org.tarndb.planner.algebra.Rexes;
 import org.tarndb.planner.exec.aggregate.AggregateCall;
@@ -154,7 +154,8 @@ public final class TableLinks {
             above.add(0, rel);
         }
         isOrdered = endsInSort(query);
-        isDistinct = rel instanceof Aggregate groups && groups.getAggCallList().isEmpty();
+        isDistinct =
+                rel instanceof Aggregate groups && AggregateRel.calls(groups).isEmpty();
         List<Column> columns =
                 rel == null ? List.of() : isDistinct ? distinct((Aggregate) rel, visit(rel.getInput(0))) : visit(rel);
         for (RelNode step : above) {
@@ -306,7 +307,7 @@ public final class TableLinks {
                 && sort.getCollation().getFieldCollations().stream().noneMatch(key -> key.direction.isDescending())) {
             sorted = sort.getCollation().getKeys();
         } else if (rel instanceof Aggregate groups && groups.getGroupCount() == 0) {
-            List<AggregateCall> calls = OpaqueAggregate.calls(groups);
+            List<AggregateCall> calls = AggregateRel.calls(groups);
             if (calls.size() == 1 && isUnfiltered(calls.get(0), AggregateFunction.MIN)) {
                 sorted = calls.get(0).arguments();
             }
@@ -484,7 +485,7 @@ public final class TableLinks {
         List<Column> keys = distinct(groups, input);
         List<Column> columns = new ArrayList<>(keys);
         input.forEach(this::consume); // The analyzer projects only the keys and the arguments.
-        for (AggregateCall call : OpaqueAggregate.calls(groups)) {
+        for (AggregateCall call : AggregateRel.calls(groups)) {
             boolean picksValue = isUnfiltered(call, AggregateFunction.MIN) || isUnfiltered(call, AggregateFunction.MAX);
             // Each call picks its own row of the group.
             columns.add(

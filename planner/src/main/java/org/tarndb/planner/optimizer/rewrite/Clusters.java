@@ -105,8 +105,16 @@ final class Clusters {
 
     /** The planner that each cluster needs, although it never runs or changes. */
     private static final class IdlePlanner extends AbstractRelOptPlanner {
+        /** Calcite would create a set with a cache for each cluster. No trait is ever added, so that cache stays empty. */
+        private final RelTraitSet noTraits = RelTraitSet.createEmpty();
+
         IdlePlanner() {
             super(RelOptCostImpl.FACTORY, null);
+        }
+
+        @Override
+        public RelTraitSet emptyTraitSet() {
+            return noTraits;
         }
 
         @Override

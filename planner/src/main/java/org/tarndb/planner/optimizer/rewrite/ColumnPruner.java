@@ -8,7 +8,6 @@ import java.util.function.IntUnaryOperator;
 import org.apache.calcite.rel.BiRel;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Aggregate;
-import org.apache.calcite.rel.core.AggregateCall;
 import org.apache.calcite.rel.core.Correlate;
 import org.apache.calcite.rel.core.Filter;
 import org.apache.calcite.rel.core.Join;
@@ -20,9 +19,10 @@ import org.apache.calcite.rel.core.Union;
 import org.apache.calcite.rel.type.RelDataTypeField;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.util.ImmutableBitSet;
-import org.tarndb.planner.algebra.OpaqueAggregate;
+import org.tarndb.planner.algebra.AggregateRel;
 import org.tarndb.planner.algebra.OperatorRel;
 import org.tarndb.planner.algebra.Rexes;
+import org.tarndb.planner.exec.aggregate.AggregateCall;
 import org.tarndb.planner.exec.sort.SortKey;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
@@ -159,9 +159,15 @@ public final class ColumnPruner {
         return select(operator.copy(operator.getTraitSet(), List.of(Rels.project(pruned, columns))), fields);
     }
 
+    /** Returns whether a relation is a scan, with at most one filter that is not volatile. */
+    private static boolean isFilteredScan(RelNode rel) {
+        return (rel instanceof Filter filter && !Rels.isVolatile(filter) ? filter.getInput() : rel)
+                instanceof TableScan;
+    }
+
     private RelNode filter(Filter filter, BitSet fields) {
         Rexes.addFields(Rexes.conjuncts(filter.getCondition()), fields);
-        if (filter.getInput() instanceof TableScan && !Rels.isVolatile(filter)) {
+        if (isFilteredScan(filter)) {
             // The filter stays next to the scan, where it can become key bounds.
             return select(filter, fields);
         }
@@ -175,6 +181,9 @@ public final class ColumnPruner {
             fields.set(field, fields.get(field) || Rexes.isVolatile(all.get(field)));
         }
         List<RexNode> kept = fields.cardinality() == all.size() ? all : Lists.map(Lists.of(fields), all::get);
+        if (isFilteredScan(project.getInput())) {
+            return Rels.projectNodes(project.getInput(), kept); // The projection itself limits the columns of the scan.
+        }
         BitSet read = Rexes.fieldsOf(kept);
         RelNode input = prune(project.getInput(), read);
         IntUnaryOperator positions = positionsIn(read);
@@ -214,12 +223,18 @@ public final class ColumnPruner {
         BitSet read = new BitSet();
         List<Integer> groupColumns = aggregate.getGroupSet().toList();
         groupColumns.forEach(read::set);
-        List<org.tarndb.planner.exec.aggregate.AggregateCall> functions = OpaqueAggregate.calls(aggregate);
+
         boolean distinct = true;
         for (int field = fields.nextSetBit(groups); field >= 0; field = fields.nextSetBit(field + 1)) {
-            calls.add(aggregate.getAggCallList().get(field - groups));
-            calls.get(calls.size() - 1).getArgList().forEach(read::set);
-            org.tarndb.planner.exec.aggregate.AggregateCall call = functions.get(field - groups);
+            AggregateCall call = AggregateRel.calls(aggregate).get(field - groups);
+            calls.add(call);
+            call.arguments().forEach(read::set);
+            for (SortKey key : call.order()) {
+                read.set(key.column());
+            }
+            if (call.filter() != AggregateCall.NO_FILTER) {
+                read.set(call.filter());
+            }
             distinct &= call.distinct()
                     || call.function() == AggregateFunction.MIN
                     || call.function() == AggregateFunction.MAX;
@@ -231,12 +246,23 @@ public final class ColumnPruner {
             return prune(Rels.select(input, keys), fields);
         }
         fields.set(0, groups);
-        return aggregate.copy(
-                aggregate.getTraitSet(),
-                input,
-                ImmutableBitSet.of(keys),
-                null,
-                Lists.map(calls, call -> call.withArgList(Lists.map(call.getArgList(), positions::applyAsInt))));
+        return Rels.aggregate(input, ImmutableBitSet.of(keys), Lists.map(calls, call -> remap(call, positions)));
+    }
+
+    private static AggregateCall remap(AggregateCall call, IntUnaryOperator positions) {
+        return new AggregateCall(
+                call.function(),
+                Lists.map(call.arguments(), positions::applyAsInt),
+                call.distinct(),
+                call.filter() == AggregateCall.NO_FILTER ? call.filter() : positions.applyAsInt(call.filter()),
+                remap(call.order(), positions),
+                call.type(),
+                call.transition());
+    }
+
+    private static List<SortKey> remap(List<SortKey> order, IntUnaryOperator positions) {
+        return Lists.map(
+                order, key -> new SortKey(positions.applyAsInt(key.column()), key.descending(), key.nullsFirst()));
     }
 
     private RelNode sort(Sort sort, BitSet fields) {
@@ -249,9 +275,6 @@ public final class ColumnPruner {
         if (onlyCounted && sort.offset == null && sort.fetch == null) {
             return input;
         }
-        IntUnaryOperator positions = positionsIn(fields);
-        List<SortKey> keys = Lists.map(
-                order, key -> new SortKey(positions.applyAsInt(key.column()), key.descending(), key.nullsFirst()));
-        return new Rels.SortRel(input, keys, sort.offset, sort.fetch);
+        return new Rels.SortRel(input, remap(order, positionsIn(fields)), sort.offset, sort.fetch);
     }
 }

@@ -1,6 +1,7 @@
 package org.tarndb.planner.optimizer.rewrite;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -17,7 +18,7 @@ import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.planner.algebra.OpaqueAggregate;
+import org.tarndb.planner.algebra.AggregateRel;
 import org.tarndb.planner.algebra.Rexes;
 import org.tarndb.planner.exec.aggregate.AggregateCall;
 import org.tarndb.planner.exec.scan.KeyBounds;
@@ -62,7 +63,11 @@ public final class Decorrelator {
     /** An uncorrelated relation and the correlated conditions removed from its filters. */
     private record PullResult(RelNode rel, List<Expr> conditions) {
         ImmutableBitSet conditionColumns() {
-            return Rexes.inputFields(Rexes.toRex(conditions));
+            BitSet columns = new BitSet();
+            for (Expr condition : conditions) {
+                Exprs.collectColumns(condition, columns);
+            }
+            return ImmutableBitSet.valueOf(columns.toLongArray());
         }
     }
 
@@ -303,7 +308,7 @@ public final class Decorrelator {
     }
 
     private @Nullable RelNode groupAndJoin(Aggregate aggregate) {
-        List<AggregateCall> calls = OpaqueAggregate.calls(aggregate);
+        List<AggregateCall> calls = AggregateRel.calls(aggregate);
         PullResult input = pull(aggregate.getInput());
         // An ordered call may be a hypothetical-set aggregate, whose result for no rows is neither NULL nor zero.
         if (input == null
@@ -321,7 +326,7 @@ public final class Decorrelator {
                 JoinRelType.LEFT);
         if (Lists.anyMatch(calls, Decorrelator::canFail) || Rels.canFailForSomeRows(input.rel)) {
             List<Expr> group = new ArrayList<>();
-            keys.forEach(key -> group.add(Literal.ofNull(Rels.types(input.rel).get(key))));
+            keys.forEach(key -> group.add(Literal.ofNull(Rels.type(input.rel, key))));
             group.addAll(Rels.columns(aggregate));
             fallbacks.accept(join, Rels.project(aggregate, group));
         }

@@ -217,8 +217,7 @@ public final class JoinOrder implements Rels.Rewrite {
         RelNode reorder(RelNode rel) {
             List<Integer> outputs = add(rel);
             conjunctsByInputs.forEach((set, group) -> edges.add(edge(Rexes.and(group), set)));
-            Tree greedy = greedy();
-            ReorderedJoin best = build(inputs.size() <= MAX_EXHAUSTIVE_INPUTS ? exhaustive(greedy) : greedy);
+            ReorderedJoin best = build(search());
             List<Edge> remaining =
                     Lists.filter(edges, edge -> Long.bitCount(edge.inputs) < 2 && dependency(edge.inputs) == null);
             int[] positions = new int[inputOfField.size()];
@@ -262,8 +261,8 @@ public final class JoinOrder implements Rels.Rewrite {
 
         private List<Integer> addDependentJoin(Join join, long before) {
             boolean swap = join.getJoinType() == JoinRelType.RIGHT;
-            RelNode left = join.getInput(swap ? 1 : 0);
-            RelNode right = join.getInput(swap ? 0 : 1);
+            RelNode left = swap ? join.getRight() : join.getLeft();
+            RelNode right = swap ? join.getLeft() : join.getRight();
             List<Integer> leftFields = add(left);
             List<Integer> rightFields = fields(inputOfField.size(), right);
             List<Integer> fields = swap ? append(rightFields, leftFields) : append(leftFields, rightFields);
@@ -392,8 +391,17 @@ public final class JoinOrder implements Rels.Rewrite {
                             ownCost);
         }
 
-        /** Returns the best tree. A subtree that costs more than a known tree is never extended. */
-        private Tree exhaustive(Tree known) {
+        private Tree search() {
+            if (inputs.size() == 3) { // A bound would exclude no subtree that is worth the greedy search.
+                return Objects.requireNonNull(exhaustive(Double.POSITIVE_INFINITY));
+            }
+            Tree greedy = greedy();
+            Tree best = inputs.size() <= MAX_EXHAUSTIVE_INPUTS ? exhaustive(greedy.cost * ROUNDING) : null;
+            return best != null ? best : greedy;
+        }
+
+        /** Returns the best tree within a cost limit, or null. A subtree that exceeds the limit is never extended. */
+        private @Nullable Tree exhaustive(double maxCost) {
             int all = (int) allInputs();
             @Nullable Tree[] best = new @Nullable Tree[all + 1];
             for (int i = 0; i < inputs.size(); i++) {
@@ -403,10 +411,10 @@ public final class JoinOrder implements Rels.Rewrite {
             for (int set = 1; set < all; set++) {
                 Tree tree = best[set];
                 if (tree != null) {
-                    extend(tree, best, known.cost * ROUNDING);
+                    extend(tree, best, maxCost);
                 }
             }
-            return Objects.requireNonNullElse(best[all], known);
+            return best[all];
         }
 
         /** Joins a tree with the best tree of each smaller disjoint set, and records the improvements. */

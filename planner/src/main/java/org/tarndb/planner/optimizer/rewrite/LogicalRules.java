@@ -12,11 +12,11 @@ import org.apache.calcite.rel.core.SetOp;
 import org.apache.calcite.rel.core.Sort;
 import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rel.core.Union;
-import org.apache.calcite.rel.logical.LogicalAggregate;
 import org.apache.calcite.rel.logical.LogicalFilter;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.algebra.AggregateRel;
 import org.tarndb.planner.algebra.OperatorRel;
 import org.tarndb.planner.algebra.RelMap;
 import org.tarndb.planner.algebra.Rexes;
@@ -116,8 +116,7 @@ public final class LogicalRules implements Rels.Rewrite {
         if (!(project.getInput() instanceof Project below) || Rels.isVolatile(below)) {
             return null;
         }
-        List<RexNode> merged =
-                RelOptUtil.pushPastProjectUnlessBloat(project.getProjects(), below, RelOptUtil.DEFAULT_BLOAT);
+        List<RexNode> merged = Rels.pushPast(project.getProjects(), below);
         return merged == null ? null : Rels.projectNodes(below.getInput(), merged);
     }
 
@@ -160,12 +159,12 @@ public final class LogicalRules implements Rels.Rewrite {
             return Rels.filter(
                     below.getInput(), List.of(Rexes.and(List.of(below.getCondition(), filter.getCondition()))));
         } else if (input instanceof Project project) {
-            List<RexNode> pushed = RelOptUtil.pushPastProjectUnlessBloat(conjuncts, project, RelOptUtil.DEFAULT_BLOAT);
+            List<RexNode> pushed = Rels.pushPast(conjuncts, project);
             return pushed == null
                     ? null
                     : Rels.mapInputs(project, rows -> Rels.filter(rows, List.of(Rexes.and(pushed))));
         }
-        if (input instanceof LogicalAggregate aggregate) {
+        if (input instanceof AggregateRel aggregate) {
             return pushBelowAggregate(conjuncts, aggregate);
         } else if (input instanceof Sort sort) {
             return sort.offset != null || sort.fetch != null
@@ -197,7 +196,7 @@ public final class LogicalRules implements Rels.Rewrite {
     }
 
     /** Moves the conditions on the grouping columns below an aggregation. */
-    private static @Nullable RelNode pushBelowAggregate(List<RexNode> conjuncts, LogicalAggregate aggregate) {
+    private static @Nullable RelNode pushBelowAggregate(List<RexNode> conjuncts, AggregateRel aggregate) {
         ImmutableBitSet keys = aggregate.getGroupSet();
         List<RexNode> below = new ArrayList<>();
         List<RexNode> above = new ArrayList<>();
@@ -213,7 +212,7 @@ public final class LogicalRules implements Rels.Rewrite {
     }
 
     private static boolean groupsRows(RelNode rel) {
-        return rel instanceof LogicalAggregate
+        return rel instanceof AggregateRel
                 || (rel instanceof SetOp setOp && !(setOp instanceof Union && setOp.all))
                 || (rel instanceof OperatorRel operator && operator.isRepeatable() && !operator.isBarrier());
     }

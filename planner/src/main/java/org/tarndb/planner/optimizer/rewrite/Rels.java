@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
 import org.apache.calcite.plan.RelOptCluster;
+import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.plan.RelTraitSet;
 import org.apache.calcite.rel.BiRel;
 import org.apache.calcite.rel.RelCollation;
@@ -27,7 +28,6 @@ import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.core.Sort;
 import org.apache.calcite.rel.core.TableScan;
-import org.apache.calcite.rel.logical.LogicalAggregate;
 import org.apache.calcite.rel.logical.LogicalFilter;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rel.type.RelDataTypeField;
@@ -39,8 +39,8 @@ import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.apache.calcite.util.Litmus;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.algebra.AggregateRel;
 import org.tarndb.planner.algebra.CatalogTable;
-import org.tarndb.planner.algebra.OpaqueAggregate;
 import org.tarndb.planner.algebra.OperatorRel;
 import org.tarndb.planner.algebra.Rexes;
 import org.tarndb.planner.algebra.ScanRel;
@@ -83,6 +83,11 @@ public final class Rels {
         return Lists.map(rel.getRowType().getFieldList(), field -> TypeMapping.fromCalcite(field.getType()));
     }
 
+    public static SqlType type(RelNode rel, int column) {
+        return TypeMapping.fromCalcite(
+                rel.getRowType().getFieldList().get(column).getType());
+    }
+
     /** Returns a mutable list with a reference to each column. */
     public static List<Expr> columns(RelNode rel) {
         return new ArrayList<>(Exprs.columns(types(rel), 0));
@@ -112,8 +117,15 @@ public final class Rels {
 
     /** Projects the columns with the given indexes. */
     public static RelNode select(RelNode input, List<Integer> indexes) {
+        boolean same = indexes.size() == width(input);
+        for (int i = 0; same && i < indexes.size(); i++) {
+            same = indexes.get(i) == i;
+        }
+        if (same) {
+            return input;
+        }
         List<RelDataTypeField> row = input.getRowType().getFieldList();
-        return projectNodes(
+        return newProject(
                 input,
                 Lists.map(
                         indexes, index -> Rexes.reference(index, row.get(index).getType())));
@@ -179,14 +191,16 @@ public final class Rels {
             return join(left, right, Literal.TRUE, type);
         }
         // The variable is bound to the whole left row, so the outer values are moved to its front.
-        List<Expr> reordered = Rexes.toExpr(Rexes.toRex(outerValues));
+        List<Expr> front = Rexes.toExpr(Rexes.toRex(outerValues));
+        List<Expr> reordered = new ArrayList<>(front);
 
         List<Integer> outputs = new ArrayList<>();
         for (Expr column : columns(left)) {
-            if (!reordered.contains(column)) {
+            int position = front.indexOf(column);
+            outputs.add(position < 0 ? reordered.size() : position);
+            if (position < 0) {
                 reordered.add(column);
             }
-            outputs.add(reordered.indexOf(column));
         }
         RelNode join = new CorrelateRel(
                 project(left, reordered),
@@ -194,12 +208,14 @@ public final class Rels {
                 new CorrelationId(id),
                 ImmutableBitSet.range(outerValues.size()),
                 type);
-        outputs.addAll(ImmutableBitSet.range(reordered.size(), width(join)).toList());
+        for (int column = reordered.size(); column < width(join); column++) {
+            outputs.add(column);
+        }
         return select(join, outputs);
     }
 
     public static RelNode aggregate(RelNode input, ImmutableBitSet keys, List<AggregateCall> calls) {
-        return LogicalAggregate.create(input, List.of(), keys, null, Lists.map(calls, OpaqueAggregate::toCalcite));
+        return new AggregateRel(input, keys, calls);
     }
 
     /** Adds ORDER BY, OFFSET and LIMIT, or returns the input if all are absent. */
@@ -265,6 +281,15 @@ public final class Rels {
             changed |= operands[i] != call.operands.get(i);
         }
         return changed ? call.clone(call.getType(), ImmutableList.copyOf(operands)) : call;
+    }
+
+    /** Rewrites expressions over a projection to read its input. Returns null if they would grow too much. */
+    public static @Nullable List<RexNode> pushPast(List<RexNode> nodes, Project project) {
+        if (!selectsColumns(project)) {
+            return RelOptUtil.pushPastProjectUnlessBloat(nodes, project, RelOptUtil.DEFAULT_BLOAT);
+        }
+        IntUnaryOperator sources = field -> ((RexInputRef) project.getProjects().get(field)).getIndex();
+        return Lists.map(nodes, node -> remapFields(node, sources));
     }
 
     /** Returns the expressions of one node. */
@@ -349,13 +374,13 @@ public final class Rels {
     public static boolean mayBeOrdered(RelNode rel) {
         return (rel instanceof Sort sort && !sortKeys(sort).isEmpty())
                 || (rel instanceof OperatorRel operator && !operator.isStreaming())
-                || (!(rel instanceof LogicalAggregate) && Lists.anyMatch(rel.getInputs(), Rels::mayBeOrdered));
+                || (!(rel instanceof AggregateRel) && Lists.anyMatch(rel.getInputs(), Rels::mayBeOrdered));
     }
 
     /** Returns whether two plans for a relation might return different rows, as for a limit without a unique order. */
     public static boolean dependsOnInputOrder(RelNode rel) {
-        boolean depends = rel instanceof LogicalAggregate aggregate
-                ? !Lists.allMatch(OpaqueAggregate.calls(aggregate), call -> ORDER_INDEPENDENT.contains(call.function()))
+        boolean depends = rel instanceof AggregateRel aggregate
+                ? !Lists.allMatch(AggregateRel.calls(aggregate), call -> ORDER_INDEPENDENT.contains(call.function()))
                 : rel instanceof Sort sort
                         ? sort.offset != null || sort.fetch != null
                         : rel instanceof OperatorRel && !rel.getInputs().isEmpty();
@@ -410,7 +435,7 @@ public final class Rels {
 
     /** Returns whether a relation is an aggregation without GROUP BY, which produces exactly one row. */
     public static boolean hasOneRow(RelNode rel) {
-        return rel instanceof LogicalAggregate aggregate
+        return rel instanceof AggregateRel aggregate
                 ? aggregate.getGroupSet().isEmpty()
                 : rel instanceof Project project && hasOneRow(project.getInput());
     }
@@ -480,6 +505,11 @@ public final class Rels {
         }
 
         @Override
+        public List<RelNode> getInputs() {
+            return List.of(left, right);
+        }
+
+        @Override
         public RexNode getCondition() {
             return test;
         }
@@ -530,6 +560,11 @@ public final class Rels {
     private static final class CorrelateRel extends Correlate {
         CorrelateRel(RelNode left, RelNode right, CorrelationId id, ImmutableBitSet columns, JoinRelType type) {
             super(left.getCluster(), left.getCluster().traitSet(), List.of(), left, right, id, columns, type);
+        }
+
+        @Override
+        public List<RelNode> getInputs() {
+            return List.of(left, right);
         }
 
         @Override

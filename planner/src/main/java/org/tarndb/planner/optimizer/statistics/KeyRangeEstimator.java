@@ -58,6 +58,8 @@ public final class KeyRangeEstimator {
                         || isLongList
                         || access.anyValue(value -> !PlanGuards.isObservable(value))
                         || (!access.isBounded() && access.index() == null)
+                        || (!statistics.observesParameters(access.table())
+                                && access.anyValue(PlanGuards::usesParameters))
                 ? guess(access)
                 : observe(access);
     }

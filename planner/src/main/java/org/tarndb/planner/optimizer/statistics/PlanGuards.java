@@ -218,6 +218,15 @@ public final class PlanGuards {
         return values.parameters().count() == 0;
     }
 
+    /** Returns whether the execution that is being planned has no parameter values. */
+    boolean lacksParameters() {
+        try {
+            return isPreparing(execution);
+        } catch (TarnException e) {
+            return true; // The plan is not for any execution.
+        }
+    }
+
     /** Returns whether an expression can be evaluated before the statement runs, cheaply and without any effect. */
     public static boolean isObservable(Expr expr) {
         return !Exprs.usesColumns(expr) && isObservableForRow(expr);
@@ -275,6 +284,10 @@ public final class PlanGuards {
 
     /** Returns the size of an expression's value, such as a row count or an array length, or else the fallback. */
     double size(Expr expr, ToDoubleFunction<@Nullable Object> size, double fallback) {
+        if (expr instanceof Literal literal) {
+            double known = size.applyAsDouble(literal.value());
+            return Double.isNaN(known) ? fallback : known;
+        }
         if (!isObservable(expr)) {
             return fallback;
         }

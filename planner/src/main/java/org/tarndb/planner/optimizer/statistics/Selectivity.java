@@ -206,17 +206,7 @@ final class Selectivity {
                         distinctKeys(first, second),
                         (x, y) -> Math.max(Math.max(x, y), Math.min(x * y, referencedRows)));
             } else {
-                result *= switch (conjunct.getKind()) {
-                    case OR ->
-                        Math.min(
-                                UNKNOWN,
-                                RelOptUtil.disjunctions(conjunct).stream()
-                                        .mapToDouble(branch -> ofJoin(left, right, betweenSides(branch, leftFields)))
-                                        .sum());
-                    case EQUALS, IS_NOT_DISTINCT_FROM -> EQUALITY;
-                    case LESS_THAN, LESS_THAN_OR_EQUAL, GREATER_THAN, GREATER_THAN_OR_EQUAL -> RANGE;
-                    default -> UNKNOWN;
-                };
+                result *= ofOtherJoinConjunct(left, right, conjunct);
             }
         }
         double combinations = 1;
@@ -224,6 +214,21 @@ final class Selectivity {
             combinations *= values;
         }
         return result / combinations;
+    }
+
+    private double ofOtherJoinConjunct(RelNode left, RelNode right, RexNode conjunct) {
+        int leftFields = left.getRowType().getFieldCount();
+        return switch (conjunct.getKind()) {
+            case OR ->
+                Math.min(
+                        UNKNOWN,
+                        RelOptUtil.disjunctions(conjunct).stream()
+                                .mapToDouble(branch -> ofJoin(left, right, betweenSides(branch, leftFields)))
+                                .sum());
+            case EQUALS, IS_NOT_DISTINCT_FROM -> EQUALITY;
+            case LESS_THAN, LESS_THAN_OR_EQUAL, GREATER_THAN, GREATER_THAN_OR_EQUAL -> RANGE;
+            default -> UNKNOWN;
+        };
     }
     /** Returns the conjuncts that use both inputs. The others have usually been applied to an input already. */
     private static List<RexNode> betweenSides(RexNode condition, int leftFields) {

@@ -5,12 +5,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
-import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalDouble;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.DoubleSupplier;
@@ -365,6 +366,11 @@ public final class TableStatistics {
                                 List.of(Exprs.bindParameters(conclusion, values)))));
     }
 
+    /** Returns false if a count that depends on parameters could neither be taken now nor become a guard. */
+    boolean observesParameters(TableDef table) {
+        return rows(table) > SMALL_TABLE_ROWS || !guards.lacksParameters();
+    }
+
     /** Returns a guarded count, or the fallback if it needs unknown values. */
     double observe(
             TableDef table,
@@ -584,36 +590,42 @@ public final class TableStatistics {
 
     private static ColumnSample sampleColumn(TableView rows, TableDef table, int column, boolean needsWidth) {
         SqlType type = table.columns().get(column).type();
-        Map<Integer, Integer> frequencies = new HashMap<>();
+        Set<Integer> seen = new HashSet<>();
+        Set<Integer> repeated = new HashSet<>();
         double sampled = 0;
         double nulls = 0;
         long bytes = 0;
         for (RowCursor cursor : split(rows, SAMPLES)) {
             for (int row = 0; row < ROWS_PER_SAMPLE && cursor.next(); row++) {
-                LargeValue large = table.layout().largeValue(cursor.row(), column);
-                Object value = large == null ? table.layout().get(cursor.row(), column) : null;
+                byte[] encoded = cursor.row();
+                LargeValue large = table.layout().largeValue(encoded, column);
+                Object value = large == null ? table.layout().get(encoded, column) : null;
+                int hash;
                 if (large != null) {
-                    frequencies.merge(large.checksum(), 1, Integer::sum);
+                    hash = large.checksum();
                     bytes += Math.min(TOAST_POINTER_BYTES, 1L + large.sizeBytes());
                 } else if (value != null) {
-                    frequencies.merge(type.hashKey(value).hashCode(), 1, Integer::sum);
+                    hash = type.hashKey(value).hashCode();
                     bytes += needsWidth ? width(type, value) : 0;
                 } else {
                     nulls++;
+                    continue;
                 }
-                sampled += large != null || value != null ? 1 : 0;
+                sampled++;
+                if (!seen.add(hash)) {
+                    repeated.add(hash);
+                }
             }
         }
         if (sampled == 0) {
             return new ColumnSample(1, 0, 0);
         }
-        double singletons = Collections.frequency(frequencies.values(), 1);
+        double singletons = seen.size() - repeated.size();
         double nullFraction = nulls / (nulls + sampled);
         double values = Math.max(sampled, rows.estimate() * (1 - nullFraction));
         return new ColumnSample(
-                nullFraction,
-                sampled * frequencies.size() / (sampled - singletons + singletons * sampled / values),
-                (int) (bytes / sampled));
+                nullFraction, sampled * seen.size() / (sampled - singletons + singletons * sampled / values), (int)
+                        (bytes / sampled));
     }
 
     /** Returns cursors over at most {@code parts} evenly spaced key ranges, which together cover a table. */
