@@ -112,15 +112,12 @@ public final class RoutineBinder {
             names.resolve(name); // Checks the name of the database.
         }
         List<String> schemas = PgRoutines.schemasFor(name.texts(), names.path(), names.catalog());
-        RoutineBinder binder = null;
-        for (String schema : schemas) {
-            if (!names.catalog()
-                    .routines(new ObjectName(schema, name.last().text()))
-                    .isEmpty()) {
-                binder = inSchemas(context, node, schemas);
-                break;
-            }
-        }
+        boolean isDeclared = Lists.anyMatch(
+                schemas,
+                schema -> !names.catalog()
+                        .routines(new ObjectName(schema, name.last().text()))
+                        .isEmpty());
+        RoutineBinder binder = isDeclared ? inSchemas(context, node, schemas) : null;
         if (binder == null) {
             SearchPath searched = names.path();
             context.privileges()

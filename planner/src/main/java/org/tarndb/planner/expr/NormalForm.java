@@ -118,8 +118,11 @@ public final class NormalForm {
                 return cast;
             }
         }
-        if (!(cast.operand() instanceof Literal) || Exprs.dependsOnSession(cast)) {
+        if (!(cast.operand() instanceof Literal literal) || Exprs.dependsOnSession(cast)) {
             return cast;
+        }
+        if (Casts.isIdentity(literal.type(), cast.type())) {
+            return new Literal(cast.type(), literal.value());
         }
         try {
             return new Literal(cast.type(), ExprCompiler.compile(cast).value(ConstantContext.INSTANCE));

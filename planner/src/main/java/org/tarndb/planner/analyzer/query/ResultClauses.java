@@ -137,8 +137,7 @@ final class ResultClauses {
         Projection input = new Projection();
         List<OrderKey> resolved = pipeline.resolveOrder(order);
         Set<Expr> unclaimedKeys = new HashSet<>(OrderKey.exprs(resolved));
-        columns = Lists.map(
-                columns, column -> column.withExpr(project(column.expr(), unclaimedKeys.remove(column.expr()), input)));
+        columns = Lists.map(columns, column -> column.withExpr(project(column.expr(), unclaimedKeys, input)));
         if (mayBreakTies() && !distinct) {
             resolved = pipeline.withTieBreakers(resolved);
         }
@@ -185,8 +184,8 @@ final class ResultClauses {
     /**
      * Computes a select item before the sort if ORDER BY or DISTINCT needs it. Other items are computed after it.
      */
-    private Expr project(Expr item, boolean isSortKey, Projection input) {
-        if (isSortKey || item instanceof ColumnRef) {
+    private Expr project(Expr item, Set<Expr> unclaimedKeys, Projection input) {
+        if (item instanceof ColumnRef || unclaimedKeys.remove(item)) {
             return input.reference(item);
         }
         return distinct || (!distinctOn.isEmpty() && clauses.orderBy().isEmpty() && Exprs.isVolatile(item))

@@ -175,8 +175,12 @@ final class Subqueries {
         if (definitions.isEmpty()) {
             return;
         }
-        Rels.expressions(rel).forEach(this::planAll);
-        rel.getInputs().forEach(this::planAll);
+        for (Expr expr : Rels.expressions(rel)) {
+            planAll(expr);
+        }
+        for (RelNode input : rel.getInputs()) {
+            planAll(input);
+        }
     }
 
     void planAll(Expr expr) {

@@ -117,11 +117,7 @@ public final class Rels {
 
     /** Projects the columns with the given indexes. */
     public static RelNode select(RelNode input, List<Integer> indexes) {
-        boolean same = indexes.size() == width(input);
-        for (int i = 0; same && i < indexes.size(); i++) {
-            same = indexes.get(i) == i;
-        }
-        if (same) {
+        if (indexes.size() == width(input) && indexes.equals(Lists.range(indexes.size()))) {
             return input;
         }
         List<RelDataTypeField> row = input.getRowType().getFieldList();

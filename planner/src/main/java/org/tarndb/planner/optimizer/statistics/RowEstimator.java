@@ -182,7 +182,7 @@ public final class RowEstimator {
     }
 
     private double groups(Aggregate aggregate) {
-        return groups(aggregate.getInput(), aggregate.getGroupSet().asList());
+        return groups(aggregate.getInput(), aggregate.getGroupSet().toList());
     }
 
     /** Estimates the number of distinct combinations of some columns. */
