@@ -120,7 +120,6 @@ public final class TableDef implements SchemaObject {
         this.primaryKey = List.copyOf(builder.primaryKey);
         this.primaryKeyName = builder.primaryKeyName;
         this.keyIncluded = primaryKey.isEmpty() ? List.of() : List.copyOf(builder.keyIncluded);
-        this.primaryKeyIndex = builder.primaryKeyIndex;
         this.lastIndexBeforeKey = builder.lastIndexBeforeKey;
         this.indexes = List.copyOf(builder.indexes);
         this.options = builder.options.isEmpty()
@@ -224,7 +223,6 @@ public final class TableDef implements SchemaObject {
                 .partitionKey(partitionKey)
                 .partitionBound(partitionBound)
                 .schemas(schemas);
-        builder.primaryKeyIndex = primaryKeyIndex;
         return builder;
     }
 
@@ -1288,9 +1286,6 @@ public final class TableDef implements SchemaObject {
         private List<Integer> primaryKey = List.of();
         private String primaryKeyName = "";
         private List<Integer> keyIncluded = List.of();
-        /** The result of {@link #primaryKeyIndex()} for the three fields above, if it is known. */
-        private @Nullable IndexDef primaryKeyIndex;
-
         private long lastIndexBeforeKey;
         private List<IndexDef> indexes = List.of();
         private SortedMap<String, String> options = Collections.emptySortedMap();
@@ -1333,14 +1328,12 @@ public final class TableDef implements SchemaObject {
         public Builder primaryKey(List<Integer> ordinals, String constraintName) {
             primaryKey = ordinals;
             primaryKeyName = constraintName;
-            primaryKeyIndex = null;
             return this;
         }
 
         /** Sets the ordinals of the primary key's INCLUDE list. The key is the table itself, so they need no storage. */
         public Builder keyIncluded(List<Integer> ordinals) {
             keyIncluded = ordinals;
-            primaryKeyIndex = null;
             return this;
         }
 
