@@ -907,3 +907,30 @@ w: INSERT INTO t VALUES (2, NULL)
 --> w: 1
 m: COMMIT; SELECT nextval('s') > max(n), count(n) FROM t
 --> m: [[true, 2]]
+
+-- It also holds for a routine that a USING clause calls through another one.
+m: CREATE TABLE t (id int PRIMARY KEY, n bigint); INSERT INTO t VALUES (1, -1)
+--> m: 1
+m: SET online_ddl = require; BEGIN; ALTER TABLE t ADD a int; CREATE SEQUENCE s AS int
+m: CREATE FUNCTION g() RETURNS bigint LANGUAGE plpgsql AS $$BEGIN RETURN nextval('s');END$$
+m: CREATE FUNCTION f() RETURNS bigint LANGUAGE plpgsql AS $$BEGIN RETURN g();END$$
+m: ALTER TABLE t ALTER n TYPE numeric USING coalesce(n, f())
+m: ALTER SEQUENCE s AS bigint
+w: INSERT INTO t VALUES (2, NULL)
+--> w: 1
+m: COMMIT; SELECT nextval('s') > max(n), count(n) FROM t
+--> m: [[true, 2]]
+
+-- A migration stays online when it uses a sequence that none of its conversions and backfills names.
+m: CREATE TABLE t (id int PRIMARY KEY, n int, k int); CREATE SEQUENCE other; CREATE SEQUENCE s; CREATE SEQUENCE zähler
+m: CREATE FUNCTION f(i int) RETURNS int LANGUAGE plpgsql AS $$BEGIN RETURN i + 1;END$$; INSERT INTO t VALUES (1, 1, 1)
+--> m: 1
+m: SET online_ddl = require; BEGIN; ALTER TABLE t ADD a int; ALTER TABLE t ALTER n TYPE numeric USING f(n)
+m: ALTER TABLE t ALTER k TYPE bigint USING k + nextval('s'); UPDATE t SET a = nextval('zähler')
+--> m: 1
+m: SELECT nextval('other')
+--> m: [[1]]
+w: INSERT INTO t VALUES (2, 2, 2)
+--> w: 1
+m: CREATE INDEX ON t (a); COMMIT; SELECT n FROM t ORDER BY id
+--> m: [[2], [3]]

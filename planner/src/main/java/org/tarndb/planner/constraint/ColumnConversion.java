@@ -1,5 +1,6 @@
 package org.tarndb.planner.constraint;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -10,6 +11,7 @@ import org.tarndb.planner.analyzer.ExpressionBinder;
 import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.exec.modify.RowExpr;
 import org.tarndb.planner.expr.Call;
+import org.tarndb.planner.expr.DomainCheck;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
 import org.tarndb.planner.expr.Exprs;
@@ -99,6 +101,22 @@ public final class ColumnConversion implements RowExpression {
                                 && !(call.arguments().get(0) instanceof Literal name
                                         && name.value() instanceof String text
                                         && sequences.contains(text)));
+    }
+
+    /** Returns the arguments of the calls of {@code nextval}, or null if a domain constraint may contain others. */
+    public @Nullable List<Expr> sequenceNames() {
+        if ((domainCheck != null && Exprs.input(domainCheck.source()) == Input.SESSION)
+                || Exprs.contains(
+                        expression, part -> part instanceof DomainCheck && Exprs.input(part) == Input.SESSION)) {
+            return null;
+        }
+        List<Expr> names = new ArrayList<>();
+        Exprs.forEach(expression, part -> {
+            if (part instanceof Call call && call.function().onlyDrawsValues()) {
+                names.add(call.arguments().get(0));
+            }
+        });
+        return names;
     }
 
     @Override

@@ -22,9 +22,12 @@ import org.tarndb.planner.command.ddl.DdlCommand;
 import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.exec.statement.StatementPlan;
+import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.prepare.ParsedStatement;
 import org.tarndb.planner.session.StatementExecutor.TransactionCall;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.RoutineDef;
+import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.StatementJobDef;
 import org.tarndb.storage.catalog.TableDef;
@@ -362,6 +365,14 @@ final class CommandSession implements SessionControl {
     @Override
     public SearchPath searchPath() {
         return session.searchPath();
+    }
+
+    @Override
+    public @Nullable List<SchemaObject> sequencesOf(List<Expr> names, Set<RoutineDef> routines, Catalog catalog) {
+        LateBoundNames found = new LateBoundNames("", searchPath(), catalog);
+        return routines.stream().anyMatch(routine -> StagePlanner.hasEffects(routine, catalog, found))
+                ? null
+                : found.sequences(names, catalog, context);
     }
 
     @Override

@@ -37,8 +37,8 @@ final class LateBoundNames {
     private static final Pattern SEQUENCE = Pattern.compile("(?i)nextval\\s*\\(\\s*'([^']*)'");
 
     /** A qualified name whose parts {@link #wordsOf} returns. {@code nextval} also accepts others, such as a-b. */
-    private static final Pattern PLAIN_NAME =
-            Pattern.compile("P(?:\\.P)*".replace("P", "(?:[a-zA-Z_][\\w$]*|\"[^\"']+\")"));
+    private static final Pattern PLAIN_NAME = Pattern.compile(
+            "P(?:\\.P)*".replace("P", "(?-i:[a-zA-Z_\\p{Ll}\\p{Lo}][\\w$\\p{Ll}\\p{Lo}]*|\"[^\"']+\")"));
 
     /** A call of {@code nextval} whose argument is not a literal with a plain name and optional casts. */
     private static final Pattern COMPUTED_SEQUENCE =

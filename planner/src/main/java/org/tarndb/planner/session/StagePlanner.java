@@ -396,7 +396,7 @@ final class StagePlanner {
     }
 
     /** Returns whether an object is a routine whose text suggests that it uses a table or has another effect. */
-    private static boolean hasEffects(@Nullable SchemaObject object, Catalog catalog, LateBoundNames names) {
+    static boolean hasEffects(@Nullable SchemaObject object, Catalog catalog, LateBoundNames names) {
         if (!(object instanceof RoutineDef routine) || !names.add(routine)) {
             return false;
         }

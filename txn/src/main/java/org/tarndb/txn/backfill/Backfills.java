@@ -535,8 +535,8 @@ public final class Backfills {
             Round round = roundBefore(statement, inputs);
             for (Stage stage : added) {
                 add(round, stage);
-                if (stage instanceof SchemaStage schema && schema.hasUnknownSequences()) {
-                    transaction.migration().onStageMayUse(null);
+                if (stage instanceof SchemaStage schema) {
+                    transaction.migration().onStageMayUse(schema.sequences());
                 }
             }
             hideOwnRows(round);

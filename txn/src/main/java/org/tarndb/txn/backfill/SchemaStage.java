@@ -1,5 +1,6 @@
 package org.tarndb.txn.backfill;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
@@ -9,6 +10,7 @@ import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.RowConversion;
 import org.tarndb.storage.catalog.RowConversion.Step;
+import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.error.TarnException;
@@ -102,12 +104,19 @@ final class SchemaStage extends Stage {
                 || after.indexes().stream().anyMatch(index -> before.index(index.id()) == null);
     }
 
-    /** Returns whether a repair may draw from a sequence that the rows so far have not used. */
-    boolean hasUnknownSequences() {
-        return rewrites.stream().anyMatch(rewrite -> {
+    /** Returns the sequences that a repair may use besides those of the rows so far, or null if they are unknown. */
+    @Nullable
+    List<SchemaObject> sequences() {
+        List<SchemaObject> all = new ArrayList<>();
+        for (DdlRecorder.Rewrite rewrite : rewrites) {
             String sql = rewrite.step().using();
-            return rewrite.needsSession() || (writtenRows() == 0 && sql != null && sql.contains("nextval"));
-        });
+            List<SchemaObject> sequences = rewrite.sequences();
+            if (sequences == null || (writtenRows() == 0 && sql != null && sql.contains("nextval"))) {
+                return null;
+            }
+            all.addAll(sequences);
+        }
+        return all;
     }
 
     @Override

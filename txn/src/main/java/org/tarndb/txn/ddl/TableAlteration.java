@@ -13,6 +13,7 @@ import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.IndexShape;
 import org.tarndb.storage.catalog.ObjectName;
+import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.type.SqlType;
 
 /** An ALTER TABLE action. Column ordinals refer to the table definition that the statement resolved. */
@@ -78,15 +79,17 @@ public sealed interface TableAlteration {
      * @param sql the expression, from which a job compiles the function again, or null if it cannot
      * @param fill whether the expression is a volatile default, which only the leader evaluates
      * @param domain the new domain of the column, which the function and the job check
+     * @param sequences the sequences from which a function without SQL may draw values, or null if they are unknown
      */
     record Using(
             SqlType type,
             Function<byte[], @Nullable Object> value,
             @Nullable String sql,
             boolean fill,
-            DomainDef.@Nullable Use domain) {
+            DomainDef.@Nullable Use domain,
+            @Nullable List<SchemaObject> sequences) {
         public Using(SqlType type, Function<byte[], @Nullable Object> value, @Nullable String sql, boolean fill) {
-            this(type, value, sql, fill, null);
+            this(type, value, sql, fill, null, List.of());
         }
     }
 

@@ -267,7 +267,8 @@ final class TableEditor {
         if (rows == null) {
             transaction.setDeferred(transaction.deferred().withRewrite(step));
             schema.recorder()
-                    .addRewrite(new DdlRecorder.Rewrite(step, converter, using != null && using.sql() == null));
+                    .addRewrite(
+                            new DdlRecorder.Rewrite(step, converter, using == null ? List.of() : using.sequences()));
         } else {
             rows.rewrite(step, converter);
         }

@@ -29,9 +29,12 @@ public final class DdlRecorder {
     /**
      * A rewrite, with the function that converts a row in the transaction's session.
      *
-     * @param needsSession whether only the session can evaluate the expression, which the step therefore lacks
+     * @param sequences the sequences that the function may use if the step has no SQL, or null if they are unknown
      */
-    public record Rewrite(RowConversion.Step step, UnaryOperator<byte[]> converter, boolean needsSession) {}
+    public record Rewrite(
+            RowConversion.Step step,
+            UnaryOperator<byte[]> converter,
+            @Nullable List<SchemaObject> sequences) {}
 
     private final RunningStatement statement;
     private final TransactionState transaction;

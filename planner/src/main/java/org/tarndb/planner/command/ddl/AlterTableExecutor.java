@@ -443,14 +443,14 @@ final class AlterTableExecutor {
                     lockSequences(ObjectReferences.inRowExpression(source, table.name(), current, names));
             boolean fill = conversion.isFill(sequences)
                     && !context.session().services().isSeeded();
+            boolean runsAsJob = fill || conversion.isReproducible();
             using = new TableAlteration.Using(
                     column.type(),
                     row -> conversion.evaluate(current.layout(), row),
-                    fill || conversion.isReproducible()
-                            ? ddl.store(source, table.name(), current, names).text()
-                            : null,
+                    runsAsJob ? ddl.store(source, table.name(), current, names).text() : null,
                     fill,
-                    ddl.lockType(column, table.name()).domain());
+                    ddl.lockType(column, table.name()).domain(),
+                    runsAsJob ? List.of() : sequencesOf(conversion, names));
         }
         TextStyle style = context.session().style();
         if (Casts.dependsOnStyle(before.type(), column.type())
@@ -492,6 +492,14 @@ final class AlterTableExecutor {
             }
         }
         return permitted;
+    }
+
+    /** Returns the sequences from which a conversion may draw values, or null if they are unknown. */
+    private @Nullable List<SchemaObject> sequencesOf(ColumnConversion conversion, BindContext names) {
+        List<Expr> arguments = conversion.sequenceNames();
+        return arguments == null
+                ? null
+                : ddl.session().sequencesOf(arguments, names.coercer().routines(), ddl.catalog());
     }
 
     /** Adds a column without a rewrite. Returns false if its domain rejects the value, which only a row may report. */

@@ -8,8 +8,12 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.statement.OnCommit;
 import org.tarndb.parser.ast.statement.OnlineDml;
 import org.tarndb.parser.ast.statement.Statement;
+import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.function.SessionServices;
 import org.tarndb.storage.catalog.Authorizer;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.RoutineDef;
+import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.Cancellation;
@@ -151,6 +155,15 @@ public interface SessionControl {
     void runAs(long userId, Map<String, String> settings, Cancellation cancellation, Consumer<StatementContext> part);
 
     SearchPath searchPath();
+
+    /**
+     * Returns the sequences from which an expression may draw values, or null if they are unknown.
+     *
+     * @param names the arguments of its calls of {@code nextval}
+     * @param routines the stored routines that it calls
+     */
+    @Nullable
+    List<SchemaObject> sequencesOf(List<Expr> names, Set<RoutineDef> routines, Catalog catalog);
 
     default SessionServices services() {
         return context().session().services();
