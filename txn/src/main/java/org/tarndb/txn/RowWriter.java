@@ -409,7 +409,7 @@ public final class RowWriter {
         return changesKeys(lockTable(table), oldRow, newRow) ? LockMode.KEY_WRITE : LockMode.WRITE;
     }
 
-    /** Acts like {@link #modeToUpdate} for an update that assigns no key column of the planned definition. */
+    /** Returns the row lock mode for an update that changes no key column of the planned definition. */
     public LockMode modeToUpdateNonKeys(TableDef planned, byte[] oldRow, byte[] newRow) {
         TableDef table = lockTable(planned); // A unique index may have been registered since planning.
         return table != planned && changesKeys(table, oldRow, newRow) ? LockMode.KEY_WRITE : LockMode.WRITE;
@@ -461,7 +461,7 @@ public final class RowWriter {
         update(planned, key, oldRow, newRow, LockMode.KEY_WRITE);
     }
 
-    /** Replaces a locked row. {@code mode} must be KEY_WRITE unless {@link #modeToUpdate} has returned WRITE for it. */
+    /** Replaces a locked row. {@code mode} must be KEY_WRITE unless the update is known to change no key. */
     public void update(TableDef planned, byte[] key, byte[] oldRow, byte[] newRow, LockMode mode) {
         TableDef table = statement.currentTable(planned);
         byte[] originalKey = key;

@@ -787,7 +787,6 @@ public final class Transaction {
     private StatementScope beginAttempt(DatabaseVersion version, Cancellation cancellation) {
         state.abortSignal().throwIfCancelled();
         cancellation.throwIfCancelled();
-
         StatementScope scope = new StatementScope(state, version, cancellation);
         running = scope;
         return scope;

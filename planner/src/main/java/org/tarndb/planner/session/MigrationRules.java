@@ -147,7 +147,7 @@ final class MigrationRules {
         return writeListener;
     }
 
-    /** Returns whether rows count toward required limits. The rounds of a backfill have limits of their own. */
+    /** Returns whether rows count toward the limits of {@code online_ddl = require}. A backfill has its own. */
     private boolean countsRows() {
         Transaction transaction = session.writing();
         return transaction == null || !transaction.isInSandbox();

@@ -93,7 +93,7 @@ final class InnerNode extends Node {
         insertKey(index - 1, separator, capacity - 1);
     }
 
-    /** Splits the private copy of a child in half. This node must be a new copy that may have one more child. */
+    /** Splits a child in half. Both nodes must be copies that no tree has yet, and this node must not be full. */
     void splitLeaf(int slot, LeafNode leaf) {
         LeafNode right = leaf.splitOff(leaf.size() / 2);
         insertChild(slot + 1, right.key(0), right, size() + 1); // Growing the arrays also unshares the counts.

@@ -38,7 +38,7 @@ public record Changes(
 
     public static final Changes NONE = new Changes(List.of(), WriteSet.EMPTY, Map.of());
 
-    /** Copies the collections. The canonical constructor runs for each written row, and requires immutable ones. */
+    /** Copies the collections. The canonical constructor does not, so its callers must pass immutable ones. */
     public Changes(List<CatalogChange> catalogChanges, WriteSet writeSet, Map<Long, SortedStore> builtIndexes) {
         this(
                 catalogChanges instanceof ChangeList ? catalogChanges : List.copyOf(catalogChanges),

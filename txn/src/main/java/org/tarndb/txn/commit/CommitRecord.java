@@ -128,7 +128,6 @@ public final class CommitRecord {
     }
 
     private static void writeBlocks(ByteWriter writer, SortedStore spilled, Consumer<byte[]> sink) {
-
         if (spilled.heapBytes() > 0
                 || spilled.runs().stream().mapToLong(Run::entries).sum() != spilled.size()) {
             throw TarnException.internal("spilled rows have not been flattened");

@@ -154,7 +154,6 @@ final class RowChangeApplier {
     private final class IndexUpdate {
         private final IndexEntries index;
         private final IndexVersion version;
-
         private final StoreEditor editor;
         private final @Nullable StoreEditor writtenKeys;
         private final List<AddedKey> uniqueKeys;
@@ -172,7 +171,6 @@ final class RowChangeApplier {
             this.uniqueKeys = index.index().unique() ? new ArrayList<>() : List.of();
             this.postponed = index.endsWithRowKey() ? List.of() : new ArrayList<>();
             this.version = found;
-
             this.editor = found.entries().edit();
             this.writtenKeys = index.index().unique() && !found.isComplete()
                     ? found.writtenKeys().edit()

@@ -28,8 +28,8 @@ import org.tarndb.txn.view.WriteSet;
  *
  * @param index the index to search, or null for the primary key
  * @param prefixes the prefixes, none of which starts with another
- * @param filter the exact condition for a match, or null if the prefixes decide. With a filter, the lookup also scans
- *     the rows that the index does not cover yet.
+ * @param filter the exact condition for a match, or null if the only prefix is a complete key. With a filter, the lookup
+ *     also scans the rows that the index does not cover yet.
  */
 record RowLookup(
         TableDef table,

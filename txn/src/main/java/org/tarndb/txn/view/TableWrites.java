@@ -113,7 +113,7 @@ public final class TableWrites {
                 addedRows + addedRows(oldRow, row),
                 isAdoptable && isAdoptable(oldRow, row),
                 heapBytes + growthBytes);
-        // The checks that have needed the store will need it again, and compare it with its previous state.
+        // A constraint check that has built the store will compare it with the next one, so both should share nodes.
         SortedStore rows = array.length == 0 ? null : store;
         if (rows != null && !rows.hasRuns()) {
             changed.store = rows.put(key, row);

@@ -85,11 +85,11 @@ public final class RowAssembler {
         return label;
     }
 
-    /** Returns whether the table or any of its partitions has triggers. */
     boolean hasGeneratedColumns() {
         return !generated.isEmpty();
     }
 
+    /** Returns whether the table or any of its partitions has triggers. */
     boolean hasTriggers() {
         return partitions == null ? !table.triggers().isEmpty() : partitions.hasTriggers;
     }

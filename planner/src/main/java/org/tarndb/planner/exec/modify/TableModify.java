@@ -41,7 +41,8 @@ import org.tarndb.txn.lock.LockMode;
  * @param returning the expression for each of {@code columns}
  * @param isVolatile whether an action assigns a volatile value
  * @param readsOneRow whether the source is a {@link SingleRowSource}
- * @param mayChangeKeys false if no action can change a key that a foreign key could reference
+ * @param mayChangeKeys false if no action can change a key that a foreign key could reference. It does not account for
+ *     BEFORE triggers, or for indexes that are newer than the plan.
  */
 public record TableModify(
         Operation operation,

@@ -223,7 +223,6 @@ public final class ColumnPruner {
         BitSet read = new BitSet();
         List<Integer> groupColumns = aggregate.getGroupSet().toList();
         groupColumns.forEach(read::set);
-
         boolean distinct = true;
         for (int field = fields.nextSetBit(groups); field >= 0; field = fields.nextSetBit(field + 1)) {
             AggregateCall call = AggregateRel.calls(aggregate).get(field - groups);

@@ -392,7 +392,7 @@ public final class JoinOrder implements Rels.Rewrite {
         }
 
         private Tree search() {
-            if (inputs.size() == 3) { // A bound would exclude no subtree that is worth the greedy search.
+            if (inputs.size() == 3) { // Trying all trees is cheaper than finding a bound with the greedy search.
                 return Objects.requireNonNull(exhaustive(Double.POSITIVE_INFINITY));
             }
             Tree greedy = greedy();

@@ -230,6 +230,7 @@ final class Selectivity {
             default -> UNKNOWN;
         };
     }
+
     /** Returns the conjuncts that use both inputs. The others have usually been applied to an input already. */
     private static List<RexNode> betweenSides(RexNode condition, int leftFields) {
         return Lists.filter(Rexes.conjuncts(condition), conjunct -> {

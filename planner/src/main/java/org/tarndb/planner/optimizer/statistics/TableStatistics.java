@@ -623,9 +623,8 @@ public final class TableStatistics {
         double singletons = seen.size() - repeated.size();
         double nullFraction = nulls / (nulls + sampled);
         double values = Math.max(sampled, rows.estimate() * (1 - nullFraction));
-        return new ColumnSample(
-                nullFraction, sampled * seen.size() / (sampled - singletons + singletons * sampled / values), (int)
-                        (bytes / sampled));
+        double distinct = sampled * seen.size() / (sampled - singletons + singletons * sampled / values);
+        return new ColumnSample(nullFraction, distinct, (int) (bytes / sampled));
     }
 
     /** Returns cursors over at most {@code parts} evenly spaced key ranges, which together cover a table. */
