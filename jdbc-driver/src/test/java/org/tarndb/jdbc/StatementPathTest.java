@@ -45,7 +45,7 @@ class StatementPathTest {
     @ParameterizedTest
     @CsvSource({
         "storage/tree/Tree, get, true",
-        "txn/Transaction, beginAttempt, true",
+        "txn/Transaction, recordReleasedLocks, true",
         "planner/optimizer/PhysicalPlanner, choose, true",
         "storage/codec/RowFormat, getObject, false",
         "planner/exec/sort/RowComparator, compareValues, false"
