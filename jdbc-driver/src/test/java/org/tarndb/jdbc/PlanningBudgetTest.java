@@ -18,7 +18,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Limits on the bytes that preparing and running a new query allocates. They leave a margin of 8 to 10 percent without
+ * Limits on the bytes that preparing and running a new query allocates. They leave a margin of about 15 percent without
  * escape analysis and with Calcite's assertions enabled, so an application allocates less.
  */
 class PlanningBudgetTest {
@@ -41,7 +41,7 @@ class PlanningBudgetTest {
     void joinOfThreeTables() throws SQLException {
         createTables(3);
         assertBudget(
-                76_000,
+                66_000,
                 1,
                 a -> "SELECT " + a + ".name, b.name, c.amount FROM t0 " + a + " JOIN t1 b ON " + a + ".parent = b.id"
                         + " LEFT JOIN t2 c ON c.parent = " + a + ".id WHERE " + a + ".id = ? ORDER BY c.id");
@@ -50,11 +50,11 @@ class PlanningBudgetTest {
     @Test
     void joinsAlongKeys() throws SQLException {
         createTables(25);
-        assertBudget(178_000, 1, alias -> chain(9, "JOIN", 2, alias));
-        assertBudget(782_000, 1, alias -> chain(25, "LEFT JOIN", COLUMNS.size(), alias));
-        assertBudget(169_000, 1, alias -> chain(9, "LEFT JOIN", 2, alias).replace("t0.id = ?", "t0.parent = ?"));
+        assertBudget(153_000, 1, alias -> chain(9, "JOIN", 2, alias));
+        assertBudget(690_000, 1, alias -> chain(25, "LEFT JOIN", COLUMNS.size(), alias));
+        assertBudget(163_000, 1, alias -> chain(9, "LEFT JOIN", 2, alias).replace("t0.id = ?", "t0.parent = ?"));
         assertBudget(
-                224_000,
+                222_000,
                 10,
                 alias -> chain(9, "JOIN", 2, alias).replace("t0.id = ?", "t0.id > ? ORDER BY t0.id LIMIT 10"));
     }

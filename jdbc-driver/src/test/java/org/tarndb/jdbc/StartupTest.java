@@ -23,8 +23,8 @@ import org.tarndb.storage.testkit.ChildJvm;
  * but not the classes of the JDK, whose number depends on its version.
  */
 class StartupTest {
-    private static final int FIRST_ROW_CLASSES = 1_520;
-    private static final int FIRST_JOIN_CLASSES = 2_400;
+    private static final int FIRST_ROW_CLASSES = 1_380;
+    private static final int FIRST_JOIN_CLASSES = 2_200;
 
     static final class Program {
         /** A class whose loading marks the first row in the log. */

@@ -13,7 +13,9 @@ import org.antlr.v4.runtime.Parser;
 import org.antlr.v4.runtime.ParserRuleContext;
 import org.antlr.v4.runtime.RecognitionException;
 import org.antlr.v4.runtime.Token;
+import org.antlr.v4.runtime.atn.ParserATNSimulator;
 import org.antlr.v4.runtime.atn.PredictionMode;
+import org.antlr.v4.runtime.dfa.DFA;
 import org.antlr.v4.runtime.tree.ParseTree;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -103,6 +105,18 @@ class ShortcutTest {
             parts[random.nextInt(parts.length)] = words[random.nextInt(words.length)];
             assertAgrees(String.join(" ", parts), ShortcutTest::parseProgram);
         }
+    }
+
+    @Test
+    void predictsEverydayQueryWithoutAntlr() {
+        List<Token> tokens = visibleTokens(
+                "select a.id, b.name n from t a left join u \"B\" on b.id = a.u where a.id in (?, ?) order by 1 limit 5");
+        TarnParser parser = new TarnParser(new BoundedTokenStream(tokens, () -> {}));
+        // Without its cache, ANTLR's predictor fails.
+        parser.setInterpreter(new ParserATNSimulator(
+                parser, parser.getATN(), new DFA[parser.getATN().getNumberOfDecisions()], null));
+
+        assertNotNull(run(parser, parser::singleStatement, PredictionMode.SLL));
     }
 
     private static void assertAgrees(String sql, BiFunction<String, PredictionMode, @Nullable String> parser) {
