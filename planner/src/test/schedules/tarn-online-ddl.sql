@@ -934,3 +934,64 @@ w: INSERT INTO t VALUES (2, 2, 2)
 --> w: 1
 m: CREATE INDEX ON t (a); COMMIT; SELECT n FROM t ORDER BY id
 --> m: [[2], [3]]
+
+-- A repair that reaches a sequence which no prediction has found must not draw from the replaced counter.
+m: CREATE TABLE t (id int PRIMARY KEY, n bigint); INSERT INTO t VALUES (1, -1)
+--> m: 1
+m: SET online_ddl = require; BEGIN; ALTER TABLE t ADD a int; CREATE SEQUENCE s AS int
+m: CREATE FUNCTION "next-id"() RETURNS bigint LANGUAGE plpgsql AS $$BEGIN RETURN nextval('s');END$$
+m: CREATE FUNCTION f() RETURNS bigint LANGUAGE plpgsql AS $$BEGIN RETURN "next-id"();END$$
+m: UPDATE t SET n = coalesce(n, f())
+--> m: 1
+m: ALTER SEQUENCE s AS bigint
+w: INSERT INTO t VALUES (2, NULL)
+--> w: 1
+m: COMMIT
+--> m: error 0A000
+
+-- Nor may it draw after the migration has set that sequence.
+m: CREATE TABLE t (id int PRIMARY KEY, n bigint); CREATE SEQUENCE s; INSERT INTO t VALUES (1, -1)
+--> m: 1
+m: CREATE DOMAIN d AS bigint CHECK (nextval('s') > 0)
+m: CREATE FUNCTION f() RETURNS bigint LANGUAGE plpgsql AS $$BEGIN RETURN 5::d;END$$
+m: SET online_ddl = require; BEGIN; ALTER TABLE t ADD a int; ALTER TABLE t ALTER n TYPE numeric USING coalesce(n, f())
+w: INSERT INTO t VALUES (2, NULL)
+--> w: 1
+m: SELECT setval('s', 100)
+--> m: [[100]]
+m: COMMIT
+--> m: error 0A000
+
+-- A backfill may draw from a sequence that the migration has prepared after an earlier backfill.
+m: CREATE TABLE t (id int PRIMARY KEY, n bigint); INSERT INTO t VALUES (1, -1)
+--> m: 1
+m: SET online_ddl = require; BEGIN; ALTER TABLE t ADD a int; UPDATE t SET a = id
+--> m: 1
+m: CREATE SEQUENCE s AS int; ALTER SEQUENCE s AS bigint; SELECT setval('s', 100); UPDATE t SET n = nextval('s')
+--> m: 1
+w: INSERT INTO t VALUES (2, NULL)
+--> w: 1
+m: COMMIT; SELECT n FROM t ORDER BY id
+--> m: [[101], [102]]
+
+-- A conversion that sets a sequence precedes the later uses of that sequence.
+m: CREATE TABLE t (id int PRIMARY KEY, n bigint); CREATE SEQUENCE s; INSERT INTO t VALUES (1, -1)
+--> m: 1
+m: SET online_ddl = prefer; BEGIN; ALTER TABLE t ADD a int
+m: ALTER TABLE t ALTER n TYPE numeric USING coalesce(n, setval('s', 50))
+w: INSERT INTO t VALUES (2, NULL)
+--> w: 1
+m: SELECT nextval('s')
+--> m: [[51]]
+m: COMMIT
+
+-- Two backfills cannot share a counter under different options, even if the migration has created the sequence.
+m: CREATE TABLE t (id int PRIMARY KEY, n bigint); INSERT INTO t VALUES (1, -1)
+--> m: 1
+m: SET online_ddl = prefer; BEGIN; ALTER TABLE t ADD a int; CREATE SEQUENCE s MAXVALUE 2 CYCLE
+m: UPDATE t SET n = nextval('s'); ALTER SEQUENCE s NO MAXVALUE NO CYCLE
+w: INSERT INTO t VALUES (2, NULL)
+--> w: 1
+m: SET online_ddl = require; UPDATE t SET a = nextval('s')
+--> m: error 0A000
+m: ROLLBACK

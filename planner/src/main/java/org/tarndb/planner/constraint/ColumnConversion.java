@@ -103,11 +103,10 @@ public final class ColumnConversion implements RowExpression {
                                         && sequences.contains(text)));
     }
 
-    /** Returns the arguments of the calls of {@code nextval}, or null if a domain constraint may contain others. */
+    /** Returns the arguments of the calls of {@code nextval}, or null if another part may use a sequence. */
     public @Nullable List<Expr> sequenceNames() {
         if ((domainCheck != null && Exprs.input(domainCheck.source()) == Input.SESSION)
-                || Exprs.contains(
-                        expression, part -> part instanceof DomainCheck && Exprs.input(part) == Input.SESSION)) {
+                || Exprs.contains(expression, ColumnConversion::mayUseUnnamedSequence)) {
             return null;
         }
         List<Expr> names = new ArrayList<>();
@@ -117,6 +116,12 @@ public final class ColumnConversion implements RowExpression {
             }
         });
         return names;
+    }
+
+    private static boolean mayUseUnnamedSequence(Expr expr) {
+        return expr instanceof Call call
+                ? call.function().hasSideEffects() && !call.function().onlyDrawsValues() && !Exprs.isStoredCall(call)
+                : expr instanceof DomainCheck && Exprs.input(expr) == Input.SESSION;
     }
 
     @Override

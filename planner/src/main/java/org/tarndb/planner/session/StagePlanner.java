@@ -62,7 +62,7 @@ import org.tarndb.txn.view.ReadView;
 final class StagePlanner {
     /** A word that may be followed by the name of a table, or that has effects of its own, or a call. */
     private static final Pattern USES =
-            Pattern.compile("(?is)--[^\\n]*|/\\*.*?\\*/|'[^']*'|\\b(?<effect>execute|notify|pg_notify)\\b"
+            Pattern.compile("(?isU)--[^\\n]*|/\\*.*?\\*/|'[^']*'|\\b(?<effect>execute|notify|pg_notify)\\b"
                     + "|\\b(?:from|join|update|into)\\s+(?:only\\s+)?(?:[\\w\"]+\\.)?\"?(?<table>\\w+)"
                     + "|\\b(?<call>\\w+)\"?\\s*\\(");
 

@@ -261,7 +261,10 @@ public final class Backfills {
             return 0;
         }
         transaction.migration().onStageMayUse(data.body().sequences());
-        Inputs inputs = new Inputs(transaction.changes(), statement.catalog());
+        Inputs inputs = new Inputs(
+                transaction.changes(),
+                statement.catalog(),
+                transaction.migration().claims());
         Set<Long> watchedIds = Stream.concat(actions.stream(), checks.stream())
                 .flatMap(key -> Stream.of(key.table().id(), key.key().referencedTableId()))
                 .collect(Collectors.toSet());
@@ -491,8 +494,9 @@ public final class Backfills {
         Catalog committed = statement.tip().catalog();
         Catalog oldCatalog = transaction.withChangesUpTo(before, committed);
         Catalog catalog = transaction.withOwnChanges(committed);
-        Inputs inputs = new Inputs(before.changes(), oldCatalog);
-        Inputs altered = new Inputs(transaction.changes(), catalog);
+        long claims = transaction.migration().claims();
+        Inputs inputs = new Inputs(before.changes(), oldCatalog, claims);
+        Inputs altered = new Inputs(transaction.changes(), catalog, claims);
         RowEvaluator.Settings settings = transaction.evaluator().captureSettings();
         List<Stage> added = new ArrayList<>();
         List<ForeignKeyReference> keys = new ArrayList<>();

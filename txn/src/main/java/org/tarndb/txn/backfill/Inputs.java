@@ -22,12 +22,21 @@ final class Inputs {
 
     private final Changes changes;
     private final Catalog catalog;
+    private final long claims;
     private final Map<Long, Unstaged> unstaged = new HashMap<>();
 
-    /** @param changes the transaction's changes before the statement */
-    Inputs(Changes changes, Catalog catalog) {
+    /**
+     * @param changes the transaction's changes before the statement
+     * @param claims the number of the migration's claims of sequences so far
+     */
+    Inputs(Changes changes, Catalog catalog, long claims) {
         this.changes = changes;
         this.catalog = catalog;
+        this.claims = claims;
+    }
+
+    long claims() {
+        return claims;
     }
 
     List<CatalogChange> catalogChanges() {
@@ -44,7 +53,13 @@ final class Inputs {
                 () -> round.statement()
                         .transaction()
                         .runInSandbox(
-                                catalogChanges(), WriteSet.EMPTY, CatalogChange.NO_TABLE, key -> false, null, action));
+                                catalogChanges(),
+                                claims,
+                                WriteSet.EMPTY,
+                                CatalogChange.NO_TABLE,
+                                key -> false,
+                                null,
+                                action));
     }
 
     Catalog catalog() {

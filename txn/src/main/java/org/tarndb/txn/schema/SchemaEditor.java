@@ -423,7 +423,7 @@ public final class SchemaEditor {
     public void continueSequence(SequenceDef sequence, SequencePosition position) {
         if (statement.defers(sequence.id())
                 || transaction.context().sequences.isUsedByJob(sequence)
-                || transaction.migration().isUsedByStage(sequence)) {
+                || !transaction.migration().tryClaim(sequence)) {
             replaceObject(sequence); // Others keep drawing values until the cut-over.
             return;
         }

@@ -2,9 +2,11 @@ package org.tarndb.txn.statement;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -21,6 +23,7 @@ import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.RowConversion;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SequenceDef;
+import org.tarndb.storage.catalog.SequenceOptions;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.env.Clock;
 import org.tarndb.storage.error.Cancellation;
@@ -90,6 +93,10 @@ public final class MigrationGuard implements VersionReadView.Guard {
         final List<SequenceCopy> sequenceCopies = new ArrayList<>();
         /** The sequences from which repairs may draw values. */
         final Set<Long> stageSequenceIds = new HashSet<>();
+        /** The options with which stages have drawn values, by counter ID. */
+        final Map<Long, SequenceOptions> stageOptions = new HashMap<>();
+        /** The value of {@link #claims} after the latest claim of each sequence, by ID. */
+        final Map<Long, Long> claimed = new HashMap<>();
 
         @Nullable
         RunningStatement latestDdl;
@@ -99,6 +106,7 @@ public final class MigrationGuard implements VersionReadView.Guard {
         /** The CSN of the tip when that error occurred. */
         long ddlErrorCsn;
 
+        long claims;
         boolean stagesMayUseAnySequence;
         boolean hadSnapshot;
         boolean hasRunDdl;
@@ -523,7 +531,7 @@ public final class MigrationGuard implements VersionReadView.Guard {
         }
         opens++;
         if (owner != null) {
-            if (context.sequences.isUsedByJob(sequence) || isUsedByStage(sequence)) {
+            if (context.sequences.isUsedByJob(sequence) || !tryClaim(sequence)) {
                 cutOver(cancellation); // Fills and repairs draw values without locking it.
             }
             beforeRowAccess(id, cancellation);
@@ -569,9 +577,37 @@ public final class MigrationGuard implements VersionReadView.Guard {
         }
     }
 
-    public boolean isUsedByStage(SequenceDef sequence) {
-        return (ddl().stagesMayUseAnySequence || ddl().stageSequenceIds.contains(sequence.id()))
-                && !transaction.deferred().stages().isEmpty();
+    /**
+     * Takes a sequence away from the existing stages, so that the migration can use it without a cut-over. Returns
+     * false if one of them is expected to draw from it.
+     */
+    public boolean tryClaim(SequenceDef sequence) {
+        if (transaction.deferred().stages().isEmpty()) {
+            return true;
+        }
+        if (ddl().stagesMayUseAnySequence || ddl().stageSequenceIds.contains(sequence.id())) {
+            return false;
+        }
+        ddl().claimed.put(sequence.id(), ++ddl().claims);
+        return true;
+    }
+
+    /** Returns the number of claims so far, which orders a new stage among them. */
+    public long claims() {
+        return ddl().claims;
+    }
+
+    /**
+     * Returns whether a stage may draw from a sequence: no later statement has claimed it, and all stages use its
+     * counter with the same options. No result therefore depends on the prediction in {@link #onStageMayUse}.
+     *
+     * @param earlierClaims the value of {@link #claims} when the stage was created
+     */
+    boolean mayStageDraw(SequenceDef sequence, long earlierClaims) {
+        return ddl().claimed.getOrDefault(sequence.id(), 0L) <= earlierClaims
+                && ddl().stageOptions
+                        .computeIfAbsent(sequence.counterId(), id -> sequence.options())
+                        .equals(sequence.options());
     }
 
     /** Returns a number that grows whenever the transaction opens a table or sequence. */

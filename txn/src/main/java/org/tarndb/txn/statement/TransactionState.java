@@ -340,6 +340,7 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
      *
      * @param rowKeys selects the rows that it may update or delete
      * @param gate controls its only scan, or null
+     * @param claims the number of {@linkplain MigrationGuard#claims claims} that precede the statement
      * @param outer the frame that encloses the statement
      * @param real the state that the sandbox hides
      */
@@ -347,6 +348,7 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
             long targetId,
             Predicate<byte[]> rowKeys,
             @Nullable ScanGate gate,
+            long claims,
             @Nullable StatementFrame outer,
             Mark real) {}
 
@@ -354,12 +356,14 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
      * Runs a statement with an earlier catalog and private tables, and returns its row changes, which do not become part
      * of the transaction.
      *
+     * @param claims the number of {@linkplain MigrationGuard#claims claims} that precede the statement
      * @param bases the only tables that the statement may read
      * @param targetId the only table that it may write
      * @throws BlockingRequiredException if it uses another table, or if a function that it calls uses any
      */
     public WriteSet runInSandbox(
             List<CatalogChange> catalogChanges,
+            long claims,
             WriteSet bases,
             long targetId,
             Predicate<byte[]> rowKeys,
@@ -368,7 +372,7 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
         Mark before = mark();
         Sandbox enclosing = sandbox;
         try {
-            sandbox = new Sandbox(targetId, rowKeys, gate, frame, enclosing == null ? before : enclosing.real);
+            sandbox = new Sandbox(targetId, rowKeys, gate, claims, frame, enclosing == null ? before : enclosing.real);
             changes = new Changes(catalogChanges, bases, Map.of());
             deferred = DeferredDdl.NONE;
             body.run();
@@ -396,7 +400,7 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
     void checkSandbox(SchemaObject object, boolean writes) {
         if (sandbox != null
                 && (object instanceof SequenceDef sequence
-                        ? !writes || awaitsOwnCounter(sequence)
+                        ? !writes || awaitsOwnCounter(sequence) || !migration().mayStageDraw(sequence, sandbox.claims)
                         : frame == null
                                 || frame.outer != sandbox.outer
                                 || !(writes
