@@ -98,9 +98,9 @@ abstract class BackupCommand extends BaseCommand {
     static void warnAboutOtherDatabases(Connection connection, PrintWriter err) throws SQLException {
         try (Statement statement = connection.createStatement();
                 ResultSet rows = statement.executeQuery(
-                        "SELECT datname, oid, (SELECT directory FROM information_schema.tarn_database)"
-                                + " FROM pg_catalog.pg_database WHERE datname <>"
-                                + " current_database() AND (oid > 16384 OR pg_database_size(oid) > 0) ORDER BY 1")) {
+                        "SELECT datname, oid, (SELECT directory FROM information_schema.tarn_database),"
+                                + " datname = current_database() FROM pg_catalog.pg_database"
+                                + " WHERE oid > 16384 OR pg_database_size(oid) > 0 ORDER BY 1")) {
             List<String> warnings = new ArrayList<>();
             while (rows.next()) {
                 String path = DatabaseFiles.DATABASES_NAME + "/" + rows.getString(2);
@@ -108,8 +108,10 @@ abstract class BackupCommand extends BaseCommand {
                 if (directory != null && DatabaseFiles.isOpenedDirectly(Path.of(directory), rows.getLong(2))) {
                     return;
                 }
-                warnings.add(
-                        "Warning: database \"" + rows.getString(1) + "\" is not included; its directory is " + path);
+                if (!rows.getBoolean(4)) {
+                    warnings.add("Warning: database \"" + rows.getString(1) + "\" is not included; its directory is "
+                            + path);
+                }
             }
             warnings.forEach(err::println);
         }

@@ -410,6 +410,7 @@ class DumpAndBackupTest {
 
     @Test
     void opensOtherDatabaseDirectlyWithoutWarnings() throws SQLException {
+        createDatabase("other");
         String shop = path("a" + createDatabase("shop"));
         try (Connection connection = DriverManager.getConnection("jdbc:tarn:" + shop)) {
             assertNull(connection.getWarnings());
