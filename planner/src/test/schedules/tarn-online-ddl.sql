@@ -974,16 +974,66 @@ w: INSERT INTO t VALUES (2, NULL)
 m: COMMIT; SELECT n FROM t ORDER BY id
 --> m: [[101], [102]]
 
--- A conversion that sets a sequence precedes the later uses of that sequence.
+-- A backfill cannot set a sequence, because a repair would set it again.
+m: CREATE TABLE t (id int PRIMARY KEY, n bigint); CREATE SEQUENCE s; INSERT INTO t VALUES (1, NULL)
+--> m: 1
+m: CREATE FUNCTION f() RETURNS bigint LANGUAGE plpgsql AS $$BEGIN RETURN setval('s', 50);END$$
+m: SET online_ddl = require; BEGIN; ALTER TABLE t ADD a int; SAVEPOINT p; UPDATE t SET n = f()
+--> m: error 0A000
+m: ROLLBACK TO p; ALTER TABLE t ALTER n TYPE numeric USING setval('s', 50)
+--> m: error 0A000
+m: ROLLBACK; SELECT nextval('s')
+--> m: [[1]]
+
+-- A migration blocks writers before it calls a function that may set a sequence.
 m: CREATE TABLE t (id int PRIMARY KEY, n bigint); CREATE SEQUENCE s; INSERT INTO t VALUES (1, -1)
 --> m: 1
-m: SET online_ddl = prefer; BEGIN; ALTER TABLE t ADD a int
-m: ALTER TABLE t ALTER n TYPE numeric USING coalesce(n, setval('s', 50))
+m: CREATE FUNCTION f() RETURNS bigint LANGUAGE plpgsql AS $$BEGIN RETURN setval('s', 50);END$$
+m: SET online_ddl = prefer; BEGIN; ALTER TABLE t ADD a int; UPDATE t SET n = coalesce(n, f())
+--> m: 1
 w: INSERT INTO t VALUES (2, NULL)
---> w: 1
-m: SELECT nextval('s')
---> m: [[51]]
+--> w waits
 m: COMMIT
+--> w: 1
+
+-- A job cannot share a counter with a backfill that advances it in the other direction.
+m: CREATE TABLE t (id int PRIMARY KEY, n bigint); CREATE TABLE u (id int); INSERT INTO t VALUES (1), (2), (3); INSERT INTO u VALUES (1), (2)
+--> m: 2
+m: SET online_ddl = require; BEGIN; ALTER TABLE t ADD a int; CREATE SEQUENCE s; UPDATE t SET n = nextval('s')
+--> m: 3
+m: ALTER SEQUENCE s INCREMENT -1 MINVALUE -100; ALTER TABLE u ADD c bigint DEFAULT nextval('s')
+--> m: error 0A000
+m: ROLLBACK
+
+-- Nor can it share the counter with other transactions in that way.
+m: CREATE TABLE u (id int); INSERT INTO u VALUES (1), (2); CREATE SEQUENCE s; SELECT setval('s', 10)
+--> m: [[10]]
+m: SET online_ddl = require; BEGIN; ALTER SEQUENCE s INCREMENT -1; ALTER TABLE u ADD c bigint DEFAULT nextval('s')
+--> m: error 0A000
+m: ROLLBACK
+
+-- Backfills share a counter whose options differ only in the bounds or the cache.
+m: CREATE TABLE t (id int PRIMARY KEY, n bigint); CREATE TABLE u (id int PRIMARY KEY, n bigint); INSERT INTO t VALUES (1); INSERT INTO u VALUES (1, -1)
+--> m: 1
+m: SET online_ddl = require; BEGIN; ALTER TABLE t ADD a int; CREATE SEQUENCE s AS int; UPDATE t SET n = nextval('s')
+--> m: 1
+m: ALTER SEQUENCE s AS bigint CACHE 10; UPDATE u SET n = coalesce(n, nextval('s'))
+--> m: 1
+w: INSERT INTO u VALUES (2)
+--> w: 1
+m: COMMIT; SELECT n FROM t UNION ALL SELECT n FROM u ORDER BY 1
+--> m: [[-1], [1], [2]]
+
+-- The cut-over checks the new bounds of a sequence that the migration has created.
+m: CREATE TABLE t (id int PRIMARY KEY, n bigint); INSERT INTO t VALUES (1), (2)
+--> m: 2
+m: SET online_ddl = require; BEGIN; ALTER TABLE t ADD a int; CREATE SEQUENCE s; UPDATE t SET n = nextval('s')
+--> m: 2
+m: ALTER SEQUENCE s MAXVALUE 2
+w: INSERT INTO t VALUES (3)
+--> w: 1
+m: COMMIT
+--> m: error 22023
 
 -- Two backfills cannot share a counter under different options, even if the migration has created the sequence.
 m: CREATE TABLE t (id int PRIMARY KEY, n bigint); INSERT INTO t VALUES (1, -1)

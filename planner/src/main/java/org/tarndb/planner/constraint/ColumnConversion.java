@@ -120,7 +120,7 @@ public final class ColumnConversion implements RowExpression {
 
     private static boolean mayUseUnnamedSequence(Expr expr) {
         return expr instanceof Call call
-                ? call.function().hasSideEffects() && !call.function().onlyDrawsValues() && !Exprs.isStoredCall(call)
+                ? call.function().hasSideEffects() && !call.function().onlyDrawsValues()
                 : expr instanceof DomainCheck && Exprs.input(expr) == Input.SESSION;
     }
 

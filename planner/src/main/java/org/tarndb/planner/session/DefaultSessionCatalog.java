@@ -363,6 +363,8 @@ final class DefaultSessionCatalog implements SessionCatalog {
     public void setPosition(String name, SequencePosition position, Cancellation cancellation) {
         SequenceDef sequence = writable(name, "setval", cancellation);
         authorize(sequence, Privilege.UPDATE);
+        // Unlike a draw, this access is rejected in a backfill, whose repairs would set the counter again.
+        session.transaction().open(sequence, false, cancellation);
         counters().set(session.transaction().open(sequence, true, cancellation), position, cancellation);
         if (position.called()) {
             currentValues.put(sequence.id(), position.value());

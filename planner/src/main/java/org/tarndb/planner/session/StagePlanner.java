@@ -62,7 +62,7 @@ import org.tarndb.txn.view.ReadView;
 final class StagePlanner {
     /** A word that may be followed by the name of a table, or that has effects of its own, or a call. */
     private static final Pattern USES =
-            Pattern.compile("(?isU)--[^\\n]*|/\\*.*?\\*/|'[^']*'|\\b(?<effect>execute|notify|pg_notify)\\b"
+            Pattern.compile("(?isU)--[^\\n]*|/\\*.*?\\*/|'[^']*'|\\b(?<effect>execute|notify|pg_notify|setval)\\b"
                     + "|\\b(?:from|join|update|into)\\s+(?:only\\s+)?(?:[\\w\"]+\\.)?\"?(?<table>\\w+)"
                     + "|\\b(?<call>\\w+)\"?\\s*\\(");
 
@@ -382,7 +382,7 @@ final class StagePlanner {
         for (RequiredPrivileges.Requirement used : planned.privileges().requirements()) {
             if (hasEffects(used.object(), catalog, names)) {
                 throw new BlockingRequiredException("It calls " + used.object().describe()
-                        + ", which uses a table. Write the function's query as a subquery.");
+                        + ", which uses a table or has another effect. Write a query as a subquery instead.");
             }
         }
     }

@@ -18,6 +18,13 @@ public record SequenceOptions(
         @Stored(5) long max,
         @Stored(6) long cache,
         @Stored(7) boolean cycle) {
+    /** Returns whether both sets of options lead from a value to the same next one, unless one of them is exhausted. */
+    public boolean advancesLike(SequenceOptions other) {
+        return increment == other.increment
+                && cycle == other.cycle
+                && (!cycle || (min == other.min && max == other.max));
+    }
+
     /** Returns how many values follow {@code value} before the sequence reaches its bound, up to {@code limit}. */
     public long stepsAfter(long value, long limit) {
         if (increment > 0 ? value >= max : value <= min) {

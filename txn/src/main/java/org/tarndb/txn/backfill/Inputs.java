@@ -35,6 +35,7 @@ final class Inputs {
         this.claims = claims;
     }
 
+    /** Returns the number of claims of sequences that precede the statement. */
     long claims() {
         return claims;
     }

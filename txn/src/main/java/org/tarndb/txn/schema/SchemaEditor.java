@@ -424,7 +424,11 @@ public final class SchemaEditor {
         if (statement.defers(sequence.id())
                 || transaction.context().sequences.isUsedByJob(sequence)
                 || !transaction.migration().tryClaim(sequence)) {
-            replaceObject(sequence); // Others keep drawing values until the cut-over.
+            replaceObject(sequence); // Others keep drawing values until the cut-over, which checks the bounds.
+            DdlRecorder recorder = statement.recorder();
+            if (recorder != null && !statement.defers(sequence.id())) {
+                recorder.deferLock(sequence, LockMode.ACCESS_EXCLUSIVE);
+            }
             return;
         }
         SequenceDef copy = sequence.withCounter(nextId(), position.value());
@@ -432,6 +436,11 @@ public final class SchemaEditor {
         if (position.called()) {
             transaction.context().sequences.set(copy, position, statement.cancellation());
         }
+    }
+
+    /** See {@link MigrationGuard#tryShareCounter}. */
+    public boolean tryShareCounter(SequenceDef sequence) {
+        return transaction.migration().tryShareCounter(sequence);
     }
 
     /**

@@ -91,9 +91,9 @@ public final class DdlRecorder {
         return true;
     }
 
-    /** Leaves the lock on a table to the cut-over, or returns false if the transaction is already using the table. */
-    public boolean deferLock(TableDef table, LockMode mode) {
-        long id = table.id();
+    /** Leaves the lock on an object to the cut-over, or returns false if the transaction is already using it. */
+    public boolean deferLock(SchemaObject object, LockMode mode) {
+        long id = object.id();
         if (!isShared(id)) {
             transaction.setDeferred(transaction.deferred().withLock(id, mode));
         } else if (canDefer(id)) {

@@ -93,8 +93,8 @@ public final class MigrationGuard implements VersionReadView.Guard {
         final List<SequenceCopy> sequenceCopies = new ArrayList<>();
         /** The sequences from which repairs may draw values. */
         final Set<Long> stageSequenceIds = new HashSet<>();
-        /** The options with which stages have drawn values, by counter ID. */
-        final Map<Long, SequenceOptions> stageOptions = new HashMap<>();
+        /** The options with which the first stage or job has drawn values, by counter ID. */
+        final Map<Long, SequenceOptions> drawOptions = new HashMap<>();
         /** The value of {@link #claims} after the latest claim of each sequence, by ID. */
         final Map<Long, Long> claimed = new HashMap<>();
 
@@ -598,16 +598,28 @@ public final class MigrationGuard implements VersionReadView.Guard {
     }
 
     /**
-     * Returns whether a stage may draw from a sequence: no later statement has claimed it, and all stages use its
-     * counter with the same options. No result therefore depends on the prediction in {@link #onStageMayUse}.
+     * Returns whether the migration has claimed a sequence after it created a stage. Such a stage must not draw from
+     * the sequence, so no result depends on the prediction in {@link #onStageMayUse}.
      *
      * @param earlierClaims the value of {@link #claims} when the stage was created
      */
-    boolean mayStageDraw(SequenceDef sequence, long earlierClaims) {
-        return ddl().claimed.getOrDefault(sequence.id(), 0L) <= earlierClaims
-                && ddl().stageOptions
-                        .computeIfAbsent(sequence.counterId(), id -> sequence.options())
-                        .equals(sequence.options());
+    boolean isClaimed(SequenceDef sequence, long earlierClaims) {
+        return ddl().claimed.getOrDefault(sequence.id(), 0L) > earlierClaims;
+    }
+
+    /**
+     * Lets a stage or job draw from a sequence's counter. Returns false if another stage, job or transaction advances
+     * that counter differently, because their draws interleave and could then repeat a value.
+     */
+    public boolean tryShareCounter(SequenceDef sequence) {
+        SequenceOptions options = sequence.options();
+        if (transaction.context().pipeline.tip().catalog().object(sequence.id()) instanceof SequenceDef committed
+                && committed.counterId() == sequence.counterId()) {
+            return committed.options().equals(options); // A rollback must leave the counter within the old bounds.
+        }
+        return ddl().drawOptions
+                .computeIfAbsent(sequence.counterId(), id -> options)
+                .advancesLike(options);
     }
 
     /** Returns a number that grows whenever the transaction opens a table or sequence. */

@@ -398,23 +398,24 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
 
     /** Throws {@link BlockingRequiredException} if a statement in a sandbox must not use an object. */
     void checkSandbox(SchemaObject object, boolean writes) {
-        if (sandbox != null
-                && (object instanceof SequenceDef sequence
-                        ? !writes || awaitsOwnCounter(sequence) || !migration().mayStageDraw(sequence, sandbox.claims)
-                        : frame == null
-                                || frame.outer != sandbox.outer
-                                || !(writes
-                                        ? object.id() == sandbox.targetId
-                                        : changes.writeSet().hasOwnBase(object.id())))) {
+        if (sandbox == null) {
+            return;
+        }
+        if (object instanceof SequenceDef sequence) {
+            if (!writes) {
+                throw new BlockingRequiredException("It reads or sets " + sequence.describe() + ".");
+            }
+            if (migration().isClaimed(sequence, sandbox.claims) || !migration().tryShareCounter(sequence)) {
+                throw new BlockingRequiredException(
+                        "It draws from " + sequence.describe() + ", which the migration also uses or alters.");
+            }
+        } else if (frame == null
+                || frame.outer != sandbox.outer
+                || !(writes
+                        ? object.id() == sandbox.targetId
+                        : changes.writeSet().hasOwnBase(object.id()))) {
             throw new BlockingRequiredException("A function, default or trigger uses " + object.describe() + ".");
         }
-    }
-
-    /** Returns whether a sequence has new options, but shares its counter with other transactions until the cut-over. */
-    private boolean awaitsOwnCounter(SequenceDef sequence) {
-        return context.pipeline.tip().catalog().object(sequence.id()) instanceof SequenceDef committed
-                && committed.counterId() == sequence.counterId()
-                && !committed.options().equals(sequence.options());
     }
 
     /** Returns the heap size of the stages, and of the changes that a sandbox hides. */

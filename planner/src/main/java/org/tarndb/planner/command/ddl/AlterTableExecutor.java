@@ -470,8 +470,8 @@ final class AlterTableExecutor {
     }
 
     /**
-     * Locks the sequences of a column's new value as {@code nextval} would. Returns the names of those that the user
-     * may advance, which a job does not check again.
+     * Locks the sequences of a column's new value as {@code nextval} would. Returns the names of those that a job
+     * may advance. The job does not check the user's privileges again.
      */
     private Set<String> lockSequences(StoredSql value) {
         Set<String> permitted = new HashSet<>();
@@ -486,7 +486,8 @@ final class AlterTableExecutor {
                 }
                 ddl.schema().lock(sequence, LockMode.ROW_EXCLUSIVE);
                 Authorizer user = ddl.latestAuthorizer();
-                if (user.has(sequence, Privilege.USAGE) || user.has(sequence, Privilege.UPDATE)) {
+                if ((user.has(sequence, Privilege.USAGE) || user.has(sequence, Privilege.UPDATE))
+                        && ddl.schema().tryShareCounter(sequence)) {
                     permitted.add(NameResolver.print(sequence.name()));
                 }
             }
