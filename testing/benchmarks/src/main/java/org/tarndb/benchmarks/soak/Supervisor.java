@@ -185,8 +185,9 @@ final class Supervisor {
             Bank.check(tool, "CHECK BACKUPS FROM '" + bank.backups() + "'");
             Bank.execute(tool, "RESTORE FROM '" + bank.backups() + "' TO '" + restored + "'");
             verifyDatabase("the restored backup", restored, requiredBy(Worker.BACKUP));
+            // Without the store, a kill during a commit could leave some tables one version behind.
             UnaryOperator<String> from =
-                    table -> "snapshot('" + bank.publications().resolve(table) + "')";
+                    table -> "snapshot('" + bank.publications().resolve(table) + "?manifest_store=main')";
             new Oracle(bank).verify("the table snapshot", tool, from, requiredBy(Worker.PUBLISH), acknowledged);
             console.println(
                     "%5.1f min: verified the database, the backup and the table snapshots; %,d commits, %d in doubt",
