@@ -1045,3 +1045,51 @@ w: INSERT INTO t VALUES (2, NULL)
 m: SET online_ddl = require; UPDATE t SET a = nextval('s')
 --> m: error 0A000
 m: ROLLBACK
+
+-- A rollback of ALTER SEQUENCE also undoes setval if a backfill has drawn from the sequence.
+m: CREATE TABLE t (id serial PRIMARY KEY); INSERT INTO t DEFAULT VALUES
+--> m: 1
+m: SET online_ddl = prefer; BEGIN; ALTER TABLE t ADD a int; INSERT INTO t DEFAULT VALUES
+--> m: 1
+m: ALTER SEQUENCE t_id_seq AS bigint; SELECT setval('t_id_seq', 3000000000); ROLLBACK
+w: SELECT nextval('t_id_seq')
+--> w: [[3]]
+
+-- A backfill keeps its values when a rollback to a savepoint undoes the cut-over that copied the counter.
+m: CREATE TABLE t (id serial PRIMARY KEY); CREATE TABLE src (x int PRIMARY KEY); INSERT INTO src VALUES (1)
+--> m: 1
+m: SET online_ddl = prefer; BEGIN; ALTER TABLE t ADD a int; INSERT INTO t (a) VALUES (0); INSERT INTO t (a) SELECT x FROM src
+--> m: 1
+m: ALTER SEQUENCE t_id_seq INCREMENT 10; SAVEPOINT p; SELECT nextval('t_id_seq')
+--> m: [[12]]
+m: ROLLBACK TO p
+w: INSERT INTO src VALUES (2)
+--> w waits
+m: COMMIT; SELECT id FROM t UNION ALL SELECT nextval('t_id_seq') ORDER BY 1
+--> m: [[1], [2], [22]]
+--> w: 1
+
+-- A migration cannot set an altered sequence whose counter it must share with a job.
+m: CREATE TABLE t (id int); INSERT INTO t VALUES (1); CREATE SEQUENCE s AS int
+m: SET online_ddl = prefer; BEGIN; ALTER TABLE t ADD n bigint DEFAULT nextval('s'); ALTER SEQUENCE s AS bigint
+m: SELECT setval('s', 3000000000)
+--> m: error 0A000
+m: ROLLBACK; SELECT nextval('s')
+--> m: [[2]]
+
+-- A statement that could draw from an altered sequence blocks writers, even if it finds no rows.
+m: CREATE TABLE t (id serial PRIMARY KEY, a int); CREATE TABLE src (x int PRIMARY KEY)
+m: SET online_ddl = prefer; BEGIN; ALTER SEQUENCE t_id_seq AS bigint; INSERT INTO t (a) SELECT x FROM src
+w: INSERT INTO src VALUES (1)
+--> w waits
+m: COMMIT
+--> w: 1
+
+-- A backfill draws from the copy of a counter that the migration has used, even if the options are the old ones again.
+m: CREATE TABLE t (id int PRIMARY KEY, n bigint); INSERT INTO t VALUES (1), (2); CREATE SEQUENCE s
+m: SET online_ddl = prefer; BEGIN; ALTER SEQUENCE s INCREMENT 10; SAVEPOINT p; SELECT nextval('s')
+--> m: [[1]]
+m: ROLLBACK TO p; ALTER SEQUENCE s INCREMENT 1; UPDATE t SET n = nextval('s')
+--> m: 2
+m: COMMIT; SELECT n FROM t UNION ALL SELECT nextval('s') ORDER BY 1
+--> m: [[2], [3], [4]]

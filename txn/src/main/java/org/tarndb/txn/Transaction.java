@@ -46,6 +46,7 @@ import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.notify.NotificationQueue;
 import org.tarndb.txn.schema.OnlineChanges;
+import org.tarndb.txn.sequence.SequenceAccess;
 import org.tarndb.txn.statement.ConstraintModes;
 import org.tarndb.txn.statement.DdlRecorder;
 import org.tarndb.txn.statement.ExportedSnapshot;
@@ -502,14 +503,10 @@ public final class Transaction {
         }
     }
 
-    /**
-     * Reports that a statement is about to use a sequence, and returns its definition. Fails like {@link #execute}.
-     *
-     * @param changes whether it will advance or set the sequence
-     */
-    public SequenceDef open(SequenceDef sequence, boolean changes, Cancellation cancellation) {
+    /** Reports that a statement is about to use a sequence, and returns its definition. Fails like {@link #execute}. */
+    public SequenceDef open(SequenceDef sequence, SequenceAccess access, Cancellation cancellation) {
         try {
-            return migration.open(sequence, changes, cancellation);
+            return migration.open(sequence, access, cancellation);
         } catch (TarnException e) {
             throw onError(e, cancellation);
         }

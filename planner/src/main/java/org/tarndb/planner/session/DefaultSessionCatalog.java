@@ -48,6 +48,7 @@ import org.tarndb.storage.version.SequencePosition;
 import org.tarndb.txn.Transaction;
 import org.tarndb.txn.ddl.BlockingRequiredException;
 import org.tarndb.txn.schema.OnlineDdl;
+import org.tarndb.txn.sequence.SequenceAccess;
 import org.tarndb.txn.sequence.Sequences;
 
 /** The implementation of {@link SessionCatalog}, with the state behind {@code currval}. Not thread-safe. */
@@ -290,7 +291,7 @@ final class DefaultSessionCatalog implements SessionCatalog {
         if (drawRejection != null) {
             throw new BlockingRequiredException(drawRejection);
         }
-        SequenceDef opened = session.transaction().open(sequence, true, cancellation);
+        SequenceDef opened = session.transaction().open(sequence, SequenceAccess.DRAW, cancellation);
         long value = !reusable.isEmpty() && reusable.element().counterId == opened.counterId()
                 ? reusable.remove().value
                 : counters().next(opened, cancellation);
@@ -311,7 +312,10 @@ final class DefaultSessionCatalog implements SessionCatalog {
         if (sequence instanceof SequenceDef used && session.settings().onlineDdl() != OnlineDdl.OFF) {
             // The statement that has drawn the value must not run again once the value has been seen.
             session.transaction()
-                    .open(used, false, session.executor().currentContext().cancellation());
+                    .open(
+                            used,
+                            SequenceAccess.READ,
+                            session.executor().currentContext().cancellation());
         }
         Long value = sequence == null ? null : currentValues.get(sequence.id());
         if (value == null) {
@@ -356,16 +360,14 @@ final class DefaultSessionCatalog implements SessionCatalog {
         // A rollback does not undo later draws, so a repetition of the statement could read another position.
         session.transaction().onSideEffect(false);
         Cancellation cancellation = session.executor().currentContext().cancellation();
-        return counters().position(session.transaction().open(sequence, false, cancellation));
+        return counters().position(session.transaction().open(sequence, SequenceAccess.READ, cancellation));
     }
 
     @Override
     public void setPosition(String name, SequencePosition position, Cancellation cancellation) {
         SequenceDef sequence = writable(name, "setval", cancellation);
         authorize(sequence, Privilege.UPDATE);
-        // Unlike a draw, this access is rejected in a backfill, whose repairs would set the counter again.
-        session.transaction().open(sequence, false, cancellation);
-        counters().set(session.transaction().open(sequence, true, cancellation), position, cancellation);
+        counters().set(session.transaction().open(sequence, SequenceAccess.SET, cancellation), position, cancellation);
         if (position.called()) {
             currentValues.put(sequence.id(), position.value());
         }

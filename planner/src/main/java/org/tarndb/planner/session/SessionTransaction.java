@@ -49,6 +49,7 @@ import org.tarndb.txn.job.StatementJob;
 import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.lock.LockWait;
+import org.tarndb.txn.sequence.SequenceAccess;
 import org.tarndb.txn.statement.MigrationGuard;
 import org.tarndb.txn.statement.RowEvaluator;
 import org.tarndb.txn.view.ReadView;
@@ -588,9 +589,9 @@ final class SessionTransaction {
     }
 
     /** See {@link Transaction#open(SequenceDef, boolean, Cancellation)}. */
-    SequenceDef open(SequenceDef sequence, boolean changes, Cancellation cancellation) {
+    SequenceDef open(SequenceDef sequence, SequenceAccess access, Cancellation cancellation) {
         Transaction transaction = commitsEachStatement() ? readingTransaction() : current();
-        return transaction == null ? sequence : transaction.open(sequence, changes, cancellation);
+        return transaction == null ? sequence : transaction.open(sequence, access, cancellation);
     }
 
     /** See {@link Transaction#openDefinition}. */

@@ -222,17 +222,15 @@ public final class OnlineChanges {
     /** Completes a deferred {@link SchemaEditor#continueSequence}. */
     private static void cutOver(RunningStatement statement, SequenceDef sequence) {
         TransactionState transaction = statement.transaction();
-        SequenceDef committed = statement.tip().catalog().object(sequence.id()) instanceof SequenceDef found
-                        && found.counterId() == sequence.counterId()
-                ? found
-                : null;
-        SequenceDef used = committed == null ? null : transaction.migration().usedCopyOf(sequence);
+        boolean needsCopy = transaction.migration().awaitsOwnCounter(sequence);
+        SequenceDef used = needsCopy ? transaction.migration().usedCopyOf(sequence) : null;
         SequencePosition position = transaction.context().sequences.position(used == null ? sequence : used);
         position.checkBounds(sequence);
-        if (committed != null && (used != null || !committed.options().equals(sequence.options()))) {
+        // The stages have finished, but a job draws from the old counter again after a rollback to a savepoint.
+        if (needsCopy && (used != null || !transaction.context().sequences.isUsedByJob(sequence))) {
             SchemaEditor schema = new SchemaEditor(statement);
             schema.replaceObject(transaction.migration().copyOf(sequence, () -> {
-                schema.continueSequence(sequence, position);
+                schema.copyCounter(sequence, position);
                 return (SequenceDef) statement.catalog().containerOf(ObjectAddress.of(sequence));
             }));
         }

@@ -431,6 +431,11 @@ public final class SchemaEditor {
             }
             return;
         }
+        copyCounter(sequence, position);
+    }
+
+    /** Replaces a locked sequence, from which nothing else can draw, with one that has a new counter. */
+    void copyCounter(SequenceDef sequence, SequencePosition position) {
         SequenceDef copy = sequence.withCounter(nextId(), position.value());
         replaceObject(copy);
         if (position.called()) {

@@ -36,6 +36,7 @@ import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.lock.LockTable;
+import org.tarndb.txn.sequence.SequenceAccess;
 import org.tarndb.txn.view.VersionReadView;
 
 /**
@@ -515,17 +516,13 @@ public final class MigrationGuard implements VersionReadView.Guard {
         }
     }
 
-    /**
-     * Opens a sequence, and returns the definition to use, which a cut-over may have replaced.
-     *
-     * @param changes whether the caller is about to advance or set it
-     */
-    public SequenceDef open(SequenceDef planned, boolean changes, Cancellation cancellation) {
+    /** Opens a sequence, and returns the definition to use, which a cut-over may have replaced. */
+    public SequenceDef open(SequenceDef planned, SequenceAccess access, Cancellation cancellation) {
         TransactionContext context = transaction.context();
         SequenceDef sequence = planned;
         long id = sequence.id();
         if (transaction.isInSandbox()) {
-            transaction.checkSandbox(sequence, changes);
+            transaction.checkSandbox(sequence, access);
             ddl().stageSequenceIds.add(id);
             return sequence;
         }
@@ -538,6 +535,13 @@ public final class MigrationGuard implements VersionReadView.Guard {
             if (!ddl().sequenceCopies.isEmpty()
                     && newStatement(cancellation).catalog().object(id) instanceof SequenceDef own) {
                 sequence = own;
+            }
+            if (access == SequenceAccess.SET && awaitsOwnCounter(sequence)) {
+                throw new TarnException(
+                                ErrorCode.FEATURE_NOT_SUPPORTED,
+                                "cannot set altered " + sequence.describe() + " while a job draws from it")
+                        .withDetail("A rollback could not restore its position.")
+                        .withHint("Call setval before ALTER SEQUENCE, or use ALTER SEQUENCE ... RESTART.");
             }
         }
         Read read = find(id);
@@ -554,6 +558,7 @@ public final class MigrationGuard implements VersionReadView.Guard {
             read = new Read(committed, context.sequences.changeCount(committed), reads);
             reads = read;
         }
+        boolean changes = access != SequenceAccess.READ;
         read.position += changes && sequence.counterId() == ((SequenceDef) read.object).counterId() ? 1 : 0;
         return sequence;
     }
@@ -612,14 +617,31 @@ public final class MigrationGuard implements VersionReadView.Guard {
      * that counter differently, because their draws interleave and could then repeat a value.
      */
     public boolean tryShareCounter(SequenceDef sequence) {
-        SequenceOptions options = sequence.options();
-        if (transaction.context().pipeline.tip().catalog().object(sequence.id()) instanceof SequenceDef committed
-                && committed.counterId() == sequence.counterId()) {
-            return committed.options().equals(options); // A rollback must leave the counter within the old bounds.
+        if (committedWithCounterOf(sequence) != null) {
+            return !awaitsOwnCounter(sequence);
         }
         return ddl().drawOptions
-                .computeIfAbsent(sequence.counterId(), id -> options)
-                .advancesLike(options);
+                .computeIfAbsent(sequence.counterId(), id -> sequence.options())
+                .advancesLike(sequence.options());
+    }
+
+    /** Returns whether a sequence has the committed counter, but must continue in a copy that a rollback discards. */
+    public boolean awaitsOwnCounter(SequenceDef sequence) {
+        SequenceDef committed = committedWithCounterOf(sequence);
+        return committed != null
+                && (!committed.options().equals(sequence.options()) || usedCopy(sequence.id()) != null);
+    }
+
+    private @Nullable SequenceDef committedWithCounterOf(SequenceDef sequence) {
+        return transaction.context().pipeline.tip().catalog().object(sequence.id()) instanceof SequenceDef committed
+                        && committed.counterId() == sequence.counterId()
+                ? committed
+                : null;
+    }
+
+    /** Returns the reason why a stage cannot draw from an altered sequence. */
+    public static String describeDrawAfterAlter(SequenceDef sequence) {
+        return "It draws from " + sequence.describe() + ", which the migration has altered. Alter the sequence later.";
     }
 
     /** Returns a number that grows whenever the transaction opens a table or sequence. */

@@ -43,6 +43,7 @@ import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.memory.TransactionMemory;
 import org.tarndb.txn.notify.NotificationQueue;
+import org.tarndb.txn.sequence.SequenceAccess;
 import org.tarndb.txn.view.VersionReadView;
 import org.tarndb.txn.view.WriteSet;
 import org.tarndb.txn.view.WriteSetIndexes;
@@ -396,25 +397,29 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
         return sandbox != null && !sandbox.rowKeys.test(key);
     }
 
-    /** Throws {@link BlockingRequiredException} if a statement in a sandbox must not use an object. */
-    void checkSandbox(SchemaObject object, boolean writes) {
-        if (sandbox == null) {
-            return;
+    /** Throws {@link BlockingRequiredException} if a statement in a sandbox must not use a table. */
+    void checkSandbox(SchemaObject table, boolean writes) {
+        if (sandbox != null
+                && (frame == null
+                        || frame.outer != sandbox.outer
+                        || !(writes
+                                ? table.id() == sandbox.targetId
+                                : changes.writeSet().hasOwnBase(table.id())))) {
+            throw new BlockingRequiredException("A function, default or trigger uses " + table.describe() + ".");
         }
-        if (object instanceof SequenceDef sequence) {
-            if (!writes) {
-                throw new BlockingRequiredException("It reads or sets " + sequence.describe() + ".");
-            }
-            if (migration().isClaimed(sequence, sandbox.claims) || !migration().tryShareCounter(sequence)) {
-                throw new BlockingRequiredException(
-                        "It draws from " + sequence.describe() + ", which the migration also uses or alters.");
-            }
-        } else if (frame == null
-                || frame.outer != sandbox.outer
-                || !(writes
-                        ? object.id() == sandbox.targetId
-                        : changes.writeSet().hasOwnBase(object.id()))) {
-            throw new BlockingRequiredException("A function, default or trigger uses " + object.describe() + ".");
+    }
+
+    /** Throws {@link BlockingRequiredException} if the statement in the sandbox must not use a sequence. */
+    void checkSandbox(SequenceDef sequence, SequenceAccess access) {
+        if (access != SequenceAccess.DRAW) {
+            throw new BlockingRequiredException("It reads or sets " + sequence.describe() + ".");
+        }
+        if (migration().isClaimed(sequence, Objects.requireNonNull(sandbox).claims)) {
+            throw new BlockingRequiredException(
+                    "It draws from " + sequence.describe() + ", which a later statement uses or alters.");
+        }
+        if (!migration().tryShareCounter(sequence)) {
+            throw new BlockingRequiredException(MigrationGuard.describeDrawAfterAlter(sequence));
         }
     }
 
