@@ -1077,13 +1077,13 @@ m: SELECT setval('s', 3000000000)
 m: ROLLBACK; SELECT nextval('s')
 --> m: [[2]]
 
--- A statement that could draw from an altered sequence blocks writers, even if it finds no rows.
-m: CREATE TABLE t (id serial PRIMARY KEY, a int); CREATE TABLE src (x int PRIMARY KEY)
-m: SET online_ddl = prefer; BEGIN; ALTER SEQUENCE t_id_seq AS bigint; INSERT INTO t (a) SELECT x FROM src
-w: INSERT INTO src VALUES (1)
---> w waits
-m: COMMIT
+-- A backfill stays online if it names an altered sequence, but does not draw from it.
+m: CREATE TABLE t (id int PRIMARY KEY, n bigint); INSERT INTO t VALUES (1, 7); CREATE SEQUENCE s AS int
+m: SET online_ddl = require; BEGIN; ALTER SEQUENCE s AS bigint; UPDATE t SET n = coalesce(n, nextval('s'))
+--> m: 1
+w: INSERT INTO t VALUES (2, 8)
 --> w: 1
+m: COMMIT
 
 -- A backfill draws from the copy of a counter that the migration has used, even if the options are the old ones again.
 m: CREATE TABLE t (id int PRIMARY KEY, n bigint); INSERT INTO t VALUES (1), (2); CREATE SEQUENCE s

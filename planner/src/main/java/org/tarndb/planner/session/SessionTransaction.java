@@ -588,7 +588,7 @@ final class SessionTransaction {
         return writing() != null ? writing() : reader;
     }
 
-    /** See {@link Transaction#open(SequenceDef, boolean, Cancellation)}. */
+    /** See {@link Transaction#open(SequenceDef, SequenceAccess, Cancellation)}. */
     SequenceDef open(SequenceDef sequence, SequenceAccess access, Cancellation cancellation) {
         Transaction transaction = commitsEachStatement() ? readingTransaction() : current();
         return transaction == null ? sequence : transaction.open(sequence, access, cancellation);

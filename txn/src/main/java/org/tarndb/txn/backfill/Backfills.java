@@ -19,8 +19,6 @@ import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.ForeignKeyReference;
 import org.tarndb.storage.catalog.ReferentialAction;
-import org.tarndb.storage.catalog.SchemaObject;
-import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TriggerDef;
 import org.tarndb.storage.error.ErrorCode;
@@ -34,7 +32,6 @@ import org.tarndb.txn.job.StatementJob;
 import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.statement.DdlRecorder;
 import org.tarndb.txn.statement.DeferredStage;
-import org.tarndb.txn.statement.MigrationGuard;
 import org.tarndb.txn.statement.RowEvaluator;
 import org.tarndb.txn.statement.RunningStatement;
 import org.tarndb.txn.statement.TransactionState;
@@ -260,18 +257,10 @@ public final class Backfills {
             }
         }
         requireOrderIndependence(recorder, actions, checks);
-        List<SchemaObject> sequences = data.body().sequences();
-        for (SchemaObject used : sequences == null ? List.<SchemaObject>of() : sequences) {
-            // If only a repair drew a value, it would be too late to block.
-            if (statement.catalog().object(used.id()) instanceof SequenceDef sequence
-                    && transaction.migration().awaitsOwnCounter(sequence)) {
-                recorder.requireBlocking(MigrationGuard.describeDrawAfterAlter(sequence));
-            }
-        }
         if (recorder.explains()) {
             return 0;
         }
-        transaction.migration().onStageMayUse(sequences);
+        transaction.migration().onStageMayUse(data.body().sequences());
         Inputs inputs = new Inputs(
                 transaction.changes(),
                 statement.catalog(),

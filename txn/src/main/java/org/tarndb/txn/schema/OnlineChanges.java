@@ -227,6 +227,7 @@ public final class OnlineChanges {
         SequencePosition position = transaction.context().sequences.position(used == null ? sequence : used);
         position.checkBounds(sequence);
         // The stages have finished, but a job draws from the old counter again after a rollback to a savepoint.
+        // A copy that the migration has already used must continue in any case.
         if (needsCopy && (used != null || !transaction.context().sequences.isUsedByJob(sequence))) {
             SchemaEditor schema = new SchemaEditor(statement);
             schema.replaceObject(transaction.migration().copyOf(sequence, () -> {

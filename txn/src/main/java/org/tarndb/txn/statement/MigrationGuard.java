@@ -522,7 +522,7 @@ public final class MigrationGuard implements VersionReadView.Guard {
         SequenceDef sequence = planned;
         long id = sequence.id();
         if (transaction.isInSandbox()) {
-            transaction.checkSandbox(sequence, access);
+            transaction.checkSandboxDraw(sequence, access);
             ddl().stageSequenceIds.add(id);
             return sequence;
         }
@@ -541,7 +541,7 @@ public final class MigrationGuard implements VersionReadView.Guard {
                                 ErrorCode.FEATURE_NOT_SUPPORTED,
                                 "cannot set altered " + sequence.describe() + " while a job draws from it")
                         .withDetail("A rollback could not restore its position.")
-                        .withHint("Call setval before ALTER SEQUENCE, or use ALTER SEQUENCE ... RESTART.");
+                        .withHint("Use ALTER SEQUENCE ... RESTART, or call setval in a separate transaction.");
             }
         }
         Read read = find(id);
@@ -637,11 +637,6 @@ public final class MigrationGuard implements VersionReadView.Guard {
                         && committed.counterId() == sequence.counterId()
                 ? committed
                 : null;
-    }
-
-    /** Returns the reason why a stage cannot draw from an altered sequence. */
-    public static String describeDrawAfterAlter(SequenceDef sequence) {
-        return "It draws from " + sequence.describe() + ", which the migration has altered. Alter the sequence later.";
     }
 
     /** Returns a number that grows whenever the transaction opens a table or sequence. */

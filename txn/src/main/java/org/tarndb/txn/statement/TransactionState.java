@@ -409,8 +409,8 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
         }
     }
 
-    /** Throws {@link BlockingRequiredException} if the statement in the sandbox must not use a sequence. */
-    void checkSandbox(SequenceDef sequence, SequenceAccess access) {
+    /** Throws {@link BlockingRequiredException} unless the statement in the sandbox makes a permitted draw. */
+    void checkSandboxDraw(SequenceDef sequence, SequenceAccess access) {
         if (access != SequenceAccess.DRAW) {
             throw new BlockingRequiredException("It reads or sets " + sequence.describe() + ".");
         }
@@ -419,7 +419,8 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
                     "It draws from " + sequence.describe() + ", which a later statement uses or alters.");
         }
         if (!migration().tryShareCounter(sequence)) {
-            throw new BlockingRequiredException(MigrationGuard.describeDrawAfterAlter(sequence));
+            throw new BlockingRequiredException("It draws from " + sequence.describe()
+                    + ", which the migration has altered. Alter the sequence afterward.");
         }
     }
 
