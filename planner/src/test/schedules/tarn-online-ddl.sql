@@ -1093,3 +1093,102 @@ m: ROLLBACK TO p; ALTER SEQUENCE s INCREMENT 1; UPDATE t SET n = nextval('s')
 --> m: 2
 m: COMMIT; SELECT n FROM t UNION ALL SELECT nextval('s') ORDER BY 1
 --> m: [[2], [3], [4]]
+
+-- A restart from the row count must not repeat a value that a repair draws afterward.
+m: CREATE TABLE t (id int PRIMARY KEY, a int); INSERT INTO t VALUES (1), (2), (3)
+--> m: 3
+m: SET online_ddl = require; BEGIN; ALTER TABLE t ADD n bigint; CREATE SEQUENCE s; UPDATE t SET n = nextval('s')
+--> m: 3
+m: ALTER SEQUENCE s RESTART WITH 4
+w: UPDATE t SET a = 7 WHERE id = 2
+--> w: 1
+m: COMMIT
+--> m: error 40001
+
+-- A restart at the first value, beyond the last one, or in an undone statement is no conflict.
+m: CREATE TABLE t (id int PRIMARY KEY, a int); INSERT INTO t VALUES (1), (2), (3)
+--> m: 3
+m: SET online_ddl = require; BEGIN; ALTER TABLE t ADD n bigint, ADD k bigint; CREATE SEQUENCE s; CREATE SEQUENCE r
+m: UPDATE t SET n = nextval('s'), k = nextval('r'); SAVEPOINT p; ALTER SEQUENCE s RESTART WITH 4; ROLLBACK TO p
+m: ALTER SEQUENCE s RESTART WITH 100; ALTER SEQUENCE r RESTART
+w: UPDATE t SET a = 7 WHERE id = 2
+--> w: 1
+m: COMMIT; SELECT nextval('s'), nextval('r')
+--> m: [[100, 1]]
+
+-- Without concurrent writes, a sequence can be set to any of the values that a backfill has drawn.
+m: CREATE TABLE t (id int PRIMARY KEY); INSERT INTO t VALUES (1), (2), (3)
+--> m: 3
+m: SET online_ddl = require; BEGIN; ALTER TABLE t ADD k serial, ADD n bigint; CREATE SEQUENCE s
+m: UPDATE t SET n = nextval('s'); ALTER SEQUENCE t_k_seq RESTART WITH 2; SELECT setval('s', 1)
+--> m: [[1]]
+m: COMMIT; SELECT nextval('s'), nextval('t_k_seq')
+--> m: [[2, 2]]
+
+-- The row count precedes the last value of a descending sequence once a writer has deleted a row.
+m: CREATE TABLE t (id int PRIMARY KEY); INSERT INTO t VALUES (1), (2), (3)
+--> m: 3
+m: SET online_ddl = prefer; BEGIN; ALTER TABLE t ADD n bigint; CREATE SEQUENCE s INCREMENT -1 OWNED BY t.n
+m: UPDATE t SET n = nextval('s')
+--> m: 3
+w: DELETE FROM t WHERE id = 1
+--> w: 1
+m: SELECT setval('s', -(SELECT count(*) FROM t))
+--> m: error 40001
+m: ROLLBACK
+
+-- The same applies to the values that a job has drawn.
+m: CREATE TABLE t (id int PRIMARY KEY); INSERT INTO t VALUES (1), (2), (3)
+--> m: 3
+m: SET online_ddl = prefer; BEGIN; ALTER TABLE t ADD n serial
+w: DELETE FROM t WHERE id = 1
+--> w: 1
+m: SELECT setval('t_n_seq', (SELECT count(*) FROM t))
+--> m: error 40001
+m: ROLLBACK
+
+-- A sequence can be set from max() of a column that owns it or has it in a default, even if later values were drawn.
+m: CREATE TABLE t (id int PRIMARY KEY); INSERT INTO t VALUES (1), (2), (3); CREATE SEQUENCE s
+m: SET online_ddl = prefer; BEGIN; ALTER TABLE t ADD "N" serial, ADD k bigint DEFAULT nextval('s')
+w: DELETE FROM t WHERE id = 3
+--> w: 1
+m: SELECT setval('"t_N_seq"', max("N")) FROM t
+--> m: [[2]]
+m: ALTER SEQUENCE s RESTART WITH 3
+m: COMMIT; INSERT INTO t VALUES (9) RETURNING "N", k
+--> m: [[3, 3]]
+
+-- A backfill fails if another session has set back a sequence from which it has drawn, but not if it was advanced.
+m: CREATE TABLE t (id serial PRIMARY KEY, a int); INSERT INTO t (a) VALUES (0)
+--> m: 1
+m: SET online_ddl = require; BEGIN; ALTER TABLE t ADD b int; INSERT INTO t (a) VALUES (1), (2)
+--> m: 2
+w: SELECT setval('t_id_seq', max(id)) FROM t
+--> w: [[1]]
+m: COMMIT
+--> m: error 40001
+m: SET online_ddl = require; BEGIN; ALTER TABLE t ADD b int; INSERT INTO t (a) VALUES (1), (2)
+--> m: 2
+w: SELECT setval('t_id_seq', 10)
+--> w: [[10]]
+m: COMMIT; SELECT id FROM t UNION ALL SELECT nextval('t_id_seq') ORDER BY 1
+--> m: [[1], [2], [3], [11]]
+
+-- A backfill cannot continue after an undone statement has set its new, altered sequence.
+m: CREATE TABLE t (id int PRIMARY KEY); INSERT INTO t VALUES (1), (2), (3)
+--> m: 3
+m: SET online_ddl = require; BEGIN; ALTER TABLE t ADD n bigint; CREATE SEQUENCE s; UPDATE t SET n = nextval('s')
+--> m: 3
+m: SAVEPOINT p; ALTER SEQUENCE s INCREMENT 50; SELECT setval('s', 1000); ROLLBACK TO p; COMMIT
+--> m: error 40001
+
+-- A migration can set a sequence back between two backfills.
+m: CREATE TABLE t (id int PRIMARY KEY); CREATE TABLE u (id int PRIMARY KEY, n bigint)
+m: INSERT INTO t VALUES (1), (2); INSERT INTO u VALUES (1)
+--> m: 1
+m: SET online_ddl = prefer; BEGIN; ALTER TABLE t ADD n bigint; CREATE SEQUENCE s; UPDATE t SET n = nextval('s')
+--> m: 2
+w: INSERT INTO t VALUES (3)
+--> w: 1
+m: SELECT setval('s', 1, false); UPDATE u SET n = nextval('s'); COMMIT; SELECT n FROM u
+--> m: [[1]]

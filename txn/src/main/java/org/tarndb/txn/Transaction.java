@@ -24,6 +24,7 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.journal.Durability;
 import org.tarndb.storage.run.Pin;
 import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.storage.version.SequencePosition;
 import org.tarndb.txn.activity.SessionActivity;
 import org.tarndb.txn.backfill.Backfills;
 import org.tarndb.txn.backfill.DataStatement;
@@ -51,6 +52,7 @@ import org.tarndb.txn.statement.ConstraintModes;
 import org.tarndb.txn.statement.DdlRecorder;
 import org.tarndb.txn.statement.ExportedSnapshot;
 import org.tarndb.txn.statement.MigrationGuard;
+import org.tarndb.txn.statement.OnlineDraws;
 import org.tarndb.txn.statement.RowEvaluator;
 import org.tarndb.txn.statement.RowTracker;
 import org.tarndb.txn.statement.RunningStatement;
@@ -507,6 +509,19 @@ public final class Transaction {
     public SequenceDef open(SequenceDef sequence, SequenceAccess access, Cancellation cancellation) {
         try {
             return migration.open(sequence, access, cancellation);
+        } catch (TarnException e) {
+            throw onError(e, cancellation);
+        }
+    }
+
+    /** See {@link OnlineDraws#beforeMove}. Fails like {@link #execute}. */
+    public void beforeMove(
+            SequenceDef sequence,
+            SequencePosition move,
+            Supplier<@Nullable Long> lastStored,
+            Cancellation cancellation) {
+        try {
+            migration.draws().beforeMove(sequence, move, lastStored);
         } catch (TarnException e) {
             throw onError(e, cancellation);
         }

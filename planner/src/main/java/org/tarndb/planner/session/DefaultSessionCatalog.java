@@ -22,6 +22,7 @@ import org.tarndb.planner.catalog.Definitions;
 import org.tarndb.planner.catalog.PgNames;
 import org.tarndb.planner.catalog.PgObjects;
 import org.tarndb.planner.catalog.PgRelation;
+import org.tarndb.planner.command.ddl.SequenceCommands;
 import org.tarndb.planner.deparse.Deparser;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
@@ -367,7 +368,14 @@ final class DefaultSessionCatalog implements SessionCatalog {
     public void setPosition(String name, SequencePosition position, Cancellation cancellation) {
         SequenceDef sequence = writable(name, "setval", cancellation);
         authorize(sequence, Privilege.UPDATE);
-        counters().set(session.transaction().open(sequence, SequenceAccess.SET, cancellation), position, cancellation);
+        SequenceDef opened = session.transaction().open(sequence, SequenceAccess.SET, cancellation);
+        Transaction transaction = session.transaction().writing();
+        if (transaction != null) {
+            EvaluationContext context = session.executor().currentContext();
+            transaction.beforeMove(
+                    opened, position, () -> SequenceCommands.lastStoredValue(opened, context), cancellation);
+        }
+        counters().set(opened, position, cancellation);
         if (position.called()) {
             currentValues.put(sequence.id(), position.value());
         }

@@ -23,6 +23,13 @@ public record SequencePosition(
         }
     }
 
+    /** Returns whether a sequence reaches this position before another, unless it cycles. */
+    public boolean precedes(SequencePosition other, SequenceDef sequence) {
+        return value == other.value
+                ? !called && other.called
+                : (value < other.value) == (sequence.options().increment() > 0);
+    }
+
     public void write(ByteWriter writer) {
         writer.putLong(value).putBoolean(called);
     }

@@ -32,6 +32,7 @@ import org.tarndb.txn.job.StatementJob;
 import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.statement.DdlRecorder;
 import org.tarndb.txn.statement.DeferredStage;
+import org.tarndb.txn.statement.OnlineDraws.StageDraws;
 import org.tarndb.txn.statement.RowEvaluator;
 import org.tarndb.txn.statement.RunningStatement;
 import org.tarndb.txn.statement.TransactionState;
@@ -140,6 +141,9 @@ public final class Backfills {
                 }
                 throw e.asDeferred();
             }
+        }
+        if (round.concurrentChanges() > 0) {
+            stages.forEach(stage -> stage.inputs.draws().onGaps());
         }
         return round;
     }
@@ -260,11 +264,11 @@ public final class Backfills {
         if (recorder.explains()) {
             return 0;
         }
-        transaction.migration().onStageMayUse(data.body().sequences());
+        transaction.migration().draws().onStageMayUse(data.body().sequences());
         Inputs inputs = new Inputs(
                 transaction.changes(),
                 statement.catalog(),
-                transaction.migration().claims());
+                transaction.migration().draws().newStageDraws());
         Set<Long> watchedIds = Stream.concat(actions.stream(), checks.stream())
                 .flatMap(key -> Stream.of(key.table().id(), key.key().referencedTableId()))
                 .collect(Collectors.toSet());
@@ -494,9 +498,9 @@ public final class Backfills {
         Catalog committed = statement.tip().catalog();
         Catalog oldCatalog = transaction.withChangesUpTo(before, committed);
         Catalog catalog = transaction.withOwnChanges(committed);
-        long claims = transaction.migration().claims();
-        Inputs inputs = new Inputs(before.changes(), oldCatalog, claims);
-        Inputs altered = new Inputs(transaction.changes(), catalog, claims);
+        StageDraws draws = transaction.migration().draws().newStageDraws();
+        Inputs inputs = new Inputs(before.changes(), oldCatalog, draws);
+        Inputs altered = new Inputs(transaction.changes(), catalog, draws);
         RowEvaluator.Settings settings = transaction.evaluator().captureSettings();
         List<Stage> added = new ArrayList<>();
         List<ForeignKeyReference> keys = new ArrayList<>();
@@ -540,7 +544,7 @@ public final class Backfills {
             for (Stage stage : added) {
                 add(round, stage);
                 if (stage instanceof SchemaStage schema) {
-                    transaction.migration().onStageMayUse(schema.sequences());
+                    transaction.migration().draws().onStageMayUse(schema.sequences());
                 }
             }
             hideOwnRows(round);
@@ -630,6 +634,7 @@ public final class Backfills {
             return () -> {};
         }
         Round round = round(statement, false);
+        stages().forEach(stage -> stage.inputs.draws().validate());
         if (!transaction.migration().hasRunDdl()) { // M2 lets the counts of a schema migration go stale.
             for (Stage stage : stages()) {
                 if (stage instanceof DataStage data && data.conditional != null) {

@@ -321,7 +321,7 @@ final class DataStage extends Stage {
         bases = restored.isEmpty() ? bases : bases.with(target.id(), restored);
         WriteSet rows = round.statement()
                 .transaction()
-                .runInSandbox(inputs.catalogChanges(), inputs.claims(), bases, target.id(), rowKeys, scan, () -> {
+                .runInSandbox(inputs.catalogChanges(), inputs.draws(), bases, target.id(), rowKeys, scan, () -> {
                     lastCounts = statement.body().execute();
                     round.countRows(lastCounts.excessReads());
                 });

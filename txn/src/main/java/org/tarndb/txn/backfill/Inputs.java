@@ -12,6 +12,7 @@ import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.ddl.CatalogChange;
+import org.tarndb.txn.statement.OnlineDraws.StageDraws;
 import org.tarndb.txn.statement.RowEvaluator;
 import org.tarndb.txn.view.WriteSet;
 
@@ -22,22 +23,18 @@ final class Inputs {
 
     private final Changes changes;
     private final Catalog catalog;
-    private final long claims;
+    private final StageDraws draws;
     private final Map<Long, Unstaged> unstaged = new HashMap<>();
 
-    /**
-     * @param changes the transaction's changes before the statement
-     * @param claims the number of the migration's claims of sequences so far
-     */
-    Inputs(Changes changes, Catalog catalog, long claims) {
+    /** @param changes the transaction's changes before the statement */
+    Inputs(Changes changes, Catalog catalog, StageDraws draws) {
         this.changes = changes;
         this.catalog = catalog;
-        this.claims = claims;
+        this.draws = draws;
     }
 
-    /** Returns the number of claims of sequences that precede the statement. */
-    long claims() {
-        return claims;
+    StageDraws draws() {
+        return draws;
     }
 
     List<CatalogChange> catalogChanges() {
@@ -55,7 +52,7 @@ final class Inputs {
                         .transaction()
                         .runInSandbox(
                                 catalogChanges(),
-                                claims,
+                                draws,
                                 WriteSet.EMPTY,
                                 CatalogChange.NO_TABLE,
                                 key -> false,

@@ -12,6 +12,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
@@ -62,6 +63,7 @@ import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.statement.DdlRecorder;
 import org.tarndb.txn.statement.KeyMoves;
 import org.tarndb.txn.statement.MigrationGuard;
+import org.tarndb.txn.statement.OnlineDraws;
 import org.tarndb.txn.statement.RunningStatement;
 import org.tarndb.txn.statement.StatementRestart;
 import org.tarndb.txn.statement.TransactionContext;
@@ -414,16 +416,24 @@ public final class SchemaEditor {
         putObject(extension);
     }
 
-    /** Replaces a locked sequence and makes {@code value} its next value. */
-    public void restartSequence(SequenceDef sequence, long value) {
-        replaceObject(sequence.withCounter(nextId(), value));
+    /**
+     * Replaces a locked sequence and makes {@code value} its next value.
+     *
+     * @param lastStored see {@link OnlineDraws#beforeMove}
+     */
+    public void restartSequence(SequenceDef sequence, long value, Supplier<@Nullable Long> lastStored) {
+        SequenceDef restarted = sequence.withCounter(nextId(), value);
+        if (!explains()) {
+            transaction.migration().draws().beforeMove(restarted, new SequencePosition(value, false), lastStored);
+        }
+        replaceObject(restarted);
     }
 
     /** Replaces a locked sequence and copies its counter, so that a rollback also undoes the values drawn meanwhile. */
     public void continueSequence(SequenceDef sequence, SequencePosition position) {
         if (statement.defers(sequence.id())
                 || transaction.context().sequences.isUsedByJob(sequence)
-                || !transaction.migration().tryClaim(sequence)) {
+                || !transaction.migration().draws().tryClaim(sequence)) {
             replaceObject(sequence); // Others keep drawing values until the cut-over, which checks the bounds.
             DdlRecorder recorder = statement.recorder();
             if (recorder != null && !statement.defers(sequence.id())) {
@@ -443,9 +453,9 @@ public final class SchemaEditor {
         }
     }
 
-    /** See {@link MigrationGuard#tryShareCounter}. */
+    /** See {@link OnlineDraws#tryShareCounter}. */
     public boolean tryShareCounter(SequenceDef sequence) {
-        return transaction.migration().tryShareCounter(sequence);
+        return transaction.migration().draws().tryShareCounter(sequence);
     }
 
     /**

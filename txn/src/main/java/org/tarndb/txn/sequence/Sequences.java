@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -160,7 +161,7 @@ public final class Sequences {
                             + options.min() + ".." + options.max() + ")");
         }
         Counter counter = counter(sequence);
-        PendingCommit move = beginMove(counter, position, cancellation);
+        PendingCommit move = beginMove(counter, sequence, position, cancellation);
         try {
             await(move, cancellation);
         } catch (TarnException e) {
@@ -170,7 +171,8 @@ public final class Sequences {
         }
     }
 
-    private PendingCommit beginMove(Counter counter, SequencePosition position, Cancellation cancellation) {
+    private PendingCommit beginMove(
+            Counter counter, SequenceDef sequence, SequencePosition position, Cancellation cancellation) {
         while (true) {
             PendingCommit earlier;
             counter.lock.lock();
@@ -178,6 +180,9 @@ public final class Sequences {
                 counter.settle();
                 earlier = counter.target == null ? null : counter.reservation;
                 if (earlier == null) {
+                    if (position.precedes(counter.position, sequence)) {
+                        counter.rewinds.incrementAndGet();
+                    }
                     return counter.moveTo(position);
                 }
             } finally {
@@ -200,6 +205,11 @@ public final class Sequences {
     public long changeCount(SequenceDef sequence) {
         Counter counter = counters.get(sequence.counterId());
         return counter == null ? -1 : counter.changeCount();
+    }
+
+    /** Returns how many attempts to set a sequence back have started since this node became the writer. */
+    public long rewindCount(SequenceDef sequence) {
+        return counter(sequence).rewinds.get();
     }
 
     /** Returns a version with the exact positions of its sequences instead of the ends of their blocks. */
@@ -263,6 +273,7 @@ public final class Sequences {
     /** The state of one sequence. Mutable fields are guarded by the counter's lock. */
     private final class Counter {
         private final ReentrantLock lock = new ReentrantLock();
+        private final AtomicLong rewinds = new AtomicLong();
         private final long id;
         private final long sequenceId;
         private final @Nullable TransactionId creator;

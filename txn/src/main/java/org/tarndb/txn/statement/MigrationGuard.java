@@ -2,11 +2,8 @@ package org.tarndb.txn.statement;
 
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -23,7 +20,6 @@ import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.RowConversion;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SequenceDef;
-import org.tarndb.storage.catalog.SequenceOptions;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.env.Clock;
 import org.tarndb.storage.error.Cancellation;
@@ -92,12 +88,6 @@ public final class MigrationGuard implements VersionReadView.Guard {
         final List<Scan> scans = new ArrayList<>();
         /** The copies in the order of their creation. */
         final List<SequenceCopy> sequenceCopies = new ArrayList<>();
-        /** The sequences from which repairs may draw values. */
-        final Set<Long> stageSequenceIds = new HashSet<>();
-        /** The options with which the first stage or job has drawn values, by counter ID. */
-        final Map<Long, SequenceOptions> drawOptions = new HashMap<>();
-        /** The value of {@link #claims} after the latest claim of each sequence, by ID. */
-        final Map<Long, Long> claimed = new HashMap<>();
 
         @Nullable
         RunningStatement latestDdl;
@@ -107,8 +97,6 @@ public final class MigrationGuard implements VersionReadView.Guard {
         /** The CSN of the tip when that error occurred. */
         long ddlErrorCsn;
 
-        long claims;
-        boolean stagesMayUseAnySequence;
         boolean hadSnapshot;
         boolean hasRunDdl;
         boolean watchesWriters;
@@ -129,6 +117,7 @@ public final class MigrationGuard implements VersionReadView.Guard {
     private long opens;
     private long lockedReads;
     private @Nullable DdlState ddlState;
+    private @Nullable OnlineDraws draws;
 
     MigrationGuard(TransactionState transaction) {
         this.transaction = transaction;
@@ -149,6 +138,13 @@ public final class MigrationGuard implements VersionReadView.Guard {
             ddlState = new DdlState();
         }
         return ddlState;
+    }
+
+    public OnlineDraws draws() {
+        if (draws == null) {
+            draws = new OnlineDraws(transaction);
+        }
+        return draws;
     }
 
     public boolean isEnabled() {
@@ -255,7 +251,7 @@ public final class MigrationGuard implements VersionReadView.Guard {
         ddl().ddlError = null;
         ddl().latestDdl = statement;
         TransactionState.Mark before = transaction.mark();
-        work.run();
+        draws().runStep(work);
         if (!statement.definesTemporaryObject()) {
             beforeLock(statement.cancellation());
         }
@@ -523,12 +519,11 @@ public final class MigrationGuard implements VersionReadView.Guard {
         long id = sequence.id();
         if (transaction.isInSandbox()) {
             transaction.checkSandboxDraw(sequence, access);
-            ddl().stageSequenceIds.add(id);
             return sequence;
         }
         opens++;
         if (owner != null) {
-            if (context.sequences.isUsedByJob(sequence) || !tryClaim(sequence)) {
+            if (context.sequences.isUsedByJob(sequence) || !draws().tryClaim(sequence)) {
                 cutOver(cancellation); // Fills and repairs draw values without locking it.
             }
             beforeRowAccess(id, cancellation);
@@ -571,58 +566,6 @@ public final class MigrationGuard implements VersionReadView.Guard {
     public @Nullable SequenceDef usedCopyOf(SequenceDef sequence) {
         SequenceCopy used = usedCopy(sequence.id());
         return used == null ? null : used.copy;
-    }
-
-    /** Records the sequences from which the repairs of a stage may draw values. Null stands for all sequences. */
-    public void onStageMayUse(@Nullable List<SchemaObject> sequences) {
-        if (sequences == null) {
-            ddl().stagesMayUseAnySequence = true;
-        } else {
-            sequences.forEach(sequence -> ddl().stageSequenceIds.add(sequence.id()));
-        }
-    }
-
-    /**
-     * Takes a sequence away from the existing stages, so that the migration can use it without a cut-over. Returns
-     * false if one of them is expected to draw from it.
-     */
-    public boolean tryClaim(SequenceDef sequence) {
-        if (transaction.deferred().stages().isEmpty()) {
-            return true;
-        }
-        if (ddl().stagesMayUseAnySequence || ddl().stageSequenceIds.contains(sequence.id())) {
-            return false;
-        }
-        ddl().claimed.put(sequence.id(), ++ddl().claims);
-        return true;
-    }
-
-    /** Returns the number of claims so far, which orders a new stage among them. */
-    public long claims() {
-        return ddl().claims;
-    }
-
-    /**
-     * Returns whether the migration has claimed a sequence after it created a stage. Such a stage must not draw from
-     * the sequence, so no result depends on the prediction in {@link #onStageMayUse}.
-     *
-     * @param earlierClaims the value of {@link #claims} when the stage was created
-     */
-    boolean isClaimed(SequenceDef sequence, long earlierClaims) {
-        return ddl().claimed.getOrDefault(sequence.id(), 0L) > earlierClaims;
-    }
-
-    /**
-     * Lets a stage or job draw from a sequence's counter. Returns false if another stage, job or transaction advances
-     * that counter differently, because their draws interleave and could then repeat a value.
-     */
-    public boolean tryShareCounter(SequenceDef sequence) {
-        if (committedWithCounterOf(sequence) != null) {
-            return !awaitsOwnCounter(sequence);
-        }
-        return ddl().drawOptions
-                .computeIfAbsent(sequence.counterId(), id -> sequence.options())
-                .advancesLike(sequence.options());
     }
 
     /** Returns whether a sequence has the committed counter, but must continue in a copy that a rollback discards. */

@@ -341,7 +341,7 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
      *
      * @param rowKeys selects the rows that it may update or delete
      * @param gate controls its only scan, or null
-     * @param claims the number of {@linkplain MigrationGuard#claims claims} that precede the statement
+     * @param draws records the statement's use of sequences
      * @param outer the frame that encloses the statement
      * @param real the state that the sandbox hides
      */
@@ -349,7 +349,7 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
             long targetId,
             Predicate<byte[]> rowKeys,
             @Nullable ScanGate gate,
-            long claims,
+            OnlineDraws.StageDraws draws,
             @Nullable StatementFrame outer,
             Mark real) {}
 
@@ -357,14 +357,14 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
      * Runs a statement with an earlier catalog and private tables, and returns its row changes, which do not become part
      * of the transaction.
      *
-     * @param claims the number of {@linkplain MigrationGuard#claims claims} that precede the statement
+     * @param draws records the statement's use of sequences
      * @param bases the only tables that the statement may read
      * @param targetId the only table that it may write
      * @throws BlockingRequiredException if it uses another table, or if a function that it calls uses any
      */
     public WriteSet runInSandbox(
             List<CatalogChange> catalogChanges,
-            long claims,
+            OnlineDraws.StageDraws draws,
             WriteSet bases,
             long targetId,
             Predicate<byte[]> rowKeys,
@@ -373,7 +373,7 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
         Mark before = mark();
         Sandbox enclosing = sandbox;
         try {
-            sandbox = new Sandbox(targetId, rowKeys, gate, claims, frame, enclosing == null ? before : enclosing.real);
+            sandbox = new Sandbox(targetId, rowKeys, gate, draws, frame, enclosing == null ? before : enclosing.real);
             changes = new Changes(catalogChanges, bases, Map.of());
             deferred = DeferredDdl.NONE;
             body.run();
@@ -414,14 +414,16 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
         if (access != SequenceAccess.DRAW) {
             throw new BlockingRequiredException("It reads or sets " + sequence.describe() + ".");
         }
-        if (migration().isClaimed(sequence, Objects.requireNonNull(sandbox).claims)) {
+        OnlineDraws.StageDraws draws = Objects.requireNonNull(sandbox).draws;
+        if (draws.isClaimed(sequence)) {
             throw new BlockingRequiredException(
                     "It draws from " + sequence.describe() + ", which a later statement uses or alters.");
         }
-        if (!migration().tryShareCounter(sequence)) {
+        if (!migration().draws().tryShareCounter(sequence)) {
             throw new BlockingRequiredException("It draws from " + sequence.describe()
                     + ", which the migration has altered. Alter the sequence afterward.");
         }
+        draws.beforeDraw(sequence);
     }
 
     /** Returns the heap size of the stages, and of the changes that a sandbox hides. */

@@ -6,7 +6,10 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.StringJoiner;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.statement.AlterSequence;
 import org.tarndb.parser.ast.statement.CreateSequence;
@@ -16,9 +19,15 @@ import org.tarndb.parser.ast.statement.SequenceOption.Kind;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.analyzer.TypeNames;
+import org.tarndb.planner.api.Parameters;
+import org.tarndb.planner.api.Rows;
+import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.storage.catalog.Authorizer;
+import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.Dependency;
 import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.SchemaObject;
@@ -115,7 +124,9 @@ public final class SequenceCommands {
         if (options.containsKey(Kind.RESTART)) {
             ddl.schema()
                     .restartSequence(
-                            changed, requireInRange("RESTART", value(Kind.RESTART, null, resolved.start()), resolved));
+                            changed,
+                            requireInRange("RESTART", value(Kind.RESTART, null, resolved.start()), resolved),
+                            () -> lastStoredValue(sequence, ddl.session().context()));
         } else {
             SequencePosition position = ddl.session().database().sequences().position(sequence);
             requireInRange("RESTART", position.value(), resolved);
@@ -124,6 +135,34 @@ public final class SequenceCommands {
             } else {
                 ddl.schema().continueSequence(changed, position);
             }
+        }
+    }
+
+    /** Returns the furthest value in the integer columns that own a sequence or use it in a default, or null. */
+    public static @Nullable Long lastStoredValue(SequenceDef sequence, EvaluationContext context) {
+        Catalog catalog = context.statements().catalog();
+        Stream<ObjectAddress> defaults = catalog.dependentsOf(ObjectAddress.of(sequence)).stream()
+                .map(Dependency::dependent)
+                .filter(user -> user.kind() == ObjectKind.DEFAULT);
+        boolean ascends = sequence.options().increment() > 0;
+        StringJoiner query = new StringJoiner(", ", ascends ? "SELECT GREATEST(" : "SELECT LEAST(", ")::bigint");
+        query.add("NULL::bigint");
+        for (ObjectAddress address : Stream.concat(Stream.ofNullable(sequence.owner()), defaults)
+                .map(user -> user.as(ObjectKind.COLUMN))
+                .distinct()
+                .toList()) {
+            if (catalog.object(address.id()) instanceof TableDef table) {
+                ColumnDef column = table.columns().get(table.ordinalOfNumber(address.part()));
+                if (column.type().baseType().kind().isInteger()) {
+                    query.add("(SELECT pg_catalog." + (ascends ? "max(" : "min(") + Identifiers.quote(column.name())
+                            + ") FROM " + NameResolver.print(table.name()) + ")");
+                }
+            }
+        }
+        try (Rows rows = Objects.requireNonNull(context.statements()
+                .execute(query.toString(), new Parameters(0))
+                .rows())) {
+            return rows.next() && !rows.isNull(0) ? rows.getLong(0) : null;
         }
     }
 

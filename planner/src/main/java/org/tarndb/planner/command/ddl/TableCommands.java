@@ -430,9 +430,8 @@ public final class TableCommands {
         for (TableDef table : tables) {
             if (node.restartIdentity()) {
                 for (SequenceDef sequence : ddl.catalog().sequencesOf(table)) {
-
                     ddl.schema().lock(sequence);
-                    ddl.schema().restartSequence(sequence, sequence.options().start());
+                    ddl.schema().restartSequence(sequence, sequence.options().start(), () -> null);
                 }
             }
         }
