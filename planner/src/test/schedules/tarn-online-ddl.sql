@@ -1192,3 +1192,36 @@ w: INSERT INTO t VALUES (3)
 --> w: 1
 m: SELECT setval('s', 1, false); UPDATE u SET n = nextval('s'); COMMIT; SELECT n FROM u
 --> m: [[1]]
+
+-- A sequence can be set from max() after a seed that inserts nothing, and before a column has it as its default.
+m: CREATE TABLE t (id int PRIMARY KEY); CREATE TABLE roles (id serial PRIMARY KEY, name text UNIQUE)
+m: INSERT INTO roles (name) VALUES ('admin'); INSERT INTO t VALUES (1), (2), (3)
+--> m: 3
+m: SET online_ddl = prefer; BEGIN; ALTER TABLE t ADD n numeric; CREATE SEQUENCE s
+m: INSERT INTO roles (name) VALUES ('admin') ON CONFLICT DO NOTHING; UPDATE t SET n = nextval('s')
+--> m: 3
+w: DELETE FROM t WHERE id = 3
+--> w: 1
+m: SELECT setval('roles_id_seq', max(id) + 1, false), setval('s', (SELECT max(n)::bigint FROM t)) FROM roles
+--> m: [[2, 2]]
+m: COMMIT
+
+-- The maximum of one column does not admit a position that repeats a value in another.
+m: CREATE TABLE t (id serial PRIMARY KEY); CREATE TABLE u (id int PRIMARY KEY); INSERT INTO u VALUES (1), (2)
+--> m: 2
+m: SET online_ddl = prefer; BEGIN; ALTER TABLE t ADD a int; ALTER TABLE u ADD n bigint
+m: INSERT INTO t (a) VALUES (0); UPDATE u SET n = nextval('t_id_seq')
+--> m: 2
+w: DELETE FROM u WHERE id = 1
+--> w: 1
+m: SELECT setval('t_id_seq', (SELECT count(*) FROM t) + (SELECT count(*) FROM u))
+--> m: error 40001
+m: ROLLBACK
+
+-- A job fails if another session has set back its sequence.
+m: CREATE TABLE t (id int PRIMARY KEY); INSERT INTO t VALUES (1), (2); CREATE SEQUENCE s
+m: SET online_ddl = require; BEGIN; ALTER TABLE t ADD n bigint DEFAULT nextval('s')
+w: SELECT setval('s', 1, false); INSERT INTO t VALUES (3)
+--> w: 1
+m: COMMIT
+--> m: error 40001

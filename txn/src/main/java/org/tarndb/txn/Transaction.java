@@ -516,12 +516,9 @@ public final class Transaction {
 
     /** See {@link OnlineDraws#beforeMove}. Fails like {@link #execute}. */
     public void beforeMove(
-            SequenceDef sequence,
-            SequencePosition move,
-            Supplier<@Nullable Long> lastStored,
-            Cancellation cancellation) {
+            SequenceDef sequence, SequencePosition move, OnlineDraws.ColumnLimits limits, Cancellation cancellation) {
         try {
-            migration.draws().beforeMove(sequence, move, lastStored);
+            migration.draws().beforeMove(sequence, move, limits);
         } catch (TarnException e) {
             throw onError(e, cancellation);
         }

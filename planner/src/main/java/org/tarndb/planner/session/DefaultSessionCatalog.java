@@ -370,10 +370,9 @@ final class DefaultSessionCatalog implements SessionCatalog {
         authorize(sequence, Privilege.UPDATE);
         SequenceDef opened = session.transaction().open(sequence, SequenceAccess.SET, cancellation);
         Transaction transaction = session.transaction().writing();
-        if (transaction != null) {
+        if (transaction != null && transaction.migration().isActive()) {
             EvaluationContext context = session.executor().currentContext();
-            transaction.beforeMove(
-                    opened, position, () -> SequenceCommands.lastStoredValue(opened, context), cancellation);
+            transaction.beforeMove(opened, position, SequenceCommands.columnLimits(context), cancellation);
         }
         counters().set(opened, position, cancellation);
         if (position.called()) {

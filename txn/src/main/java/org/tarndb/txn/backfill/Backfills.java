@@ -12,12 +12,14 @@ import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.ForeignKeyReference;
+import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ReferentialAction;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TriggerDef;
@@ -143,7 +145,7 @@ public final class Backfills {
             }
         }
         if (round.concurrentChanges() > 0) {
-            stages.forEach(stage -> stage.inputs.draws().onGaps());
+            stages.forEach(stage -> stage.inputs.draws().markGaps());
         }
         return round;
     }
@@ -265,10 +267,14 @@ public final class Backfills {
             return 0;
         }
         transaction.migration().draws().onStageMayUse(data.body().sequences());
+        List<ObjectAddress> computed = IntStream.range(0, target.columns().size())
+                .filter(data.kind() == Kind.INSERT ? data.stable().negate() : data.assigned())
+                .mapToObj(ordinal -> ObjectAddress.column(target, ordinal))
+                .toList();
         Inputs inputs = new Inputs(
                 transaction.changes(),
                 statement.catalog(),
-                transaction.migration().draws().newStageDraws());
+                transaction.migration().draws().newStageDraws(computed));
         Set<Long> watchedIds = Stream.concat(actions.stream(), checks.stream())
                 .flatMap(key -> Stream.of(key.table().id(), key.key().referencedTableId()))
                 .collect(Collectors.toSet());
@@ -498,7 +504,7 @@ public final class Backfills {
         Catalog committed = statement.tip().catalog();
         Catalog oldCatalog = transaction.withChangesUpTo(before, committed);
         Catalog catalog = transaction.withOwnChanges(committed);
-        StageDraws draws = transaction.migration().draws().newStageDraws();
+        StageDraws draws = transaction.migration().draws().newStageDraws(List.of());
         Inputs inputs = new Inputs(before.changes(), oldCatalog, draws);
         Inputs altered = new Inputs(transaction.changes(), catalog, draws);
         RowEvaluator.Settings settings = transaction.evaluator().captureSettings();

@@ -194,7 +194,7 @@ public final class OnlineChanges {
         DeferredDdl deferred = transaction.deferred();
         catchUpAndLock(statement, () -> statement.lockTables(deferred.locks()));
         Runnable adoptStages = backfills.finish(statement);
-        transaction.migration().draws().validateRestarts(statement.tip());
+        transaction.migration().draws().onCutOver(statement.tip());
         checkConstantKeys(statement);
         for (long id : deferred.locks().keySet()) {
             SchemaObject object = statement.catalog().object(id);

@@ -12,7 +12,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
@@ -416,15 +415,11 @@ public final class SchemaEditor {
         putObject(extension);
     }
 
-    /**
-     * Replaces a locked sequence and makes {@code value} its next value.
-     *
-     * @param lastStored see {@link OnlineDraws#beforeMove}
-     */
-    public void restartSequence(SequenceDef sequence, long value, Supplier<@Nullable Long> lastStored) {
+    /** Replaces a locked sequence and makes {@code value} its next value. See {@link OnlineDraws#beforeMove}. */
+    public void restartSequence(SequenceDef sequence, long value, OnlineDraws.ColumnLimits limits) {
         SequenceDef restarted = sequence.withCounter(nextId(), value);
-        if (!explains()) {
-            transaction.migration().draws().beforeMove(restarted, new SequencePosition(value, false), lastStored);
+        if (transaction.migration().isActive() && !explains()) {
+            transaction.migration().draws().beforeMove(restarted, new SequencePosition(value, false), limits);
         }
         replaceObject(restarted);
     }

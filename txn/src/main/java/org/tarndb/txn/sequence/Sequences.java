@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -181,7 +180,7 @@ public final class Sequences {
                 earlier = counter.target == null ? null : counter.reservation;
                 if (earlier == null) {
                     if (position.precedes(counter.position, sequence)) {
-                        counter.rewinds.incrementAndGet();
+                        counter.rewindCount++;
                     }
                     return counter.moveTo(position);
                 }
@@ -209,7 +208,13 @@ public final class Sequences {
 
     /** Returns how many attempts to set a sequence back have started since this node became the writer. */
     public long rewindCount(SequenceDef sequence) {
-        return counter(sequence).rewinds.get();
+        Counter counter = counter(sequence);
+        counter.lock.lock();
+        try {
+            return counter.rewindCount;
+        } finally {
+            counter.lock.unlock();
+        }
     }
 
     /** Returns a version with the exact positions of its sequences instead of the ends of their blocks. */
@@ -273,12 +278,12 @@ public final class Sequences {
     /** The state of one sequence. Mutable fields are guarded by the counter's lock. */
     private final class Counter {
         private final ReentrantLock lock = new ReentrantLock();
-        private final AtomicLong rewinds = new AtomicLong();
         private final long id;
         private final long sequenceId;
         private final @Nullable TransactionId creator;
         private SequencePosition position;
         private long changeCount;
+        private long rewindCount;
         private long blockSize = MIN_BLOCK_SIZE;
         /** The number of unused values in the block. */
         private long remaining;

@@ -3,13 +3,18 @@ package org.tarndb.txn.statement;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.Dependency;
+import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.TableDef;
@@ -25,52 +30,82 @@ import org.tarndb.txn.sequence.Sequences;
  * The use of sequences by a migration's stages and jobs, which draw values without excluding anyone. Not thread-safe.
  *
  * <p>Concurrent writes leave gaps among these values, so they extend further than in a serial execution. A move of the
- * sequence that would be harmless there must not issue one of them again. Such a migration fails instead.
+ * sequence that would be harmless there, by {@code setval} or RESTART, must not issue one of them again. Such a
+ * migration fails instead.
  */
 public final class OnlineDraws {
-    /** The positions through which stages or jobs have taken a counter. */
+    /** The query for the furthest value of a column in the direction of a sequence. */
+    public interface ColumnLimits {
+        /** Returns null if the column has no such value, or if the user cannot see all of its values. */
+        @Nullable
+        Long furthest(TableDef table, ColumnDef column, SequenceDef sequence);
+    }
+
+    /** The values that stages and jobs have drawn from a counter. */
     private final class Range {
         final SequenceDef sequence;
         final SequencePosition start;
         final long startCount;
+        /** The columns in which stages may have stored the values. */
+        final Set<ObjectAddress> columns = new LinkedHashSet<>();
+        /** The position before the migration first set the counter, or null if values were drawn since. */
+        @Nullable
         SequencePosition end;
+
         boolean hasGaps;
-        /** Whether the range or its gaps have grown since the last cut-over. */
-        boolean isOpen;
-        /** The number of moves after ALTER SEQUENCE, which a rollback should undo but cannot. */
-        long alteredMoves;
+        boolean hasGapsSinceCutOver;
+        /** The number of calls to {@code setval} after ALTER SEQUENCE, which a rollback should undo but cannot. */
+        long movesAfterAlter;
+        /** The value of {@link #invalidatingMoves} when the latest job started. */
+        long movesBeforeJob;
 
         Range(SequenceDef sequence) {
             this.sequence = sequence;
             start = counters().position(sequence);
             startCount = counters().changeCount(sequence);
-            end = start;
+        }
+
+        SequencePosition end() {
+            return end != null ? end : counters().position(sequence);
         }
 
         /** Returns whether a move would repeat some values. A move to the start repeats them on purpose. */
         boolean isSplitBy(SequencePosition move) {
-            SequencePosition current = counters().position(sequence);
-            end = end.precedes(current, sequence) ? current : end;
-            return hasGaps && start.precedes(move, sequence) && move.precedes(end, sequence);
+            boolean isAtStart = start.called()
+                    && !move.called()
+                    && move.value() - start.value() == sequence.options().increment();
+            return hasGaps && !isAtStart && start.precedes(move, sequence) && move.precedes(end(), sequence);
         }
 
-        void onGaps() {
+        void markGaps() {
             hasGaps = true;
-            isOpen = true;
+            hasGapsSinceCutOver = true;
         }
 
-        long harmfulMoves() {
-            return counters().rewindCount(sequence) + alteredMoves;
+        long invalidatingMoves() {
+            return counters().rewindCount(sequence) + movesAfterAlter;
+        }
+
+        void requireNoMoveSince(long earlierMoves) {
+            if (invalidatingMoves() != earlierMoves) {
+                throw conflict("An online change has drawn values from " + sequence.describe()
+                                + ", which another transaction or an undone statement has then set.")
+                        .withHint("Retry the transaction, or run it with online_ddl = off.");
+            }
         }
     }
 
     /** The draws of one statement's stages. A rollback to a savepoint discards or revives them with the stages. */
     public final class StageDraws {
         private final long earlierClaims = claims;
-        /** The value of {@link Range#harmfulMoves} at the first draw. */
+        /** The value of {@link Range#invalidatingMoves} at the first draw. */
         private final Map<Range, Long> earlierMoves = new HashMap<>();
 
-        private StageDraws() {}
+        private final List<ObjectAddress> columns;
+
+        private StageDraws(List<ObjectAddress> columns) {
+            this.columns = columns;
+        }
 
         /**
          * Returns whether the migration has claimed a sequence after the statement. Its stages must not draw from the
@@ -82,27 +117,25 @@ public final class OnlineDraws {
 
         /** Reports a draw from a counter that is {@linkplain #tryShareCounter shared}. */
         void beforeDraw(SequenceDef sequence) {
-            stageSequenceIds.add(sequence.id());
-            earlierMoves.computeIfAbsent(ranges.get(sequence.counterId()), Range::harmfulMoves);
+            Range range = Objects.requireNonNull(ranges.get(sequence.counterId()));
+            if (!earlierMoves.containsKey(range)) {
+                earlierMoves.put(range, range.invalidatingMoves());
+                range.columns.addAll(columns);
+                stageSequenceIds.add(sequence.id());
+            }
             if (this != running) {
-                onGaps();
+                markGaps();
             }
         }
 
         /** Reports that some of the values drawn so far may remain unused. */
-        public void onGaps() {
-            earlierMoves.keySet().forEach(Range::onGaps);
+        public void markGaps() {
+            earlierMoves.keySet().forEach(Range::markGaps);
         }
 
         /** Throws SERIALIZATION_FAILURE if a sequence has been set back since the stages first drew from it. */
         public void validate() {
-            earlierMoves.forEach((range, moves) -> {
-                if (range.harmfulMoves() != moves) {
-                    throw conflict("A backfill has drawn values from " + range.sequence.describe()
-                                    + ", which was set by another transaction or an undone statement.")
-                            .withHint("Retry the transaction, or run it with online_ddl = off.");
-                }
-            });
+            earlierMoves.forEach(Range::requireNoMoveSince);
         }
     }
 
@@ -133,9 +166,9 @@ public final class OnlineDraws {
         return transaction.context().sequences;
     }
 
-    /** Returns the record for the stages of the running statement. */
-    public StageDraws newStageDraws() {
-        running = new StageDraws();
+    /** Returns the record for the stages of the running statement, which may store drawn values in some columns. */
+    public StageDraws newStageDraws(List<ObjectAddress> columns) {
+        running = new StageDraws(columns);
         return running;
     }
 
@@ -145,7 +178,7 @@ public final class OnlineDraws {
             work.run();
         } catch (BlockingRequiredException e) {
             if (running != null) {
-                running.onGaps();
+                running.markGaps();
             }
             throw e;
         } finally {
@@ -186,56 +219,96 @@ public final class OnlineDraws {
             return false;
         }
         DdlRecorder recorder = transaction.recorder();
-        Range range = recorder != null && recorder.explains()
-                ? ranges.get(sequence.counterId())
-                : ranges.computeIfAbsent(sequence.counterId(), id -> new Range(sequence));
-        return range == null || range.sequence.options().advancesLike(sequence.options());
+        Range range = ranges.get(sequence.counterId());
+        if (range != null && !range.sequence.options().advancesLike(sequence.options())) {
+            return false;
+        }
+        if (transaction.isInSandbox()
+                || (transaction.migration().isActive() && (recorder == null || !recorder.explains()))) {
+            range = ranges.computeIfAbsent(sequence.counterId(), id -> new Range(sequence));
+            range.end = null;
+            if (!transaction.isInSandbox()) {
+                range.movesBeforeJob = range.invalidatingMoves();
+            }
+        }
+        return true;
     }
 
     /**
      * Reports {@code setval} or a restart. Throws SERIALIZATION_FAILURE if it could repeat a value that a row holds.
      *
      * @param sequence the definition after the move
-     * @param lastStored queries the furthest value in the columns that use the sequence, which is null if there is none
      */
-    public void beforeMove(SequenceDef sequence, SequencePosition move, Supplier<@Nullable Long> lastStored) {
+    public void beforeMove(SequenceDef sequence, SequencePosition move, ColumnLimits limits) {
         for (Range range : List.copyOf(ranges.values())) {
             if (range.sequence.id() != sequence.id()) {
                 continue;
             }
-            // A query would end the online phase.
-            boolean mayQuery = !range.isOpen || transaction.deferred().isEmpty();
-            if (range.isSplitBy(move) && !followsStoredValues(range, move, mayQuery ? lastStored.get() : null)) {
+            if (range.isSplitBy(move) && !followsStoredValues(range, sequence, move, limits)) {
                 throw repeatsValues(sequence);
             }
             if (range.sequence.counterId() != sequence.counterId()) {
                 restarts.add(new Restart(range, sequence, move));
-            } else if (!range.sequence.options().equals(sequence.options())) {
-                range.alteredMoves++;
+            } else {
+                range.end = range.end();
+                range.movesAfterAlter += range.sequence.options().equals(sequence.options()) ? 0 : 1;
             }
         }
     }
 
     /** Recognizes a move that is computed from {@code max()}, and so releases only values that no row holds. */
-    private static boolean followsStoredValues(Range range, SequencePosition move, @Nullable Long lastStored) {
-        SequencePosition stored = lastStored == null ? range.start : new SequencePosition(lastStored, true);
-        return range.start.precedes(stored, range.sequence) && !move.precedes(stored, range.sequence);
+    private boolean followsStoredValues(Range range, SequenceDef sequence, SequencePosition move, ColumnLimits limits) {
+        if (range.hasGapsSinceCutOver && !transaction.deferred().isEmpty()) {
+            return false; // The rows are not final, so the migration cannot have read them.
+        }
+        DatabaseVersion tip = transaction.context().pipeline.tip();
+        Catalog catalog = transaction.withOwnChanges(tip.catalog());
+        Set<ObjectAddress> columns = new LinkedHashSet<>(range.columns);
+        // Other shared tables hold no values of the migration, and a query would block their writers.
+        Stream.concat(
+                        Stream.ofNullable(sequence.owner()),
+                        catalog.dependentsOf(ObjectAddress.of(sequence)).stream()
+                                .map(Dependency::dependent)
+                                .filter(user -> user.kind() == ObjectKind.DEFAULT))
+                .filter(user ->
+                        tip.table(user.id()) == null || transaction.migration().hasLocked(user.id()))
+                .forEach(user -> columns.add(user.as(ObjectKind.COLUMN)));
+        List<SequencePosition> stored = new ArrayList<>();
+        for (ObjectAddress column : columns) {
+            TableDef table = catalog.table(column.id());
+            int ordinal = table == null ? -1 : table.ordinalOfNumber(column.part());
+            Long value = table == null || ordinal < 0
+                    ? null
+                    : limits.furthest(table, table.columns().get(ordinal), sequence);
+            if (value != null) {
+                stored.add(new SequencePosition(value, true));
+            }
+        }
+        SequencePosition end = range.end();
+        stored.removeIf(value -> value.precedes(range.start, range.sequence) || end.precedes(value, range.sequence));
+        return !stored.isEmpty() && stored.stream().noneMatch(value -> move.precedes(value, range.sequence));
     }
 
-    /** Checks the restarts against the complete ranges. The stages must have finished, and the locks must be held. */
-    public void validateRestarts(DatabaseVersion tip) {
+    /** Checks the jobs' draws and the earlier restarts. The stages must have finished, and the locks must be held. */
+    public void onCutOver(DatabaseVersion tip) {
+        Map<Range, Long> filledRows = new HashMap<>();
         for (TableDef table : tip.catalog().tablesWithJobs()) {
             if (transaction.deferred().covers(table.id())) {
                 long rows = Objects.requireNonNull(tip.table(table.id())).rows().size();
                 table.jobs().stream()
                         .flatMap(job -> job.conversion().sequences().stream())
                         .flatMap(sequence -> Stream.ofNullable(ranges.get(sequence.counterId())))
-                        .filter(range -> counters().changeCount(range.sequence) - range.startCount != rows)
-                        .forEach(Range::onGaps);
+                        .forEach(range -> filledRows.merge(range, rows, Long::sum));
             }
         }
+        filledRows.forEach((range, rows) -> {
+            range.requireNoMoveSince(range.movesBeforeJob);
+            if (counters().changeCount(range.sequence) - range.startCount != rows) {
+                range.markGaps();
+            }
+        });
         for (Restart restart : restarts) {
-            if (restart.range.isOpen
+            if (restart.range.hasGapsSinceCutOver
                     && restart.range.isSplitBy(restart.move)
                     && transaction.changes().catalogChanges().stream()
                             .anyMatch(change -> change instanceof CatalogChange.PutObject put
@@ -243,13 +316,14 @@ public final class OnlineDraws {
                 throw repeatsValues(restart.restarted);
             }
         }
-        ranges.values().forEach(range -> range.isOpen = false);
+        ranges.values().forEach(range -> range.hasGapsSinceCutOver = false);
     }
 
     private static TarnException repeatsValues(SequenceDef sequence) {
         return conflict("The new position of " + sequence.describe()
                         + " precedes values that an online change has drawn from it.")
-                .withHint("Omit the statement, set the sequence from max() of its column, or use online_ddl = off.");
+                .withHint(
+                        "Set the sequence from max() of its numeric column, or retry the transaction with online_ddl = off.");
     }
 
     private static TarnException conflict(String detail) {

@@ -6,8 +6,6 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.StringJoiner;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.QualifiedName;
@@ -23,11 +21,8 @@ import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.storage.catalog.Authorizer;
-import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
-import org.tarndb.storage.catalog.Dependency;
 import org.tarndb.storage.catalog.ObjectAddress;
-import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.SchemaObject;
@@ -40,6 +35,7 @@ import org.tarndb.storage.type.Numbers;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.version.SequencePosition;
 import org.tarndb.txn.lock.LockMode;
+import org.tarndb.txn.statement.OnlineDraws.ColumnLimits;
 
 /** CREATE SEQUENCE and ALTER SEQUENCE, and the same operations on behalf of identity and serial columns. */
 public final class SequenceCommands {
@@ -126,7 +122,7 @@ public final class SequenceCommands {
                     .restartSequence(
                             changed,
                             requireInRange("RESTART", value(Kind.RESTART, null, resolved.start()), resolved),
-                            () -> lastStoredValue(sequence, ddl.session().context()));
+                            columnLimits(ddl.session().context()));
         } else {
             SequencePosition position = ddl.session().database().sequences().position(sequence);
             requireInRange("RESTART", position.value(), resolved);
@@ -138,32 +134,26 @@ public final class SequenceCommands {
         }
     }
 
-    /** Returns the furthest value in the integer columns that own a sequence or use it in a default, or null. */
-    public static @Nullable Long lastStoredValue(SequenceDef sequence, EvaluationContext context) {
-        Catalog catalog = context.statements().catalog();
-        Stream<ObjectAddress> defaults = catalog.dependentsOf(ObjectAddress.of(sequence)).stream()
-                .map(Dependency::dependent)
-                .filter(user -> user.kind() == ObjectKind.DEFAULT);
-        boolean ascends = sequence.options().increment() > 0;
-        StringJoiner query = new StringJoiner(", ", ascends ? "SELECT GREATEST(" : "SELECT LEAST(", ")::bigint");
-        query.add("NULL::bigint");
-        for (ObjectAddress address : Stream.concat(Stream.ofNullable(sequence.owner()), defaults)
-                .map(user -> user.as(ObjectKind.COLUMN))
-                .distinct()
-                .toList()) {
-            if (catalog.object(address.id()) instanceof TableDef table) {
-                ColumnDef column = table.columns().get(table.ordinalOfNumber(address.part()));
-                if (column.type().baseType().kind().isInteger()) {
-                    query.add("(SELECT pg_catalog." + (ascends ? "max(" : "min(") + Identifiers.quote(column.name())
-                            + ") FROM " + NameResolver.print(table.name()) + ")");
-                }
+    /** Returns the query with which a migration checks the new position of a sequence. */
+    public static ColumnLimits columnLimits(EvaluationContext context) {
+        return (table, column, sequence) -> {
+            Authorizer user = new Authorizer(
+                    context.statements().catalog(),
+                    context.session().services().authorizer().userId());
+            if (!column.type().baseType().kind().isNumeric() || !user.canReadAll(table)) {
+                return null;
             }
-        }
-        try (Rows rows = Objects.requireNonNull(context.statements()
-                .execute(query.toString(), new Parameters(0))
-                .rows())) {
-            return rows.next() && !rows.isNull(0) ? rows.getLong(0) : null;
-        }
+            String query =
+                    "SELECT v::int8 FROM (SELECT pg_catalog.%s(%s) AS v FROM %s) AS q WHERE v BETWEEN -9e18 AND 9e18"
+                            .formatted(
+                                    sequence.options().increment() > 0 ? "max" : "min",
+                                    Identifiers.quote(column.name()),
+                                    NameResolver.print(table.name()));
+            try (Rows rows = Objects.requireNonNull(
+                    context.statements().execute(query, new Parameters(0)).rows())) {
+                return rows.next() ? rows.getLong(0) : null;
+            }
+        };
     }
 
     /** Combines the options with the previous ones, if any, and with the defaults. */

@@ -431,7 +431,11 @@ public final class TableCommands {
             if (node.restartIdentity()) {
                 for (SequenceDef sequence : ddl.catalog().sequencesOf(table)) {
                     ddl.schema().lock(sequence);
-                    ddl.schema().restartSequence(sequence, sequence.options().start(), () -> null);
+                    ddl.schema()
+                            .restartSequence(
+                                    sequence,
+                                    sequence.options().start(),
+                                    SequenceCommands.columnLimits(ddl.session().context()));
                 }
             }
         }
