@@ -322,8 +322,7 @@ public final class OnlineDraws {
     private static TarnException repeatsValues(SequenceDef sequence) {
         return conflict("The new position of " + sequence.describe()
                         + " precedes values that an online change has drawn from it.")
-                .withHint(
-                        "Set the sequence from max() of its numeric column, or retry the transaction with online_ddl = off.");
+                .withHint("Set the sequence from max() of its numeric column, or use online_ddl = off.");
     }
 
     private static TarnException conflict(String detail) {
