@@ -323,12 +323,11 @@ class DumpAndBackupTest {
 
     /** Damages the newest run of a checkpoint, replays later statements from the journal, and returns the report. */
     private String salvageAfter(String checkpointed, String journaled) throws IOException, SQLException {
+        csv(checkpointed + "; CHECKPOINT", path("a"));
         try (Connection connection = DriverManager.getConnection("jdbc:tarn:" + path("a"));
                 Statement statement = connection.createStatement()) {
-            // The last commit waits for the journal's new segment.
-            for (String sql : (checkpointed + "; CHECKPOINT; CREATE TABLE later ()").split(";", -1)) {
-                statement.execute(sql);
-            }
+            // The first commit after opening starts a segment, which is small enough to stay open at a checkpoint.
+            statement.execute("CREATE TABLE later ()");
             // The links share the journal, but not the checkpoints that are written later.
             for (Path file : durableFiles(directory.resolve("a"))) {
                 Path link =
