@@ -1225,3 +1225,66 @@ w: SELECT setval('s', 1, false); INSERT INTO t VALUES (3)
 --> w: 1
 m: COMMIT
 --> m: error 40001
+
+-- A column that receives no drawn values does not reject a position.
+m: CREATE TABLE t (id int PRIMARY KEY); INSERT INTO t VALUES (1), (2), (3); CREATE SEQUENCE s
+m: SET online_ddl = prefer; BEGIN; ALTER TABLE t ADD n bigint, ADD pos int; UPDATE t SET n = nextval('s'), pos = id + 1
+--> m: 3
+w: DELETE FROM t WHERE id = 3
+--> w: 1
+m: SELECT setval('s', max(n)) FROM t
+--> m: [[2]]
+m: COMMIT
+
+-- Such a column does not admit a position either.
+m: CREATE TABLE t (id int PRIMARY KEY); INSERT INTO t VALUES (1), (2), (3); CREATE SEQUENCE s
+m: SET online_ddl = prefer; BEGIN; ALTER TABLE t ADD c text, ADD v int; UPDATE t SET c = 'A' || nextval('s'), v = 1
+--> m: 3
+w: DELETE FROM t WHERE id = 1
+--> w: 1
+m: SELECT setval('s', (SELECT count(*) FROM t))
+--> m: error 40001
+m: ROLLBACK
+
+-- A sequence can be set from max() of a column that a job has filled, and that no longer has the default.
+m: CREATE TABLE t (id int PRIMARY KEY); INSERT INTO t VALUES (1), (2), (3); CREATE SEQUENCE s
+m: SET online_ddl = prefer; BEGIN; ALTER TABLE t ADD n bigint DEFAULT nextval('s'); ALTER TABLE t ALTER n DROP DEFAULT
+w: DELETE FROM t WHERE id = 3
+--> w: 1
+m: SELECT setval('s', max(n)) FROM t
+--> m: [[2]]
+m: COMMIT
+
+-- The same applies to a conversion that follows a backfill, and to an inserted value that also depends on the source.
+m: CREATE TABLE t (id int PRIMARY KEY, n int); INSERT INTO t VALUES (1), (2), (3); CREATE SEQUENCE s; CREATE SEQUENCE r
+m: SET online_ddl = prefer; BEGIN; ALTER TABLE t ADD a int; CREATE TABLE u (id int PRIMARY KEY, k bigint)
+m: INSERT INTO u SELECT id, coalesce(n, nextval('r')) FROM t; UPDATE t SET a = 0
+--> m: 3
+m: ALTER TABLE t ALTER n TYPE bigint USING nextval('s')
+w: DELETE FROM t WHERE id = 3
+--> w: 1
+m: SELECT setval('s', max(n)), setval('r', (SELECT max(k) FROM u)) FROM t
+--> m: [[2, 2]]
+m: COMMIT
+
+-- A second job does not hide that another session has set back the sequence of the first.
+m: CREATE TABLE t (id int PRIMARY KEY); CREATE TABLE u (id int PRIMARY KEY); CREATE SEQUENCE s
+m: INSERT INTO t VALUES (1), (2); INSERT INTO u VALUES (1)
+--> m: 1
+m: SET online_ddl = require; BEGIN; ALTER TABLE t ADD n bigint DEFAULT nextval('s')
+w: SELECT setval('s', 1, false)
+--> w: [[1]]
+m: ALTER TABLE u ADD n bigint DEFAULT nextval('s'); COMMIT
+--> m: error 40001
+
+-- The values of a backfill stay protected after the sequence has been set back for another one.
+m: CREATE TABLE t (id int PRIMARY KEY); CREATE TABLE u (id int PRIMARY KEY, n bigint); CREATE SEQUENCE s
+m: INSERT INTO t VALUES (1), (2), (3); INSERT INTO u VALUES (1)
+--> m: 1
+m: SET online_ddl = prefer; BEGIN; ALTER TABLE t ADD n bigint; UPDATE t SET n = nextval('s')
+--> m: 3
+w: DELETE FROM t WHERE id = 1
+--> w: 1
+m: SELECT setval('s', 1, false); UPDATE u SET n = nextval('s'); SELECT setval('s', (SELECT count(*) FROM t))
+--> m: error 40001
+m: ROLLBACK

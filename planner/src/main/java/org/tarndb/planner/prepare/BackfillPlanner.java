@@ -151,11 +151,16 @@ public final class BackfillPlanner {
         // A trigger may assign any column, but the sandbox rejects a change to the primary key.
         boolean hasTrigger = target.triggers().stream()
                 .anyMatch(trigger -> trigger.timing() == TriggerDef.Timing.BEFORE && trigger.forEachRow());
+        IntPredicate assigned = ordinal ->
+                assigns(ordinal) || (hasTrigger && !target.primaryKey().contains(ordinal));
+        boolean hasVolatile = values.values().stream().anyMatch(Column::isVolatile);
         return new DataStatement(
                 DataStatement.Kind.valueOf(plan.operation().name()),
                 withPartitions(),
-                ordinal ->
-                        assigns(ordinal) || (hasTrigger && !target.primaryKey().contains(ordinal)),
+                assigned,
+                hasVolatile
+                        ? ordinal -> values.getOrDefault(ordinal, Column.OPAQUE).isVolatile()
+                        : assigned,
                 ordinal -> !isGenerated(ordinal),
                 updatesOnConflict(),
                 plan.operation() != Operation.INSERT && sources.size() == 1 && isOneScan(plan.operators()),

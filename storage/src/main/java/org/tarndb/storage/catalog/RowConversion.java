@@ -13,6 +13,7 @@ import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.codec.RowLayout;
 import org.tarndb.storage.env.Env;
@@ -52,6 +53,13 @@ public final class RowConversion {
 
         public boolean isFill() {
             return fillId != 0;
+        }
+
+        /** Returns the sequences that the step may advance, which are none unless it is a fill. */
+        public Stream<SequenceDef> sequences() {
+            return environment.objects().stream()
+                    .filter(object -> isFill() && object instanceof SequenceDef)
+                    .map(SequenceDef.class::cast);
         }
 
         /** Returns whether the step can change the key under which a row is stored. */
@@ -302,12 +310,7 @@ public final class RowConversion {
 
     /** Returns the sequences that fills may advance, including those that exist only from the cut-over on. */
     public List<SequenceDef> sequences() {
-        return steps.stream()
-                .filter(Step::isFill)
-                .flatMap(step -> step.environment.objects().stream())
-                .filter(SequenceDef.class::isInstance)
-                .map(SequenceDef.class::cast)
-                .toList();
+        return steps.stream().flatMap(Step::sequences).toList();
     }
 
     /**

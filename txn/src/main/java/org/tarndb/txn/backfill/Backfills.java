@@ -268,7 +268,7 @@ public final class Backfills {
         }
         transaction.migration().draws().onStageMayUse(data.body().sequences());
         List<ObjectAddress> computed = IntStream.range(0, target.columns().size())
-                .filter(data.kind() == Kind.INSERT ? data.stable().negate() : data.assigned())
+                .filter(data.drawn())
                 .mapToObj(ordinal -> ObjectAddress.column(target, ordinal))
                 .toList();
         Inputs inputs = new Inputs(
@@ -504,7 +504,7 @@ public final class Backfills {
         Catalog committed = statement.tip().catalog();
         Catalog oldCatalog = transaction.withChangesUpTo(before, committed);
         Catalog catalog = transaction.withOwnChanges(committed);
-        StageDraws draws = transaction.migration().draws().newStageDraws(List.of());
+        StageDraws draws = transaction.migration().draws().newStageDraws(recorder.drawnColumns());
         Inputs inputs = new Inputs(before.changes(), oldCatalog, draws);
         Inputs altered = new Inputs(transaction.changes(), catalog, draws);
         RowEvaluator.Settings settings = transaction.evaluator().captureSettings();

@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.ForeignKeyDef;
+import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.RowConversion;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
@@ -34,7 +35,12 @@ public final class DdlRecorder {
     public record Rewrite(
             RowConversion.Step step,
             UnaryOperator<byte[]> converter,
-            @Nullable List<SchemaObject> sequences) {}
+            @Nullable List<SchemaObject> sequences) {
+        private boolean mayDraw() {
+            String sql = step.using();
+            return sequences == null || !sequences.isEmpty() || (sql != null && sql.contains("nextval"));
+        }
+    }
 
     private final RunningStatement statement;
     private final TransactionState transaction;
@@ -163,6 +169,14 @@ public final class DdlRecorder {
     public List<Rewrite> rewritesOf(long tableId) {
         return rewrites.stream()
                 .filter(rewrite -> rewrite.step.after().id() == tableId)
+                .toList();
+    }
+
+    /** Returns the rewritten columns that are expected to receive values from sequences. */
+    public List<ObjectAddress> drawnColumns() {
+        return rewrites.stream()
+                .filter(rewrite -> rewrite.step.ordinal() != RowConversion.Step.NO_COLUMN && rewrite.mayDraw())
+                .map(rewrite -> ObjectAddress.column(rewrite.step.after(), rewrite.step.ordinal()))
                 .toList();
     }
 

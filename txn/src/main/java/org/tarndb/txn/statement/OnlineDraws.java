@@ -46,30 +46,33 @@ public final class OnlineDraws {
         final SequenceDef sequence;
         final SequencePosition start;
         final long startCount;
-        /** The columns in which stages may have stored the values. */
+        /** The columns in which stages and jobs may have stored the values. */
         final Set<ObjectAddress> columns = new LinkedHashSet<>();
-        /** The position before the migration first set the counter, or null if values were drawn since. */
-        @Nullable
-        SequencePosition end;
+        /** The furthest position that draws had reached when the migration last set the counter. */
+        SequencePosition endBeforeMove;
 
+        boolean hasDrawsSinceMove;
         boolean hasGaps;
         boolean hasGapsSinceCutOver;
         /** The number of calls to {@code setval} after ALTER SEQUENCE, which a rollback should undo but cannot. */
         long movesAfterAlter;
-        /** The value of {@link #invalidatingMoves} when the latest job started. */
+        /** The value of {@link #invalidatingMoves} when the oldest running job started. */
         long movesBeforeJob;
 
         Range(SequenceDef sequence) {
             this.sequence = sequence;
             start = counters().position(sequence);
             startCount = counters().changeCount(sequence);
+            endBeforeMove = start;
+            movesBeforeJob = invalidatingMoves();
         }
 
         SequencePosition end() {
-            return end != null ? end : counters().position(sequence);
+            SequencePosition current = counters().position(sequence);
+            return hasDrawsSinceMove && endBeforeMove.precedes(current, sequence) ? current : endBeforeMove;
         }
 
-        /** Returns whether a move would repeat some values. A move to the start repeats them on purpose. */
+        /** Returns whether a move lands inside a range that has gaps. A move to the start repeats it on purpose. */
         boolean isSplitBy(SequencePosition move) {
             boolean isAtStart = start.called()
                     && !move.called()
@@ -89,7 +92,7 @@ public final class OnlineDraws {
         void requireNoMoveSince(long earlierMoves) {
             if (invalidatingMoves() != earlierMoves) {
                 throw conflict("An online change has drawn values from " + sequence.describe()
-                                + ", which another transaction or an undone statement has then set.")
+                                + ". Another transaction or a rolled-back statement then set the sequence.")
                         .withHint("Retry the transaction, or run it with online_ddl = off.");
             }
         }
@@ -211,8 +214,8 @@ public final class OnlineDraws {
     }
 
     /**
-     * Lets a stage or job draw from a sequence's counter. Returns false if another stage, job or transaction advances
-     * that counter differently, because their draws interleave and could then repeat a value.
+     * Lets a stage or job draw from a sequence's counter, and starts to track the values. Returns false if another
+     * stage, job or transaction advances that counter differently, because their draws could then repeat a value.
      */
     public boolean tryShareCounter(SequenceDef sequence) {
         if (transaction.migration().awaitsOwnCounter(sequence)) {
@@ -226,8 +229,8 @@ public final class OnlineDraws {
         if (transaction.isInSandbox()
                 || (transaction.migration().isActive() && (recorder == null || !recorder.explains()))) {
             range = ranges.computeIfAbsent(sequence.counterId(), id -> new Range(sequence));
-            range.end = null;
-            if (!transaction.isInSandbox()) {
+            range.hasDrawsSinceMove = true;
+            if (!transaction.isInSandbox() && !counters().isUsedByJob(sequence)) {
                 range.movesBeforeJob = range.invalidatingMoves();
             }
         }
@@ -250,7 +253,8 @@ public final class OnlineDraws {
             if (range.sequence.counterId() != sequence.counterId()) {
                 restarts.add(new Restart(range, sequence, move));
             } else {
-                range.end = range.end();
+                range.endBeforeMove = range.end();
+                range.hasDrawsSinceMove = false;
                 range.movesAfterAlter += range.sequence.options().equals(sequence.options()) ? 0 : 1;
             }
         }
@@ -296,9 +300,13 @@ public final class OnlineDraws {
             if (transaction.deferred().covers(table.id())) {
                 long rows = Objects.requireNonNull(tip.table(table.id())).rows().size();
                 table.jobs().stream()
-                        .flatMap(job -> job.conversion().sequences().stream())
-                        .flatMap(sequence -> Stream.ofNullable(ranges.get(sequence.counterId())))
-                        .forEach(range -> filledRows.merge(range, rows, Long::sum));
+                        .flatMap(job -> job.conversion().steps().stream())
+                        .forEach(step -> step.sequences()
+                                .flatMap(sequence -> Stream.ofNullable(ranges.get(sequence.counterId())))
+                                .forEach(range -> {
+                                    range.columns.add(ObjectAddress.column(step.after(), step.ordinal()));
+                                    filledRows.merge(range, rows, Long::sum);
+                                }));
             }
         }
         filledRows.forEach((range, rows) -> {
