@@ -516,9 +516,9 @@ public final class Transaction {
 
     /** See {@link OnlineDraws#beforeMove}. Fails like {@link #execute}. */
     public void beforeMove(
-            SequenceDef sequence, SequencePosition move, OnlineDraws.ColumnLimits limits, Cancellation cancellation) {
+            SequenceDef sequence, SequencePosition move, OnlineDraws.LastValueQuery query, Cancellation cancellation) {
         try {
-            migration.draws().beforeMove(sequence, move, limits);
+            migration.draws().beforeMove(sequence, move, query);
         } catch (TarnException e) {
             throw onError(e, cancellation);
         }

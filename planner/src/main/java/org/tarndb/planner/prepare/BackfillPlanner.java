@@ -153,6 +153,7 @@ public final class BackfillPlanner {
                 .anyMatch(trigger -> trigger.timing() == TriggerDef.Timing.BEFORE && trigger.forEachRow());
         IntPredicate assigned = ordinal ->
                 assigns(ordinal) || (hasTrigger && !target.primaryKey().contains(ordinal));
+        // Without a volatile value, only a trigger can draw from a sequence.
         boolean hasVolatile = values.values().stream().anyMatch(Column::isVolatile);
         return new DataStatement(
                 DataStatement.Kind.valueOf(plan.operation().name()),

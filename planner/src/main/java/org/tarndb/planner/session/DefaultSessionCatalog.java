@@ -372,7 +372,7 @@ final class DefaultSessionCatalog implements SessionCatalog {
         Transaction transaction = session.transaction().writing();
         if (transaction != null && transaction.migration().isActive()) {
             EvaluationContext context = session.executor().currentContext();
-            transaction.beforeMove(opened, position, SequenceCommands.columnLimits(context), cancellation);
+            transaction.beforeMove(opened, position, SequenceCommands.lastValueQuery(context), cancellation);
         }
         counters().set(opened, position, cancellation);
         if (position.called()) {

@@ -13,7 +13,6 @@ import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.codec.RowLayout;
 import org.tarndb.storage.env.Env;
@@ -56,10 +55,11 @@ public final class RowConversion {
         }
 
         /** Returns the sequences that the step may advance, which are none unless it is a fill. */
-        public Stream<SequenceDef> sequences() {
+        public List<SequenceDef> sequences() {
             return environment.objects().stream()
                     .filter(object -> isFill() && object instanceof SequenceDef)
-                    .map(SequenceDef.class::cast);
+                    .map(SequenceDef.class::cast)
+                    .toList();
         }
 
         /** Returns whether the step can change the key under which a row is stored. */
@@ -310,7 +310,7 @@ public final class RowConversion {
 
     /** Returns the sequences that fills may advance, including those that exist only from the cut-over on. */
     public List<SequenceDef> sequences() {
-        return steps.stream().flatMap(Step::sequences).toList();
+        return steps.stream().flatMap(step -> step.sequences().stream()).toList();
     }
 
     /**

@@ -18,7 +18,7 @@ import org.tarndb.storage.error.TarnException;
  * @param sources the references to tables that the statement reads. The first is the target, and each source follows
  *     its parent.
  * @param assigned the ordinals of the columns that the statement may write
- * @param drawn the ordinals of the columns that are expected to receive any values that it draws from sequences
+ * @param drawn the ordinals of the columns that are expected to receive values from sequences
  * @param stable for INSERT, the ordinals of the columns whose values are not generated
  * @param updatesOnConflict whether the statement is an INSERT that can also update existing rows
  * @param isOneScan whether the statement reads only its target, in one scan that obeys a

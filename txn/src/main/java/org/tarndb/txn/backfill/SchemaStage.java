@@ -109,9 +109,8 @@ final class SchemaStage extends Stage {
     List<SchemaObject> sequences() {
         List<SchemaObject> all = new ArrayList<>();
         for (DdlRecorder.Rewrite rewrite : rewrites) {
-            String sql = rewrite.step().using();
             List<SchemaObject> sequences = rewrite.sequences();
-            if (sequences == null || (writtenRows() == 0 && sql != null && sql.contains("nextval"))) {
+            if (sequences == null || (writtenRows() == 0 && rewrite.mentionsNextval())) {
                 return null;
             }
             all.addAll(sequences);

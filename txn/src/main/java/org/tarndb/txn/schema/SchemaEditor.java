@@ -416,10 +416,10 @@ public final class SchemaEditor {
     }
 
     /** Replaces a locked sequence and makes {@code value} its next value. See {@link OnlineDraws#beforeMove}. */
-    public void restartSequence(SequenceDef sequence, long value, OnlineDraws.ColumnLimits limits) {
+    public void restartSequence(SequenceDef sequence, long value, OnlineDraws.LastValueQuery query) {
         SequenceDef restarted = sequence.withCounter(nextId(), value);
         if (transaction.migration().isActive() && !explains()) {
-            transaction.migration().draws().beforeMove(restarted, new SequencePosition(value, false), limits);
+            transaction.migration().draws().beforeMove(restarted, new SequencePosition(value, false), query);
         }
         replaceObject(restarted);
     }

@@ -36,9 +36,14 @@ public final class DdlRecorder {
             RowConversion.Step step,
             UnaryOperator<byte[]> converter,
             @Nullable List<SchemaObject> sequences) {
-        private boolean mayDraw() {
+        /** Returns whether the step's SQL mentions {@code nextval}. This is only a prediction of its draws. */
+        public boolean mentionsNextval() {
             String sql = step.using();
-            return sequences == null || !sequences.isEmpty() || (sql != null && sql.contains("nextval"));
+            return sql != null && sql.contains("nextval");
+        }
+
+        private boolean mayDraw() {
+            return sequences == null || !sequences.isEmpty() || mentionsNextval();
         }
     }
 

@@ -15,6 +15,7 @@ import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.Dependency;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
+import org.tarndb.storage.catalog.RowConversion;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.TableDef;
@@ -34,11 +35,11 @@ import org.tarndb.txn.sequence.Sequences;
  * migration fails instead.
  */
 public final class OnlineDraws {
-    /** The query for the furthest value of a column in the direction of a sequence. */
-    public interface ColumnLimits {
+    /** The query for the maximum of a column, or for its minimum if the sequence descends. */
+    public interface LastValueQuery {
         /** Returns null if the column has no such value, or if the user cannot see all of its values. */
         @Nullable
-        Long furthest(TableDef table, ColumnDef column, SequenceDef sequence);
+        Long execute(TableDef table, ColumnDef column, SequenceDef sequence);
     }
 
     /** The values that stages and jobs have drawn from a counter. */
@@ -242,12 +243,12 @@ public final class OnlineDraws {
      *
      * @param sequence the definition after the move
      */
-    public void beforeMove(SequenceDef sequence, SequencePosition move, ColumnLimits limits) {
+    public void beforeMove(SequenceDef sequence, SequencePosition move, LastValueQuery query) {
         for (Range range : List.copyOf(ranges.values())) {
             if (range.sequence.id() != sequence.id()) {
                 continue;
             }
-            if (range.isSplitBy(move) && !followsStoredValues(range, sequence, move, limits)) {
+            if (range.isSplitBy(move) && !followsStoredValues(range, sequence, move, query)) {
                 throw repeatsValues(sequence);
             }
             if (range.sequence.counterId() != sequence.counterId()) {
@@ -261,7 +262,8 @@ public final class OnlineDraws {
     }
 
     /** Recognizes a move that is computed from {@code max()}, and so releases only values that no row holds. */
-    private boolean followsStoredValues(Range range, SequenceDef sequence, SequencePosition move, ColumnLimits limits) {
+    private boolean followsStoredValues(
+            Range range, SequenceDef sequence, SequencePosition move, LastValueQuery query) {
         if (range.hasGapsSinceCutOver && !transaction.deferred().isEmpty()) {
             return false; // The rows are not final, so the migration cannot have read them.
         }
@@ -283,7 +285,7 @@ public final class OnlineDraws {
             int ordinal = table == null ? -1 : table.ordinalOfNumber(column.part());
             Long value = table == null || ordinal < 0
                     ? null
-                    : limits.furthest(table, table.columns().get(ordinal), sequence);
+                    : query.execute(table, table.columns().get(ordinal), sequence);
             if (value != null) {
                 stored.add(new SequencePosition(value, true));
             }
@@ -299,14 +301,8 @@ public final class OnlineDraws {
         for (TableDef table : tip.catalog().tablesWithJobs()) {
             if (transaction.deferred().covers(table.id())) {
                 long rows = Objects.requireNonNull(tip.table(table.id())).rows().size();
-                table.jobs().stream()
-                        .flatMap(job -> job.conversion().steps().stream())
-                        .forEach(step -> step.sequences()
-                                .flatMap(sequence -> Stream.ofNullable(ranges.get(sequence.counterId())))
-                                .forEach(range -> {
-                                    range.columns.add(ObjectAddress.column(step.after(), step.ordinal()));
-                                    filledRows.merge(range, rows, Long::sum);
-                                }));
+                table.jobs()
+                        .forEach(job -> job.conversion().steps().forEach(step -> recordFill(step, rows, filledRows)));
             }
         }
         filledRows.forEach((range, rows) -> {
@@ -325,6 +321,17 @@ public final class OnlineDraws {
             }
         }
         ranges.values().forEach(range -> range.hasGapsSinceCutOver = false);
+    }
+
+    /** Adds the column and the rows of a job's step to the ranges from which the step has drawn. */
+    private void recordFill(RowConversion.Step step, long rows, Map<Range, Long> filledRows) {
+        for (SequenceDef sequence : step.sequences()) {
+            Range range = ranges.get(sequence.counterId());
+            if (range != null) {
+                range.columns.add(ObjectAddress.column(step.after(), step.ordinal()));
+                filledRows.merge(range, rows, Long::sum);
+            }
+        }
     }
 
     private static TarnException repeatsValues(SequenceDef sequence) {

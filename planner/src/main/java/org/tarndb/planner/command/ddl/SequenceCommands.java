@@ -35,7 +35,7 @@ import org.tarndb.storage.type.Numbers;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.version.SequencePosition;
 import org.tarndb.txn.lock.LockMode;
-import org.tarndb.txn.statement.OnlineDraws.ColumnLimits;
+import org.tarndb.txn.statement.OnlineDraws.LastValueQuery;
 
 /** CREATE SEQUENCE and ALTER SEQUENCE, and the same operations on behalf of identity and serial columns. */
 public final class SequenceCommands {
@@ -122,7 +122,7 @@ public final class SequenceCommands {
                     .restartSequence(
                             changed,
                             requireInRange("RESTART", value(Kind.RESTART, null, resolved.start()), resolved),
-                            columnLimits(ddl.session().context()));
+                            lastValueQuery(ddl.session().context()));
         } else {
             SequencePosition position = ddl.session().database().sequences().position(sequence);
             requireInRange("RESTART", position.value(), resolved);
@@ -135,7 +135,7 @@ public final class SequenceCommands {
     }
 
     /** Returns the query with which a migration checks the new position of a sequence. */
-    public static ColumnLimits columnLimits(EvaluationContext context) {
+    public static LastValueQuery lastValueQuery(EvaluationContext context) {
         return (table, column, sequence) -> {
             Authorizer user = new Authorizer(
                     context.statements().catalog(),

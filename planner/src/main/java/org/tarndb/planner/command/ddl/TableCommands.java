@@ -435,7 +435,8 @@ public final class TableCommands {
                             .restartSequence(
                                     sequence,
                                     sequence.options().start(),
-                                    SequenceCommands.columnLimits(ddl.session().context()));
+                                    SequenceCommands.lastValueQuery(
+                                            ddl.session().context()));
                 }
             }
         }
