@@ -1,8 +1,6 @@
 package org.tarndb.cli;
 
 import java.io.IOException;
-import java.nio.channels.FileChannel;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -13,7 +11,11 @@ import org.tarndb.cli.support.BaseCommand;
 import org.tarndb.cli.support.Commands;
 import org.tarndb.cli.support.DatabaseUrl;
 import org.tarndb.cli.support.TemporaryDirectory;
+import org.tarndb.storage.checkpoint.DatabaseFiles;
+import org.tarndb.storage.env.FileLease;
+import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.error.Plurals;
+import org.tarndb.storage.error.TarnException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
@@ -90,14 +92,10 @@ final class MigrateCommand extends BaseCommand {
 
     /** Copies the files without opening the database, which would recover it and resume its jobs. */
     private static void copy(Path source, Path target) throws IOException {
-        Path lockFile = source.resolve(LOCK_FILE);
-        if (!Files.isRegularFile(lockFile)) {
+        if (!Files.isRegularFile(source.resolve("tarn.identity"))) {
             throw new IOException("database \"" + source + "\" does not exist");
         }
-        try (FileChannel lock = FileChannel.open(lockFile)) {
-            if (lock.tryLock(0, Long.MAX_VALUE, true) == null) {
-                throw new OverlappingFileLockException();
-            }
+        try (FileLease lock = DatabaseFiles.lockUnchanged(FileSystem.local(), source.toAbsolutePath())) {
             Path root = source.toRealPath();
             try (Stream<Path> paths = Files.walk(root)) {
                 // Reading the lock file through another channel would release the lock.
@@ -110,7 +108,7 @@ final class MigrateCommand extends BaseCommand {
                     }
                 }
             }
-        } catch (OverlappingFileLockException e) {
+        } catch (TarnException e) {
             throw new IOException("database \"" + source + "\" is in use; restore a backup and use that", e);
         }
     }

@@ -116,6 +116,35 @@ class DumpAndBackupTest {
         }
     }
 
+    @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "requires POSIX permissions")
+    void filesArePrivateInExistingDirectories() throws IOException {
+        List<String> names = List.of("old", "archive", "copy", "salvaged", "dumps");
+        for (String name : names) {
+            Files.setPosixFilePermissions(
+                    Files.createDirectory(directory.resolve(name)), PosixFilePermissions.fromString("rwxr-xr-x"));
+        }
+        csv("SET DATABASE archive '" + path("archive") + "'", path("old"));
+        csv("CREATE TABLE t AS SELECT generate_series(1, 9000)", path("old"));
+        output(0, "backup", path("old"), path("archive"));
+        output(0, "restore", path("archive"), path("copy"));
+        output(0, "salvage", path("old"), path("salvaged"));
+        output(0, "dump", path("old"), "-o", path("dumps/dump.sql"));
+        // An earlier release left the permissions to the umask.
+        Files.setPosixFilePermissions(directory.resolve("old/journal"), PosixFilePermissions.fromString("rwxr-xr-x"));
+        csv("SELECT 1", path("old"));
+        for (String name : names) {
+            try (var paths = Files.walk(directory.resolve(name))) {
+                for (Path path : paths.skip(1).toList()) {
+                    assertEquals(
+                            Files.isDirectory(path) ? "rwx------" : "rw-------",
+                            PosixFilePermissions.toString(Files.getPosixFilePermissions(path)),
+                            path.toString());
+                }
+            }
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"DELETE FROM t", "ALTER TABLE t ALTER n TYPE bigint USING 0"})
     void restorePausesJobAndDumpReportsIt(String mistake) {

@@ -30,6 +30,7 @@ import org.tarndb.storage.journal.JournalFiles;
  *   tarn.key         wrapped keys of an encrypted database
  *   tarn.lock        locked while the database is open; names the owning process
  *   tarn.opens       number of times the database has been opened
+ *   tarn.owner       exists while the database is open; backs up the lock
  *   tarn.unfinished  marks a restore or salvage in progress
  *   tarn.watermark   durable end of the journal
  *   journal/         journal segments
@@ -47,6 +48,7 @@ public final class DatabaseFiles implements AutoCloseable {
 
     private static final String DAMAGED_NAME = "damaged";
     private static final String LOCK_NAME = "tarn.lock";
+    private static final String OWNER_NAME = "tarn.owner";
     private static final String WATERMARK_NAME = "tarn.watermark";
     private static final String JOURNAL_NAME = "journal";
     private static final String CHECKPOINT_NAME = "checkpoint";
@@ -57,6 +59,7 @@ public final class DatabaseFiles implements AutoCloseable {
     /** The names that an interrupted database creation can leave behind. */
     private static final Set<String> CREATION_FILES = Set.of(
             LOCK_NAME,
+            OWNER_NAME,
             JOURNAL_NAME,
             CHECKPOINT_NAME,
             DatabaseIdentity.TEMPORARY_NAME,
@@ -101,7 +104,24 @@ public final class DatabaseFiles implements AutoCloseable {
     static FileLease lockUsable(FileSystem files, Path directory) {
         requireUsable(files, directory);
         files.createPrivateRoot(directory);
-        return files.lock(directory.resolve(LOCK_NAME), ProcessIdentity.describe());
+        files.makeEntriesPrivate(directory);
+        return lock(files, directory, ProcessIdentity.describe());
+    }
+
+    private static FileLease lock(FileSystem files, Path directory, String owner) {
+        return files.lockDirectory(directory.resolve(LOCK_NAME), directory.resolve(OWNER_NAME), owner);
+    }
+
+    /** Locks a directory without modifying it. Throws DATABASE_IN_USE. */
+    public static FileLease lockUnchanged(FileSystem files, Path directory) {
+        try {
+            if (files.exists(directory.resolve(LOCK_NAME)) || files.exists(directory.resolve(OWNER_NAME))) {
+                return lock(files, directory, "");
+            }
+        } catch (TarnException e) {
+            FileErrors.requireDamage(e); // A read-only volume cannot be locked.
+        }
+        return () -> {};
     }
 
     /** Throws CANNOT_CONNECT unless the directory contains a database. Needs no key, and writes and locks nothing. */
@@ -152,15 +172,7 @@ public final class DatabaseFiles implements AutoCloseable {
             throw new TarnException(ErrorCode.CANNOT_CONNECT, "database \"" + directory + "\" does not exist");
         }
         requireKey(files, directory);
-        FileLease lease = () -> {};
-        try {
-            if (files.exists(directory.resolve(LOCK_NAME))) {
-                lease = files.lock(directory.resolve(LOCK_NAME), "");
-            }
-        } catch (TarnException e) {
-            FileErrors.requireDamage(e); // A read-only volume cannot be locked.
-        }
-        return new DatabaseFiles(directory, new UUID(0, 0), lease);
+        return new DatabaseFiles(directory, new UUID(0, 0), lockUnchanged(files, directory));
     }
 
     /**
@@ -177,7 +189,7 @@ public final class DatabaseFiles implements AutoCloseable {
         Path directory = path.toAbsolutePath().normalize();
         requireEmpty(files, directory);
         files.createPrivateRoot(directory);
-        try (FileLease lease = files.lock(directory.resolve(LOCK_NAME), ProcessIdentity.describe())) {
+        try (FileLease lease = lock(files, directory, ProcessIdentity.describe())) {
             requireEmpty(files, directory);
             markUnfinished(files, directory);
             DatabaseFiles copy = new DatabaseFiles(directory, env.entropy().nextUuid(), lease);
@@ -197,6 +209,7 @@ public final class DatabaseFiles implements AutoCloseable {
         for (Path entry : files.list(directory)) {
             String name = CheckpointStore.nameOf(entry);
             empty &= name.equals(LOCK_NAME)
+                    || name.equals(OWNER_NAME)
                     || name.equals(UNFINISHED_NAME)
                     || (Set.of(JOURNAL_NAME, CHECKPOINT_NAME, TEMPORARY_NAME).contains(name)
                             && files.list(entry).isEmpty());
@@ -327,7 +340,7 @@ public final class DatabaseFiles implements AutoCloseable {
         FileSystem files = env.files();
         Path directory = path.toAbsolutePath().normalize();
         Path damaged = directory.resolve(DAMAGED_NAME);
-        try (FileLease lease = files.lock(directory.resolve(LOCK_NAME), ProcessIdentity.describe())) {
+        try (FileLease lease = lock(files, directory, ProcessIdentity.describe())) {
             files.createDirectories(damaged);
             // Without the identity file, the next open finds the database damaged and repeats an interrupted call.
             for (String name : List.of(DatabaseIdentity.FILE_NAME, CHECKPOINT_NAME, JOURNAL_NAME, WATERMARK_NAME)) {

@@ -122,6 +122,26 @@ final class EncryptedFileSystem implements FileSystem {
     }
 
     @Override
+    public void createSharedDirectories(Path directory) {
+        files.createSharedDirectories(directory);
+    }
+
+    @Override
+    public void makeEntriesPrivate(Path directory) {
+        files.makeEntriesPrivate(directory);
+    }
+
+    @Override
+    public FileLease lockDirectory(Path lockFile, Path ownerFile, String owner) {
+        return files.lockDirectory(lockFile, ownerFile, owner);
+    }
+
+    @Override
+    public void requireLock(Path path) {
+        files.requireLock(path);
+    }
+
+    @Override
     public FileLease lock(Path lockFile, String owner) {
         return files.lock(lockFile, owner);
     }

@@ -34,11 +34,16 @@ public interface FileSystem {
         READ,
         /** Opens an existing file for reading and writing. */
         READ_WRITE,
-        /** Creates a file for reading and writing. Fails if it already exists. */
+        /** Creates a file that only its owner can read and write. Fails if it already exists. */
         CREATE
     }
 
     FileHandle open(Path file, OpenMode mode);
+
+    /** Creates a file that is meant for other programs, with the permissions that the umask allows. */
+    default FileHandle createShared(Path file) {
+        return open(file, OpenMode.CREATE);
+    }
 
     /** Returns the keys with which {@link #open} encrypts every file, or null. */
     default @Nullable Encryption encryption() {
@@ -68,8 +73,16 @@ public interface FileSystem {
     /** Returns the sorted entries of a directory, or an empty list if the directory does not exist. */
     List<Path> list(Path directory);
 
-    /** Durably creates a directory and any missing parents. Does nothing if the directory exists. */
+    /** Durably creates a directory and any missing parents, for the owner only. Does nothing if the directory exists. */
     void createDirectories(Path directory);
+
+    /** Behaves like {@link #createDirectories}, but gives the permissions that the umask allows. */
+    default void createSharedDirectories(Path directory) {
+        createDirectories(directory);
+    }
+
+    /** Revokes the access of other users to the entries of a directory, as far as this user may. */
+    default void makeEntriesPrivate(Path directory) {}
 
     /**
      * Creates a directory with owner-only permissions, if the platform supports them. Does not sync the parent.
@@ -78,11 +91,11 @@ public interface FileSystem {
      */
     void createPrivateDirectory(Path directory);
 
-    /** Behaves like {@link #createDirectories}, but gives the last directory owner-only permissions if it is new. */
+    /** Behaves like {@link #createDirectories}, but new parents are {@linkplain #createSharedDirectories shared}. */
     default void createPrivateRoot(Path directory) {
         Path parent = directory.toAbsolutePath().getParent();
         if (parent != null && !isDirectory(directory)) {
-            createDirectories(parent);
+            createSharedDirectories(parent);
             try {
                 createPrivateDirectory(directory);
             } catch (TarnException e) {
@@ -130,6 +143,23 @@ public interface FileSystem {
      * @throws org.tarndb.storage.error.TarnException DATABASE_IN_USE if the lock is held
      */
     FileLease lock(Path lockFile, String owner);
+
+    /**
+     * Locks the directory that contains both files. Unlike a plain lock, this one survives reading or deleting the lock
+     * file. If a process that cannot see this one takes the directory over, {@link #requireLock} fails, and so does every
+     * attempt to create, rename or delete a file in the directory, or to open one for writing.
+     *
+     * @param ownerFile a file that exists while the lock is held, unless {@code owner} is empty
+     */
+    default FileLease lockDirectory(Path lockFile, Path ownerFile, String owner) {
+        return lock(lockFile, owner);
+    }
+
+    /**
+     * Throws DATABASE_IN_USE if a path is in a {@linkplain #lockDirectory locked directory} that has been taken over.
+     * Otherwise, the next owner will see everything that was written before the call.
+     */
+    default void requireLock(Path path) {}
 
     static FileSystem local() {
         return LocalFileSystem.INSTANCE;

@@ -42,11 +42,17 @@ final class IoErrors {
     }
 
     /** Matches the Linux, macOS and Windows messages, because the JDK has no exception class for a full disk. */
-    private static boolean isDiskFull(IOException cause) {
+    static boolean isDiskFull(IOException cause) {
         String message = lowerCase(cause);
         return message.contains("no space left")
                 || message.contains("quota exceeded")
                 || message.contains("not enough space");
+    }
+
+    /** Matches EINVAL and EBADF, with which file systems reject the sync of a directory. */
+    static boolean isUnsupportedSync(IOException cause) {
+        String message = lowerCase(cause);
+        return message.startsWith("invalid argument") || message.startsWith("bad file descriptor");
     }
 
     private static String lowerCase(IOException cause) {

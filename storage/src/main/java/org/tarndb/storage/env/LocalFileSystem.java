@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayDeque;
@@ -39,6 +40,7 @@ enum LocalFileSystem implements FileSystem {
     private static final boolean WINDOWS = System.getProperty("os.name", "").startsWith("Windows");
     private static final boolean MAC_OS = System.getProperty("os.name", "").startsWith("Mac");
     private static final Set<PosixFilePermission> OWNER_ONLY = PosixFilePermissions.fromString("rwx------");
+    private static final Set<PosixFilePermission> OWNER_READ_WRITE = PosixFilePermissions.fromString("rw-------");
     private static final long SHARING_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(2);
     private static final long SHARING_RETRY_MILLIS = 5;
 
@@ -52,6 +54,48 @@ enum LocalFileSystem implements FileSystem {
         return open(file, mode, MAC_OS);
     }
 
+    @Override
+    public FileHandle createShared(Path file) {
+        return open(file, OpenMode.CREATE, MAC_OS, true);
+    }
+
+    static void createPrivateFile(Path file) throws IOException {
+        Files.createFile(file, attributes(file, OWNER_READ_WRITE));
+    }
+
+    private static FileAttribute<?>[] attributes(Path path, Set<PosixFilePermission> permissions) {
+        return hasPermissions(path)
+                ? new FileAttribute<?>[] {PosixFilePermissions.asFileAttribute(permissions)}
+                : new FileAttribute<?>[0];
+    }
+
+    private static boolean hasPermissions(Path path) {
+        return path.getFileSystem().supportedFileAttributeViews().contains("posix");
+    }
+
+    @Override
+    public void makeEntriesPrivate(Path directory) {
+        if (hasPermissions(directory) && isShared(directory)) {
+            for (Path entry : list(directory)) {
+                try {
+                    if (isShared(entry) && !Files.isSymbolicLink(entry)) {
+                        Files.setPosixFilePermissions(entry, Files.isDirectory(entry) ? OWNER_ONLY : OWNER_READ_WRITE);
+                    }
+                } catch (IOException e) {
+                    // The entry belongs to another user, or the volume has fixed permissions.
+                }
+            }
+        }
+    }
+
+    private static boolean isShared(Path path) {
+        try {
+            return !OWNER_ONLY.containsAll(Files.getPosixFilePermissions(path));
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
     /**
      * Opens a file.
      *
@@ -59,9 +103,18 @@ enum LocalFileSystem implements FileSystem {
      *     flushes the drive's cache. An asynchronous channel forces in the calling thread and ignores interrupts.
      */
     static FileHandle open(Path file, OpenMode mode, boolean fullSync) {
+        return open(file, mode, fullSync, false);
+    }
+
+    private static FileHandle open(Path file, OpenMode mode, boolean fullSync, boolean shared) {
+        if (mode != OpenMode.READ) {
+            OwnerFile.requireOwned(file);
+        }
         try {
-            if (mode == OpenMode.CREATE) {
+            if (shared) {
                 Files.createFile(file);
+            } else if (mode == OpenMode.CREATE) {
+                createPrivateFile(file);
             }
             RandomAccessFile opened;
             try {
@@ -197,6 +250,15 @@ enum LocalFileSystem implements FileSystem {
 
     @Override
     public void createDirectories(Path directory) {
+        createDirectories(directory, attributes(directory, OWNER_ONLY));
+    }
+
+    @Override
+    public void createSharedDirectories(Path directory) {
+        createDirectories(directory, new FileAttribute<?>[0]);
+    }
+
+    private void createDirectories(Path directory, FileAttribute<?>[] attributes) {
         Deque<Path> missing = new ArrayDeque<>();
         for (Path ancestor = directory;
                 ancestor != null && !Files.isDirectory(ancestor);
@@ -204,7 +266,7 @@ enum LocalFileSystem implements FileSystem {
             missing.push(ancestor);
         }
         for (Path ancestor : missing) {
-            createDirectory(ancestor);
+            createDirectory(ancestor, attributes);
             Path parent = ancestor.getParent();
             if (parent != null) {
                 syncDirectory(parent);
@@ -212,9 +274,10 @@ enum LocalFileSystem implements FileSystem {
         }
     }
 
-    private static void createDirectory(Path directory) {
+    private static void createDirectory(Path directory, FileAttribute<?>[] attributes) {
+        OwnerFile.requireOwned(directory);
         try {
-            Files.createDirectory(directory);
+            Files.createDirectory(directory, attributes);
         } catch (FileAlreadyExistsException e) {
             if (!Files.isDirectory(directory)) {
                 throw IoErrors.of("create directory", directory, e);
@@ -227,11 +290,7 @@ enum LocalFileSystem implements FileSystem {
     @Override
     public void createPrivateDirectory(Path directory) {
         try {
-            if (directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-                Files.createDirectory(directory, PosixFilePermissions.asFileAttribute(OWNER_ONLY));
-            } else {
-                Files.createDirectory(directory);
-            }
+            Files.createDirectory(directory, attributes(directory, OWNER_ONLY));
         } catch (IOException e) {
             throw IoErrors.of("create directory", directory, e);
         }
@@ -251,6 +310,7 @@ enum LocalFileSystem implements FileSystem {
 
     @Override
     public void rename(Path from, Path to) {
+        OwnerFile.requireOwned(to);
         try {
             retryWhileInUse(
                     () -> Files.move(from, to, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING));
@@ -262,6 +322,7 @@ enum LocalFileSystem implements FileSystem {
 
     @Override
     public boolean link(Path file, Path name) {
+        OwnerFile.requireOwned(name);
         try {
             Files.createLink(name, file);
             forceName(name);
@@ -294,6 +355,7 @@ enum LocalFileSystem implements FileSystem {
     }
 
     private static void deleteEntry(Path path) throws IOException {
+        OwnerFile.requireOwned(path);
         retryWhileInUse(() -> {
             Files.delete(path);
             return path;
@@ -332,6 +394,9 @@ enum LocalFileSystem implements FileSystem {
         } catch (ClosedByInterruptException e) {
             return false;
         } catch (IOException e) {
+            if (IoErrors.isUnsupportedSync(e)) {
+                return true; // Some file systems cannot sync a directory. PostgreSQL ignores the same errors.
+            }
             throw IoErrors.of("sync directory", directory, e);
         }
     }
@@ -339,6 +404,17 @@ enum LocalFileSystem implements FileSystem {
     @Override
     public FileLease lock(Path lockFile, String owner) {
         return LocalLease.acquire(lockFile, owner);
+    }
+
+    /** Needs no owner file on Windows, where a lock belongs to its handle and an open file cannot be deleted. */
+    @Override
+    public FileLease lockDirectory(Path lockFile, Path ownerFile, String owner) {
+        return LocalLease.acquire(lockFile, WINDOWS ? null : ownerFile, owner);
+    }
+
+    @Override
+    public void requireLock(Path path) {
+        OwnerFile.requireOwned(path);
     }
 
     /**

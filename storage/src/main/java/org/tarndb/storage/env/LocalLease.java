@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -22,10 +24,10 @@ import org.tarndb.storage.error.TarnException;
  *
  * <p>POSIX releases a process's locks when <em>any</em> descriptor for the file is closed. This process must therefore
  * never open a locked file again, so {@link #HELD} and the {@linkplain #claim claims} of other class loaders are
- * checked first.
+ * checked first. An {@link OwnerFile} covers the case that the application opens it.
  */
 final class LocalLease implements FileLease {
-    private static final long LOCKED_BYTE = Long.MAX_VALUE - 1;
+    static final long LOCKED_BYTE = Long.MAX_VALUE - 1;
     private static final int MAX_OWNER_BYTES = 256;
     private static final String OTHER_LOADER = "this process, through another class loader";
 
@@ -41,8 +43,11 @@ final class LocalLease implements FileLease {
     private final String owner;
     private final RandomAccessFile file;
     private final @Nullable FileChannel claim;
+    private final @Nullable OwnerFile ownerFile;
 
-    private LocalLease(Path key, String owner, RandomAccessFile file, @Nullable FileChannel claim) {
+    private LocalLease(
+            Path key, String owner, RandomAccessFile file, @Nullable FileChannel claim, @Nullable OwnerFile ownerFile) {
+        this.ownerFile = ownerFile;
         this.claim = claim;
         this.key = key;
         this.owner = owner;
@@ -50,6 +55,10 @@ final class LocalLease implements FileLease {
     }
 
     static LocalLease acquire(Path lockFile, String owner) {
+        return acquire(lockFile, null, owner);
+    }
+
+    static LocalLease acquire(Path lockFile, @Nullable Path ownerPath, String owner) {
         synchronized (HELD) {
             try {
                 Path key = realPath(lockFile);
@@ -58,18 +67,46 @@ final class LocalLease implements FileLease {
                     throw inUse(lockFile, "this process (" + holder.owner + ")");
                 }
                 FileChannel claim = claim(key);
+                RandomAccessFile file = null;
                 try {
-                    LocalLease lease = new LocalLease(key, owner, openAndLock(lockFile, owner), claim);
+                    if (ownerPath != null && !Files.exists(lockFile)) {
+                        createPrivate(lockFile);
+                    }
+                    file = openAndLock(lockFile);
+                    if (ownerPath != null) {
+                        OwnerFile.requireAbandoned(ownerPath);
+                    }
+                    describe(file, owner);
+                    OwnerFile ownerFile =
+                            ownerPath == null || owner.isEmpty() ? null : OwnerFile.create(ownerPath, owner);
+                    LocalLease lease = new LocalLease(key, owner, file, claim, ownerFile);
                     HELD.put(key, lease);
                     return lease;
                 } catch (IOException | RuntimeException e) {
-                    try (claim) {
+                    try (claim;
+                            RandomAccessFile opened = file) {
                         throw e;
                     }
                 }
             } catch (IOException e) {
                 throw IoErrors.of("lock", lockFile, e);
             }
+        }
+    }
+
+    /** Creates a lock file that no other user can open, because even a reader could lock it. */
+    private static void createPrivate(Path lockFile) throws IOException {
+        try {
+            LocalFileSystem.createPrivateFile(lockFile);
+        } catch (FileAlreadyExistsException e) {
+            // The lock decides between the two processes.
+        }
+    }
+
+    private static void describe(RandomAccessFile file, String owner) throws IOException {
+        if (!owner.isEmpty()) {
+            file.setLength(0);
+            file.write((owner + "\n").getBytes(UTF_8));
         }
     }
 
@@ -109,17 +146,13 @@ final class LocalLease implements FileLease {
 
     /** Opens and locks the file. The lock is held until the returned file is closed. */
     @GuardedBy("HELD")
-    private static RandomAccessFile openAndLock(Path lockFile, String owner) throws IOException {
+    private static RandomAccessFile openAndLock(Path lockFile) throws IOException {
         RandomAccessFile file = new RandomAccessFile(lockFile.toFile(), "rw");
         try {
             if (file.getChannel().tryLock(LOCKED_BYTE, 1, false) == null) {
                 String holder = readOwner(file);
                 file.close();
                 throw inUse(lockFile, holder);
-            }
-            if (!owner.isEmpty()) {
-                file.setLength(0);
-                file.write((owner + "\n").getBytes(UTF_8));
             }
             return file;
         } catch (OverlappingFileLockException e) {
@@ -152,8 +185,11 @@ final class LocalLease implements FileLease {
             if (!HELD.remove(key, this)) {
                 return;
             }
-            try (claim) {
-                file.close();
+            try (claim;
+                    file) {
+                if (ownerFile != null) {
+                    ownerFile.close();
+                }
             } catch (IOException e) {
                 throw IoErrors.of("unlock", key, e);
             }

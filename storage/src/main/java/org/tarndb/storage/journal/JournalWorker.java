@@ -232,6 +232,7 @@ final class JournalWorker {
         if (batch.entries().isEmpty()) {
             return;
         }
+        segments.requireLock();
         statistics = statistics.withBatch(batch.entries().size(), batch.bytes());
         boolean sync = false;
         for (int i = 0; i < batch.entries().size(); i++) {
@@ -270,6 +271,7 @@ final class JournalWorker {
     }
 
     private void report(SegmentWriter segment, Journal.Listener listener) {
+        segments.requireLock(); // A process that has taken over may have read the journal before this write.
         segment.markReported();
         try {
             segments.advanceWatermark(false);
@@ -301,6 +303,7 @@ final class JournalWorker {
                 && forceDeadlineNanos != Waits.NO_DEADLINE
                 && env.clock().nanoTime() - forceDeadlineNanos >= 0) {
             force(segment);
+            segments.requireLock();
             segments.advanceWatermark(false);
         }
     }
@@ -315,6 +318,7 @@ final class JournalWorker {
     }
 
     private void writeCloseMarker() {
+        segments.requireLock();
         SegmentWriter segment = segments.current();
         if (segment != null) {
             try {
@@ -384,6 +388,9 @@ final class JournalWorker {
             return cause;
         }
         try {
+            if (segment.hasUnreportedWrites()) {
+                segments.requireLock(); // A process that has taken over may have recovered the records.
+            }
             segment.truncateToReported();
             if (isTemporary(cause)) {
                 segment.force(); // Another segment will follow.

@@ -121,6 +121,11 @@ final class SegmentSequence implements AutoCloseable {
         }
     }
 
+    /** Throws DATABASE_IN_USE if another process has taken over the database. */
+    void requireLock() {
+        files.requireLock(directory);
+    }
+
     void setSegmentBytes(long bytes) {
         segmentBytes = bytes;
     }

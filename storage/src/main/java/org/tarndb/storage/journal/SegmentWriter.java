@@ -154,6 +154,10 @@ final class SegmentWriter implements AutoCloseable {
         return forcedOffset == writtenOffset;
     }
 
+    boolean hasUnreportedWrites() {
+        return writeFailed || writtenOffset > reportedOffset;
+    }
+
     /** Marks all written frames as acknowledged. */
     void markReported() {
         reportedOffset = writtenOffset;
@@ -166,7 +170,7 @@ final class SegmentWriter implements AutoCloseable {
      * @throws TarnException if truncation fails, in which case recovery may still find the records
      */
     void truncateToReported() {
-        if (writeFailed || writtenOffset > reportedOffset) {
+        if (hasUnreportedWrites()) {
             file.truncate(reportedOffset);
             file.force();
             forcedOffset = reportedOffset;

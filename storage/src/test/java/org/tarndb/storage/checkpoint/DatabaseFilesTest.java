@@ -12,6 +12,7 @@ import java.lang.reflect.Method;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -102,6 +103,17 @@ class DatabaseFilesTest {
             }
             ((AutoCloseable) acquire.invoke(null, lock, "second")).close();
         }
+    }
+
+    /** The proc file system answers the sync of a directory with EINVAL. */
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void toleratesFileSystemThatCannotSyncDirectories() throws IOException {
+        try (FileChannel directory = FileChannel.open(Path.of("/proc"))) {
+            assertThrows(IOException.class, () -> directory.force(true));
+        }
+        Env.system().files().syncDirectory(Path.of("/proc"));
+        assertThrows(TarnException.class, () -> Env.system().files().syncDirectory(temporary.resolve("missing")));
     }
 
     @Test

@@ -69,6 +69,7 @@ final class DirectoryStore implements BackupStore {
         files.createPrivateRoot(root);
         files.createDirectories(folder);
         if (!synced) {
+            files.makeEntriesPrivate(root);
             // A killed process may have left names that are visible but not durable.
             Stream.concat(Stream.of(root), files.list(root).stream())
                     .filter(files::isDirectory)

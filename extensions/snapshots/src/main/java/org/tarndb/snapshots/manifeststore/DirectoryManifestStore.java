@@ -283,7 +283,7 @@ public final class DirectoryManifestStore implements ExternalManifestStore {
 
         private FileLease acquire() throws NotWrittenException {
             try {
-                env.files().createDirectories(directory);
+                env.files().createSharedDirectories(directory);
                 return await();
             } catch (TarnException e) {
                 throw new NotWrittenException(String.valueOf(e.getMessage()), e);

@@ -199,8 +199,8 @@ public final class LocalObjectStore implements ObjectStore {
         Path temporary =
                 path.resolveSibling(ObjectKeys.TEMPORARY + env.entropy().nextUuid());
         try {
-            files.createDirectories(parent(path));
-            try (FileHandle file = files.open(temporary, OpenMode.CREATE)) {
+            files.createSharedDirectories(parent(path));
+            try (FileHandle file = files.createShared(temporary)) {
                 content.writeTo(file);
                 beforeClose.accept(file);
             }

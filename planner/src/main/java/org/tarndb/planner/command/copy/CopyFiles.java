@@ -46,7 +46,7 @@ final class CopyFiles {
         FileSystem files = context.files();
         requireUsable(path, Objects.requireNonNullElse(path.getParent(), path), files);
         FileHandle file =
-                files.open(path, files.exists(path) ? FileSystem.OpenMode.READ_WRITE : FileSystem.OpenMode.CREATE);
+                files.exists(path) ? files.open(path, FileSystem.OpenMode.READ_WRITE) : files.createShared(path);
         try {
             file.truncate(0);
         } catch (TarnException e) {
