@@ -57,16 +57,22 @@ public final class Commands {
     private static int reportUsageError(ParameterException error) {
         CommandLine command = error.getCommandLine();
         String name = command.getCommandSpec().qualifiedName();
-        command.getErr().println(name + ": " + error.getMessage());
+        command.getErr().println(name + ": " + withoutSecrets(String.valueOf(error.getMessage())));
         command.getErr().println("Try \"" + name + " --help\" for more information.");
         return ExitCode.USAGE;
     }
 
     private static int reportFailure(Exception error, CommandLine command) {
         if (!isBrokenPipe(error)) {
-            command.getErr().println(command.getCommandSpec().qualifiedName() + ": " + describe(error));
+            command.getErr().println(command.getCommandSpec().qualifiedName() + ": " + withoutSecrets(describe(error)));
         }
         return command.getCommandSpec().exitCodeOnExecutionException();
+    }
+
+    /** Masks the secrets in a message that quotes an argument, such as a URL that was given in place of a path. */
+    private static String withoutSecrets(String message) {
+        return message.replaceAll("(?i)((?:encryption.?key|password|_store\\.[\\w.-]+)(?:\\s*=|', ')).*", "$1***")
+                .replaceAll("(://[^:/@\\s]*:)\\S*@", "$1***@");
     }
 
     /** Formats an error for the user, including its SQLSTATE if it has one. */

@@ -2,6 +2,8 @@ package org.tarndb.flyway;
 
 import java.sql.Connection;
 import java.sql.Types;
+import java.util.List;
+import java.util.regex.Pattern;
 import org.flywaydb.core.api.ResourceProvider;
 import org.flywaydb.core.api.configuration.Configuration;
 import org.flywaydb.core.internal.database.base.BaseDatabaseType;
@@ -12,6 +14,7 @@ import org.flywaydb.core.internal.parser.Parser;
 import org.flywaydb.core.internal.parser.ParsingContext;
 import org.flywaydb.core.internal.sqlscript.SqlScriptFactory;
 import org.tarndb.jdbc.TarnDriver;
+import org.tarndb.planner.api.ConnectionSettings;
 
 /** The plugin through which Flyway discovers Tarn. */
 public final class TarnDatabaseType extends BaseDatabaseType {
@@ -33,6 +36,11 @@ public final class TarnDatabaseType extends BaseDatabaseType {
     @Override
     public String getDriverClass(String url, ClassLoader classLoader) {
         return TarnDriver.class.getName();
+    }
+
+    @Override
+    public List<Pattern> getJDBCCredentialsPatterns() {
+        return List.of(Pattern.compile(ConnectionSettings.CONFIDENTIAL_PART));
     }
 
     @Override

@@ -61,10 +61,14 @@ public final class InProcessSocketFactory extends SocketFactory {
         };
     }
 
-    /** Returns a pgjdbc URL for a {@linkplain #InProcessSocketFactory database}. Append properties with {@code &}. */
+    /**
+     * Returns a pgjdbc URL for a {@linkplain #InProcessSocketFactory database}. Append properties with {@code &}. Pools
+     * and frameworks print the URL, so it has a reference in place of any secret, and is then valid only in this JVM.
+     */
     public static String url(String database) {
         return "jdbc:postgresql://localhost/" + TableInfo.CATALOG + "?socketFactory="
-                + InProcessSocketFactory.class.getName() + "&socketFactoryArg=" + URLEncoder.encode(database, UTF_8);
+                + InProcessSocketFactory.class.getName() + "&socketFactoryArg="
+                + URLEncoder.encode(ConnectionSettings.hideSecrets(database), UTF_8);
     }
 
     /** Returns a connected socket. Closing it waits until the session has released its locks and its database. */

@@ -61,6 +61,16 @@ class InProcessTest {
     }
 
     @Test
+    void keepsSecretsOutOfUrl(@TempDir Path directory) throws Exception {
+        String database = directory + ";encryption_key=" + "a1".repeat(32);
+        try (Connection client = connect(database)) {
+            assertFalse(client.getMetaData().getURL().contains("a1a1a1a1"));
+            assertState("28000", () -> connect(directory.toString()));
+            DriverManager.getConnection("jdbc:tarn:" + database).close();
+        }
+    }
+
+    @Test
     void propertiesOverrideStoredDefaults() throws Exception {
         String show = "SELECT current_setting('transaction_isolation'), current_setting('online_ddl'), current_schema";
         String explicit = "mem:defaults;isolation=serializable;online_ddl=require;schema=public";

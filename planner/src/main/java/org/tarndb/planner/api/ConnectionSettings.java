@@ -6,6 +6,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.access.ExternalAccess;
@@ -17,6 +21,17 @@ import org.tarndb.txn.access.ExternalAccess;
 public final class ConnectionSettings {
     /** The prefix of in-memory database addresses. */
     public static final String MEMORY_PREFIX = "mem:";
+
+    /**
+     * A regular expression whose group matches all properties of a URL. A key that is misspelled, or follows the wrong
+     * separator, is as confidential as a correct one.
+     */
+    public static final String CONFIDENTIAL_PART = "(?s)[;?=](.+)";
+
+    private static final String HIDDEN_PREFIX = ";hidden=";
+
+    /** The properties that {@link #hideSecrets} has removed, and the text that replaces them. */
+    private static final Map<String, String> HIDDEN = new ConcurrentHashMap<>();
 
     private final String address;
     private final Map<String, String> properties;
@@ -42,6 +57,9 @@ public final class ConnectionSettings {
      * @throws TarnException if the syntax is invalid or a property is unknown
      */
     public static ConnectionSettings parse(String text) {
+        for (Map.Entry<String, String> hidden : HIDDEN.entrySet()) {
+            text = text.replace(hidden.getValue(), hidden.getKey());
+        }
         String[] parts = text.split(";", -1);
         // The messages do not quote the URL, which may contain a password.
         if (parts[0].contains("?")) {
@@ -53,7 +71,16 @@ public final class ConnectionSettings {
             String[] pair = parts[i].split("=", 2);
             if (pair.length == 2) {
                 requireSeparateKey(pair[1]);
-                settings = settings.with(pair[0].strip(), pair[1].strip());
+                String name = pair[0].strip();
+                // The name may be the rest of a secret that contains a semicolon, or lacks its equals sign.
+                if (ConnectionProperty.find(name) == null
+                        && !ExternalAccess.isStoreProperty(name.toLowerCase(Locale.ROOT))
+                        && (settings.hasSecrets() || !name.matches("[\\w.-]*"))) {
+                    throw new TarnException(
+                                    ErrorCode.INVALID_PROPERTY, "unrecognized name in property " + i + " of the URL")
+                            .withHint("Pass a value that contains a semicolon as a separate property.");
+                }
+                settings = settings.with(name, pair[1].strip());
             } else if (!parts[i].isBlank()) {
                 throw invalidUrl("missing \"=\" in property " + i + " of the URL");
             }
@@ -61,9 +88,29 @@ public final class ConnectionSettings {
         return settings;
     }
 
+    private boolean hasSecrets() {
+        return isSet(ConnectionProperty.PASSWORD)
+                || isSet(ConnectionProperty.ENCRYPTION_KEY)
+                || isSet(ConnectionProperty.PREVIOUS_ENCRYPTION_KEY)
+                || !storeProperties().isEmpty();
+    }
+
+    /**
+     * Returns an argument for {@link #parse} that other libraries may print. Properties that can contain a secret are
+     * replaced with a reference, which is valid only in this class loader.
+     */
+    public static String hideSecrets(String text) {
+        Matcher properties = Pattern.compile(CONFIDENTIAL_PART).matcher(text);
+        return properties.find() && text.matches("(?is).*(encr|key|passw|_store).*=.*")
+                ? text.substring(0, properties.start())
+                        + HIDDEN.computeIfAbsent(properties.group(), hidden -> HIDDEN_PREFIX + UUID.randomUUID())
+                : text;
+    }
+
     /** Rejects a key after the wrong separator, which would be ignored and then quoted as part of a path or value. */
     private static void requireSeparateKey(String value) {
-        if (value.toLowerCase(Locale.ROOT).contains("encryption_key=")) {
+        String text = value.toLowerCase(Locale.ROOT);
+        if (text.contains("encryption") && text.matches("(?s).*encryption.?key\\s*[=:].*")) {
             throw invalidUrl("missing \";\" before the encryption key in the URL");
         }
     }
