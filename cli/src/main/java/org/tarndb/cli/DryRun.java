@@ -51,7 +51,7 @@ final class DryRun implements AutoCloseable {
             }
             // Like Flyway, use one transaction unless the statements cannot run in one.
             if (statements.stream().noneMatch(entry -> entry.verb().matches("BEGIN|START"))
-                    && !statements.stream().allMatch(entry -> OnlineStatements.isOnline(entry.text()))) {
+                    && !statements.stream().allMatch(entry -> OnlineStatements.excludesTransaction(entry.text()))) {
                 statements.add(0, new ScriptEntry("BEGIN", 0, List.of("BEGIN")));
                 statements.add(new ScriptEntry("COMMIT", 0, List.of("COMMIT")));
             }

@@ -109,7 +109,7 @@ final class DumpCommand extends BaseCommand {
             statement.execute("BEGIN ISOLATION LEVEL REPEATABLE READ, READ ONLY");
             try (ResultSet script = statement.executeQuery(
                     "SHOW CREATE DATABASE" + (tables.isEmpty() ? "" : " FOR TABLE " + String.join(", ", tables)))) {
-                out.write("-- Tarn " + connection.getMetaData().getDatabaseProductVersion() + " database dump\n\n");
+                out.write("-- Tarn " + connection.getMetaData().getDriverVersion() + " database dump\n\n");
                 while (script.next()) {
                     writeStatement(connection, script.getString(1), out);
                 }

@@ -19,6 +19,7 @@ import org.tarndb.storage.type.SqlType;
 
 /** The database's capabilities, and its schema objects as seen by the connection's transaction. */
 final class TarnDatabaseMetaData implements DatabaseMetaData, JdbcWrapper {
+    private static final int POSTGRESQL_VERSION = 18;
 
     private static final String NUMERIC_FUNCTIONS = "ABS,CEILING,EXP,FLOOR,LOG,MOD,POWER,ROUND,SIGN,SQRT";
     private static final String STRING_FUNCTIONS =
@@ -280,29 +281,33 @@ final class TarnDatabaseMetaData implements DatabaseMetaData, JdbcWrapper {
         return !settings().isInMemory();
     }
 
+    /**
+     * Returns the name of the dialect, as Tarn's server does. Libraries choose their SQL by this name, and some silently
+     * omit work for a name that they do not know. {@link #getDriverName} identifies Tarn.
+     */
     @Override
     public String getDatabaseProductName() {
-        return "Tarn";
+        return "PostgreSQL";
     }
 
     @Override
     public String getDatabaseProductVersion() {
-        return Version.TEXT;
+        return POSTGRESQL_VERSION + ".0 (Tarn " + Version.TEXT + ")";
     }
 
     @Override
     public int getDatabaseMajorVersion() {
-        return Version.MAJOR;
+        return POSTGRESQL_VERSION;
     }
 
     @Override
     public int getDatabaseMinorVersion() {
-        return Version.MINOR;
+        return 0;
     }
 
     @Override
     public String getDriverName() {
-        return "Tarn JDBC driver";
+        return TarnDriver.NAME;
     }
 
     @Override

@@ -21,6 +21,9 @@ import org.tarndb.planner.api.SessionFactory;
  * are described in {@code docs/reference/jdbc.md}. Thread-safe.
  */
 public final class TarnDriver implements Driver {
+    /** The driver name in the metadata, which distinguishes Tarn from PostgreSQL. */
+    public static final String NAME = "Tarn JDBC driver";
+
     static final String URL_PREFIX = "jdbc:tarn:";
 
     static final SessionFactory SESSIONS = SessionFactory.load();

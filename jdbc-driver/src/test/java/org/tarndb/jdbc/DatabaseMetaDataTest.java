@@ -171,9 +171,10 @@ class DatabaseMetaDataTest {
     void reportsProductAndCapabilities() throws Exception {
         assertSame(connection, metadata.getConnection());
         assertEquals("jdbc:tarn:mem:", metadata.getURL());
-        assertEquals("Tarn", metadata.getDatabaseProductName());
+        assertEquals("PostgreSQL", metadata.getDatabaseProductName());
+        assertEquals(TarnDriver.NAME, metadata.getDriverName());
         assertTrue(metadata.getDatabaseProductVersion()
-                .startsWith(metadata.getDatabaseMajorVersion() + "." + metadata.getDatabaseMinorVersion() + "."));
+                .startsWith(metadata.getDatabaseMajorVersion() + "." + metadata.getDatabaseMinorVersion() + " (Tarn "));
         assertFalse(metadata.usesLocalFiles());
         assertTrue(metadata.supportsTransactionIsolationLevel(Connection.TRANSACTION_REPEATABLE_READ));
         assertTrue(metadata.supportsTransactionIsolationLevel(Connection.TRANSACTION_SERIALIZABLE));

@@ -25,7 +25,7 @@ record EmbeddedDriver(DatabaseUrl url) implements ShellDriver {
 
     @Override
     public String describe(Connection connection) throws SQLException {
-        return "Tarn " + connection.getMetaData().getDatabaseProductVersion()
+        return "Tarn " + connection.getMetaData().getDriverVersion()
                 + (url.isInMemory() ? ", in memory (nothing is saved)" : "");
     }
 

@@ -190,7 +190,7 @@ final class RequestHandler implements HttpHandler {
             json.writeStartObject();
             json.writeStringField("text", statement.text());
             json.writeNumberField("offset", statement.start().offset());
-            json.writeBooleanField("online", OnlineStatements.isOnline(statement.text()));
+            json.writeBooleanField("online", OnlineStatements.excludesTransaction(statement.text()));
             json.writeEndObject();
         }
         json.writeEndArray();

@@ -71,7 +71,7 @@ final class MigrationParser extends Parser {
             ParserContext context) {
         ParsedSqlStatement next =
                 (ParsedSqlStatement) super.getNextStatement(resource, reader, recorder, tracker, context);
-        if (next == null || !OnlineStatements.isOnline(next.getSql())) {
+        if (next == null || !OnlineStatements.excludesTransaction(next.getSql())) {
             return next;
         }
         return new ParsedSqlStatement(

@@ -23,8 +23,8 @@ final class MigrationScript extends ParserSqlScript {
             }
             String name = resource.getFilename();
             throw new FlywayException(
-                    name + " was not run, because an online job cannot share a transaction with other"
-                            + " statements (SQLSTATE 25001). Move the ONLINE or CONCURRENTLY statements to a"
+                    name + " was not run, because one of its statements cannot share a transaction with the"
+                            + " others (SQLSTATE 25001). Move ONLINE, CONCURRENTLY and similar statements to a"
                             + " migration of their own. To commit each statement separately instead, create "
                             + name
                             + ".conf with the line executeInTransaction=false. To keep the migration atomic, remove these"

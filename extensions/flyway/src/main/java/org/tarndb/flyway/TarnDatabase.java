@@ -1,6 +1,8 @@
 package org.tarndb.flyway;
 
 import java.sql.Connection;
+import org.flywaydb.core.api.FlywayException;
+import org.flywaydb.core.api.Location;
 import org.flywaydb.core.api.configuration.Configuration;
 import org.flywaydb.core.internal.database.base.Database;
 import org.flywaydb.core.internal.database.base.Table;
@@ -18,8 +20,16 @@ final class TarnDatabase extends Database<MigrationConnection> {
         return new MigrationConnection(this, connection);
     }
 
+    /** Rejects a placeholder that Spring Boot could not resolve, because Flyway would skip the location's migrations. */
     @Override
-    public void ensureSupported(Configuration configuration) {}
+    public void ensureSupported(Configuration configuration) {
+        for (Location location : configuration.getLocations()) {
+            if (location.getDescriptor().contains("{vendor}")) {
+                throw new FlywayException("The placeholder in the location " + location
+                        + " was not resolved. Replace {vendor} with postgresql.");
+            }
+        }
+    }
 
     @Override
     public boolean supportsDdlTransactions() {

@@ -45,7 +45,14 @@ public final class TarnDatabaseType extends BaseDatabaseType {
 
     @Override
     public boolean handlesDatabaseProductNameAndVersion(String name, String version, Connection connection) {
-        return name.startsWith(getName());
+        // A connection through pgjdbc has no such version, and belongs to Flyway's PostgreSQL support.
+        return version != null && version.contains("(Tarn ");
+    }
+
+    /** Takes precedence over Flyway's PostgreSQL support, which accepts the same product name. */
+    @Override
+    public int getPriority() {
+        return 1;
     }
 
     @Override

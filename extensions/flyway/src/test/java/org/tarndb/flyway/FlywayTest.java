@@ -291,6 +291,22 @@ class FlywayTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "REINDEX SCHEMA public",
+                "REINDEX DATABASE tarn",
+                "ALTER TABLE event DETACH PARTITION early CONCURRENTLY",
+                "REFRESH MATERIALIZED VIEW one ONLINE"
+            })
+    void runsStatementThatExcludesTransaction(String sql) throws Exception {
+        Flyway flyway = configure("""
+                CREATE TABLE event (n int) PARTITION BY LIST (n); CREATE TABLE early PARTITION OF event FOR VALUES IN (1);
+                CREATE MATERIALIZED VIEW one AS SELECT 1 AS n; CREATE UNIQUE INDEX ON one (n);
+                """, sql).load();
+        assertEquals(2, flyway.migrate().migrationsExecuted);
+    }
+
     private static int migrateConcurrently(FluentConfiguration configuration) {
         Phaser start = new Phaser(4);
         List<CompletableFuture<Integer>> instances = Stream.generate(configuration::load)

@@ -9,6 +9,6 @@ import org.jspecify.annotations.Nullable;
 public final class TarnDialectResolver implements DialectResolver {
     @Override
     public @Nullable Dialect resolveDialect(DialectResolutionInfo info) {
-        return "Tarn".equals(info.getDatabaseName()) ? new TarnDialect(info) : null;
+        return "Tarn JDBC driver".equals(info.getDriverName()) ? new TarnDialect(info) : null;
     }
 }

@@ -3,6 +3,7 @@ package org.tarndb.liquibase;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import liquibase.GlobalConfiguration;
+import liquibase.changelog.DatabaseChangeLog;
 import liquibase.command.CommandOverride;
 import liquibase.command.CommandResultsBuilder;
 import liquibase.command.CommandScope;
@@ -29,6 +30,9 @@ public final class SerialUpdateStep extends DatabaseChangelogCommandStep {
         }
         try {
             super.run(results);
+            if (results.getCommandScope().getDependency(Database.class) instanceof TarnDatabase) {
+                DbmsFilters.check((DatabaseChangeLog) results.getCommandScope().getDependency(DatabaseChangeLog.class));
+            }
         } catch (Exception e) {
             // Liquibase cleans up only the steps that succeeded.
             cleanUp(results);

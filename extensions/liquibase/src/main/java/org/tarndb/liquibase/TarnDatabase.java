@@ -18,15 +18,23 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.jdbc.TarnDriver;
 import org.tarndb.parser.OnlineStatements;
 
-/** The Liquibase database {@code tarn}, which uses Liquibase's SQL generators for PostgreSQL. */
+/** The Liquibase database for Tarn's driver, which change logs and SQL generators see as PostgreSQL. */
 public final class TarnDatabase extends PostgresDatabase {
     private static final String URL_PREFIX = "jdbc:tarn:";
-    private static final int POSTGRESQL_VERSION = 18;
     private static final String ACTIVE_TRANSACTION = "25001";
 
+    /**
+     * Returns the name that {@code dbms} attributes match. Liquibase registers one unconnected instance for each name, so
+     * that instance has a name of its own, which leaves connections to PostgreSQL servers to the built-in class.
+     */
     @Override
     public String getShortName() {
-        return "tarn";
+        return getConnection() == null ? DbmsFilters.TARN : DbmsFilters.POSTGRESQL;
+    }
+
+    @Override
+    public int getPriority() {
+        return super.getPriority() + PRIORITY_DATABASE;
     }
 
     @Override
@@ -36,18 +44,12 @@ public final class TarnDatabase extends PostgresDatabase {
 
     @Override
     public boolean isCorrectDatabaseImplementation(DatabaseConnection connection) throws DatabaseException {
-        return getDefaultDatabaseProductName().equals(connection.getDatabaseProductName());
+        return String.valueOf(connection.getURL()).startsWith(URL_PREFIX);
     }
 
     @Override
     public @Nullable String getDefaultDriver(String url) {
         return url.startsWith(URL_PREFIX) ? TarnDriver.class.getName() : null;
-    }
-
-    /** Returns the version of the PostgreSQL dialect, from which the generators choose their syntax. */
-    @Override
-    public int getDatabaseMajorVersion() {
-        return POSTGRESQL_VERSION;
     }
 
     @Override
@@ -92,7 +94,7 @@ public final class TarnDatabase extends PostgresDatabase {
                 && Arrays.stream(change.generateStatements(this))
                         .flatMap(statement ->
                                 Arrays.stream(SqlGeneratorFactory.getInstance().generateSql(statement, this)))
-                        .allMatch(sql -> OnlineStatements.isOnline(sql.toSql()));
+                        .allMatch(sql -> OnlineStatements.excludesTransaction(sql.toSql()));
     }
 
     private static DatabaseException withRemedy(DatabaseException error) {

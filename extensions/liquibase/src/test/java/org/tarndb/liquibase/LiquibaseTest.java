@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.OutputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -30,6 +31,7 @@ import liquibase.Scope;
 import liquibase.command.CommandScope;
 import liquibase.database.Database;
 import liquibase.database.DatabaseFactory;
+import liquibase.database.core.PostgresDatabase;
 import liquibase.database.jvm.JdbcConnection;
 import liquibase.exception.DatabaseException;
 import liquibase.exception.LiquibaseException;
@@ -72,6 +74,45 @@ class LiquibaseTest {
         }
         command("dropAll").execute();
         assertEquals(List.of(), query(TABLES));
+    }
+
+    @Test
+    void matchesFiltersForPostgresql(@TempDir Path directory) throws Exception {
+        updateWith(directory, """
+                - property: {name: table, value: by_property, dbms: postgresql}
+                - changeSet: {id: 1, author: a, dbms: postgresql, changes: [sql: {sql: 'CREATE TABLE ${table} ()'}]}
+                - changeSet: {id: 2, author: a, dbms: '!postgresql', changes: [sql: {sql: CREATE TABLE wrong ()}]}
+                - changeSet: {id: 3, author: a, dbms: 'postgresql,tarn', changes: [sql: {sql: CREATE TABLE shared ()}]}
+                - changeSet:
+                    id: 4
+                    author: a
+                    preConditions: [onFail: MARK_RAN, dbms: {type: postgresql}]
+                    changes: [sql: {dbms: postgresql, sql: CREATE TABLE by_change ()}]
+                """);
+        assertEquals(List.of("by_change", "by_property", "databasechangelog", "shared"), query(TABLES));
+        assertEquals(
+                PostgresDatabase.class,
+                DatabaseFactory.getInstance().getDatabase("postgresql").getClass());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "dbms: tarn, changes: [sql: {sql: SELECT 1}]",
+                "dbms: '!tarn', changes: [sql: {sql: SELECT 1}]",
+                "changes: [sql: {dbms: tarn, sql: SELECT 1}]"
+            })
+    void rejectsFilterThatReliesOnOwnName(String changeSet, @TempDir Path directory) {
+        String message = assertThrows(
+                        LiquibaseException.class,
+                        () -> updateWith(directory, "- changeSet: {id: 1, author: a, " + changeSet + "}"))
+                .toString();
+        assertTrue(message.contains("whose name in filters is postgresql"), message);
+    }
+
+    private void updateWith(Path directory, String entries) throws Exception {
+        Files.writeString(directory.resolve("log.yaml"), "databaseChangeLog:\n" + entries);
+        Scope.child(Scope.Attr.resourceAccessor, new DirectoryResourceAccessor(directory), () -> update("log.yaml"));
     }
 
     @Test

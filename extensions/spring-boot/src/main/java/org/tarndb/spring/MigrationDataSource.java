@@ -6,7 +6,6 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.List;
 import java.util.Locale;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -48,9 +47,7 @@ final class MigrationDataSource extends DelegatingDataSource {
 
     private Connection borrow(Connection connection) throws SQLException {
         try {
-            // Through pgjdbc, Tarn reports itself as PostgreSQL.
-            String previous = List.of("Tarn", "PostgreSQL")
-                            .contains(connection.getMetaData().getDatabaseProductName())
+            String previous = "PostgreSQL".equals(connection.getMetaData().getDatabaseProductName())
                     ? query(connection, "SELECT pg_catalog.current_setting('online_ddl', true)")
                     : null;
             if (previous == null) {

@@ -1,5 +1,6 @@
 package org.tarndb.spring;
 
+import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
@@ -25,6 +26,7 @@ import org.tarndb.jdbc.TarnDriver;
  */
 final class PropertyDefaults implements BeanPostProcessor {
     private static final String DRIVER = TarnDriver.class.getName();
+    private static final String VENDOR = "{vendor}";
 
     private final ApplicationContext context;
     private final DriverChoice driver;
@@ -60,16 +62,15 @@ final class PropertyDefaults implements BeanPostProcessor {
                 }
                 setDriver(properties);
             }
-            case "spring.flyway", "spring.liquibase" -> setDriver(properties);
-            case "spring.sql.init" -> setInitializationMode(properties, "mode");
-            case "spring.batch.jdbc" -> {
-                setPlatform(properties, "postgresql");
-                // Earlier versions of Spring Boot lack this property.
-                if (properties.isWritableProperty("databaseType")) {
-                    setDefault(properties, "databaseType", "POSTGRES", this::usesTarn);
-                }
+            case "spring.flyway" -> {
+                setVendor(properties, "locations");
+                setVendor(properties, "callbackLocations");
+                setDriver(properties);
             }
-            case "spring.integration.jdbc", "spring.session.jdbc" -> setPlatform(properties, "postgresql");
+            case "spring.liquibase" -> setDriver(properties);
+            case "spring.sql.init" -> setInitializationMode(properties, "mode");
+            case "spring.batch.jdbc", "spring.integration.jdbc", "spring.session.jdbc" ->
+                setPlatform(properties, "postgresql");
             case "spring.quartz.jdbc" -> setPlatform(properties, "postgres");
             case "spring.jooq" -> setDefault(properties, "sqlDialect", "POSTGRES", this::usesTarn);
             case "spring.jpa.hibernate" ->
@@ -96,6 +97,20 @@ final class PropertyDefaults implements BeanPostProcessor {
             if (driverClass == null || DRIVER.equals(driverClass)) {
                 properties.setPropertyValue("driverClassName", driver.className());
             }
+        }
+    }
+
+    /** Replaces the placeholder that Spring Boot resolves only for the URLs that it knows. */
+    private void setVendor(BeanWrapper flyway, String name) {
+        if (flyway.isReadableProperty(name)
+                && flyway.getPropertyValue(name) instanceof List<?> locations
+                && locations.toString().contains(VENDOR)
+                && (flyway.getPropertyValue("url") instanceof String url ? DataSources.isTarn(url) : usesTarn())) {
+            flyway.setPropertyValue(
+                    name,
+                    locations.stream()
+                            .map(location -> location.toString().replace(VENDOR, "postgresql"))
+                            .toList());
         }
     }
 

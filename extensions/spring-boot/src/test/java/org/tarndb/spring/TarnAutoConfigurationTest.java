@@ -13,6 +13,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.sql.Connection;
@@ -20,6 +21,7 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -58,6 +60,8 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.core.simple.SimpleJdbcCall;
+import org.springframework.jdbc.core.simple.SimpleJdbcInsert;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.session.Session;
 import org.springframework.session.SessionRepository;
@@ -90,6 +94,70 @@ class TarnAutoConfigurationTest {
                         assertTrue(second.createStatement().execute("TABLE note"));
                     }
                 });
+    }
+
+    @Test
+    void resolvesFlywayVendorAsPostgresql(@TempDir Path directory) throws Exception {
+        Files.writeString(
+                Files.createDirectory(directory.resolve("postgresql")).resolve("V1__t.sql"),
+                "CREATE TABLE t AS SELECT 7 AS n");
+        ApplicationContextRunner runner = new ApplicationContextRunner()
+                .withPropertyValues("spring.flyway.locations=filesystem:" + directory + "/{vendor}")
+                .withConfiguration(
+                        AutoConfigurations.of(DataSourceAutoConfiguration.class, FlywayAutoConfiguration.class));
+        runner.withConfiguration(AutoConfigurations.of(TarnAutoConfiguration.class))
+                .run(context -> assertEquals(
+                        7, new JdbcTemplate(context.getBean(DataSource.class)).queryForObject("TABLE t", int.class)));
+        runner.withPropertyValues(
+                        "spring.datasource.url=jdbc:tarn:" + directory.resolve("db"),
+                        "spring.datasource.driver-class-name=org.tarndb.jdbc.TarnDriver")
+                .run(context ->
+                        assertTrue(context.getStartupFailure().getMessage().contains("Replace {vendor}")));
+    }
+
+    /** The expected values are those of pgjdbc with PostgreSQL. */
+    @Test
+    void simpleJdbcCallPassesArguments() throws Exception {
+        try (Connection connection = DriverManager.getConnection("jdbc:tarn:mem:")) {
+            JdbcTemplate jdbc = new JdbcTemplate(new SingleConnectionDataSource(connection, true));
+            jdbc.execute("""
+                    CREATE TABLE log AS SELECT generate_series(1, 100) AS age;
+                    CREATE FUNCTION purge(keep_days int DEFAULT 7) RETURNS bigint LANGUAGE sql
+                        AS 'WITH d AS (DELETE FROM log WHERE age > keep_days RETURNING 1) SELECT count(*) FROM d';
+                    CREATE PROCEDURE purge_more(keep_days int DEFAULT 7) LANGUAGE sql
+                        AS 'DELETE FROM log WHERE age > keep_days';
+                    CREATE PROCEDURE twice(INOUT n int) LANGUAGE sql AS 'SELECT 2 * n';
+                    CREATE FUNCTION divide(a int, b int, OUT q int, OUT r int) LANGUAGE sql AS 'SELECT a / b, a % b';
+                    CREATE SCHEMA app;
+                    CREATE FUNCTION app.greet(text DEFAULT 'nobody') RETURNS text RETURN 'hello ' || $1
+                    """);
+            assertEquals(
+                    10L,
+                    new SimpleJdbcCall(jdbc)
+                            .withFunctionName("purge")
+                            .executeFunction(Long.class, Map.of("keep_days", 90)));
+            new SimpleJdbcCall(jdbc).withProcedureName("purge_more").execute(Map.of("keep_days", 80));
+            assertEquals(80, jdbc.queryForObject("SELECT count(*) FROM log", int.class));
+            assertEquals(
+                    Map.of("n", 6),
+                    new SimpleJdbcCall(jdbc).withProcedureName("twice").execute(3));
+            assertEquals(
+                    Map.of("q", 3, "r", 1),
+                    new SimpleJdbcCall(jdbc).withProcedureName("divide").execute(Map.of("a", 7, "b", 2)));
+            assertEquals(
+                    "hello Ada",
+                    new SimpleJdbcCall(jdbc)
+                            .withSchemaName("app")
+                            .withFunctionName("greet")
+                            .executeFunction(String.class, "Ada"));
+            jdbc.execute("CREATE TABLE item (id serial PRIMARY KEY, name text)");
+            assertEquals(
+                    1,
+                    new SimpleJdbcInsert(jdbc)
+                            .withTableName("item")
+                            .usingGeneratedKeyColumns("id")
+                            .executeAndReturnKey(Map.of("name", "a")));
+        }
     }
 
     @Test

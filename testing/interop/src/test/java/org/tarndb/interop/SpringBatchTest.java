@@ -43,9 +43,7 @@ class SpringBatchTest {
 
     @Test
     void restartsFailedJobAfterLastCommittedChunk(DataSource dataSource) throws Exception {
-        JdbcJobRepositoryFactoryBean factory = new JdbcJobRepositoryFactoryBean();
-        factory.setDatabaseType("POSTGRES");
-        restartFailedJob(factory, dataSource);
+        restartFailedJob(new JdbcJobRepositoryFactoryBean(), dataSource);
     }
 
     @Test

@@ -69,9 +69,7 @@ public final class JdbcManifestStore implements ExternalManifestStore {
             ConnectionSource connections, JdbcManifestStoreOptions options, SecretRedactor redactor)
             throws IOException {
         JdbcTransactions setup = new JdbcTransactions(connections, SqlDialect.STANDARD, options, redactor);
-        SqlDialect dialect = setup.read(
-                "identify the database",
-                connection -> SqlDialect.of(connection.getMetaData().getDatabaseProductName()));
+        SqlDialect dialect = setup.read("identify the database", connection -> SqlDialect.of(connection.getMetaData()));
         ManifestSql table = new ManifestSql(options.table(), dialect, options.statementTimeoutSeconds());
         setUp(table, dialect, setup, options);
         return new JdbcManifestStore(connections, new JdbcTransactions(connections, dialect, options, redactor), table);

@@ -1,10 +1,10 @@
 package org.tarndb.snapshots.manifeststore;
 
 import java.sql.Connection;
+import java.sql.DatabaseMetaData;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.Locale;
 import java.util.Properties;
 import org.jspecify.annotations.Nullable;
 
@@ -53,12 +53,11 @@ enum SqlDialect {
         }
     };
 
-    static SqlDialect of(String productName) {
-        return switch (productName.toLowerCase(Locale.ROOT)) {
-            case "tarn" -> TARN;
-            case "postgresql" -> POSTGRESQL;
-            default -> STANDARD;
-        };
+    static SqlDialect of(DatabaseMetaData metadata) throws SQLException {
+        if ("Tarn JDBC driver".equals(metadata.getDriverName())) {
+            return TARN;
+        }
+        return "PostgreSQL".equalsIgnoreCase(metadata.getDatabaseProductName()) ? POSTGRESQL : STANDARD;
     }
 
     static SqlDialect ofUrl(String url) {
