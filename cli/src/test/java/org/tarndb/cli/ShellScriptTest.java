@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests of the shell with redirected input and output. */
@@ -50,6 +51,39 @@ class ShellScriptTest {
 
                 """, output(QUERY, "--format=markdown"));
         assertEquals("-[ RECORD 1 ]\n a  | 1\n bb | x\n\na,bb\n1,x\n", csv("\\x\nSELECT 1 a, 'x' bb;\n\\x\n\\g"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            INSERT INTO t VALUES (3)            | 1
+            SELECT 1 / 0                        | 1
+            DO 'BEGIN DELETE FROM t; END'       | 1
+            BEGIN                               | 1
+            BEGIN ISOLATION LEVEL READ COMMITTED | 1
+            COMMIT                              | 2
+            CREATE INDEX ON t (id) ONLINE       | 2
+            REINDEX SCHEMA public               | 2
+            DO 'BEGIN COMMIT; END'              | 2
+            """)
+    void failedCommandOptionCommitsOnlyWhatAStatementRequires(String statement, int rows) {
+        String database = directory.toString();
+        output("", database, "-c", "CREATE TABLE t (id int PRIMARY KEY); INSERT INTO t VALUES (1)");
+        ShellRun run = ShellRun.of(
+                "",
+                database,
+                "-c",
+                "INSERT INTO t VALUES (2); " + statement + "; INSERT INTO t VALUES (4); SELECT 1 / 0");
+        assertEquals(1, run.exitCode());
+        assertTrue(run.err().contains("22012"), run.err());
+        assertEquals("count\n" + rows + "\n", csv("SELECT count(*) FROM t", database));
+    }
+
+    @Test
+    void reportsFailedCommitOfCommandOption() {
+        ShellRun run = ShellRun.of(
+                "", "-c", "CREATE TABLE t (id int UNIQUE INITIALLY DEFERRED); INSERT INTO t VALUES (1), (1)");
+        assertEquals(1, run.exitCode());
+        assertTrue(run.err().contains("23505"), run.err());
     }
 
     @Test

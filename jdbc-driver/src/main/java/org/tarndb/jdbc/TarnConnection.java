@@ -184,38 +184,6 @@ final class TarnConnection
         });
     }
 
-    /**
-     * Runs several auto-commit statements as one transaction. If a statement fails, the preceding ones are still
-     * committed, unless the error rolled back the transaction.
-     *
-     * @throws SQLException the statement's error or, if the commit also fails, the commit's error with the statement's
-     *     error suppressed
-     */
-    <T> T inOneTransaction(Work<T> work) throws SQLException {
-        return callLocked(() -> {
-            session.setAutoCommit(false);
-            T result;
-            try {
-                result = work.run();
-            } catch (SQLException | RuntimeException | Error e) {
-                commitAfter(e);
-                throw e;
-            }
-            session.setAutoCommit(true);
-            return result;
-        });
-    }
-
-    private void commitAfter(Throwable failure) throws SQLException {
-        try {
-            session.setAutoCommit(true);
-        } catch (RuntimeException e) {
-            SQLException commitError = SqlErrors.of(e);
-            commitError.addSuppressed(failure);
-            throw commitError;
-        }
-    }
-
     /** Returns whether auto-commit is on and no transaction block is open. */
     boolean commitsEachStatement() throws SQLException {
         return callLocked(this::isAutoCommitting);

@@ -7,7 +7,6 @@ import java.math.BigDecimal;
 import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.sql.Array;
-import java.sql.BatchUpdateException;
 import java.sql.Blob;
 import java.sql.Clob;
 import java.sql.Date;
@@ -28,6 +27,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Calendar;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -180,48 +180,20 @@ class TarnPreparedStatement extends TarnStatement implements PreparedStatement {
         batch.clear();
     }
 
-    /**
-     * Executes the batch until an entry fails, keeping the changes of the preceding entries. In auto-commit mode the
-     * batch runs as one transaction, so that it waits for durability only once.
-     */
     @Override
     public long[] executeLargeBatch() throws SQLException {
         requireOpen();
-        List<Parameters> parameterSets = List.copyOf(batch);
+        List<Parameters> entries = List.copyOf(batch);
         batch.clear();
-        boolean ownTransaction =
-                parameterSets.size() > 1 && prepared.kind() == StatementKind.DML && connection.commitsEachStatement();
-        return ownTransaction ? runAsTransaction(parameterSets) : runAll(parameterSets);
-    }
-
-    private long[] runAsTransaction(List<Parameters> parameterSets) throws SQLException {
-        try {
-            return connection.inOneTransaction(() -> runAll(parameterSets));
-        } catch (BatchUpdateException e) {
-            throw e;
-        } catch (SQLException e) {
-            throw new BatchUpdateException(
-                    "could not commit batch: " + e.getMessage(), e.getSQLState(), e.getErrorCode(), new long[0], e);
-        }
-    }
-
-    private long[] runAll(List<Parameters> parameterSets) throws SQLException {
-        long[] counts = new long[parameterSets.size()];
-        boolean autoCommitted = connection.commitsEachStatement();
-        startExecution();
-        for (int i = 0; i < counts.length; i++) {
-            try {
-                // The first entry runs alone, which brings the plan up to date.
-                if (i == 1 && tryCombined(parameterSets.subList(1, counts.length))) {
-                    Arrays.fill(counts, 1, counts.length, 1);
-                    break;
-                }
-                counts[i] = discardRows(executePrepared(prepared, parameterSets.get(i)));
-            } catch (SQLException e) {
-                throw batchFailure(e, i, counts, autoCommitted);
+        return runBatch(Collections.nCopies(entries.size(), prepared.sql()), (index, counts) -> {
+            // The first entry runs alone, which brings the plan up to date.
+            if (index == 1 && tryCombined(entries.subList(1, counts.length))) {
+                Arrays.fill(counts, 1, counts.length, 1);
+                return counts.length;
             }
-        }
-        return counts;
+            counts[index] = discardRows(executePrepared(prepared, entries.get(index)));
+            return index + 1;
+        });
     }
 
     /** Executes entries as one statement. Returns false, having changed nothing, if they must run separately. */

@@ -427,48 +427,30 @@ class TarnStatement implements Statement, JdbcWrapper, JobWatcher, CopyStreams {
         return result;
     }
 
-    /** Executes the batch until a statement fails, keeping the changes of the preceding statements. */
     @Override
     public long[] executeLargeBatch() throws SQLException {
         requireOpen();
         List<String> statements = List.copyOf(batch);
         batch.clear();
-        long[] counts = new long[statements.size()];
-        boolean autoCommitted = connection.commitsEachStatement();
-        startExecution();
-        for (int i = 0; i < counts.length; i++) {
-            try {
-                counts[i] = discardRows(executePrepared(prepare(statements.get(i), null), NO_PARAMETERS));
-            } catch (SQLException e) {
-                throw batchFailure(e, i, counts, autoCommitted);
-            }
-        }
-        return counts;
+        return runBatch(statements, (index, counts) -> {
+            counts[index] = discardRows(executePrepared(prepare(statements.get(index), null), NO_PARAMETERS));
+            return index + 1;
+        });
     }
 
-    /**
-     * Creates the exception for a failed batch. It has no update counts if the error rolled back the transaction.
-     *
-     * @param failedIndex the 0-based index of the failed entry
-     * @param autoCommitted whether each entry ran in its own transaction
-     */
-    protected final BatchUpdateException batchFailure(
-            SQLException cause, int failedIndex, long[] counts, boolean autoCommitted) {
-        boolean rolledBack =
-                !autoCommitted && String.valueOf(cause.getSQLState()).startsWith("40");
-        if (rolledBack) {
-            releaseKeys();
-        }
-        long[] completed = new long[rolledBack ? 0 : failedIndex];
-        System.arraycopy(counts, 0, completed, 0, completed.length);
-        BatchUpdateException failure = new BatchUpdateException(
-                "batch entry " + (failedIndex + 1) + " of " + counts.length + " failed: " + cause.getMessage(),
-                cause.getSQLState(),
-                cause.getErrorCode(),
-                completed,
-                cause);
-        failure.setNextException(cause);
-        return failure;
+    /** Executes a batch, given the text of each entry. A failure discards the keys of the entries that it undoes. */
+    protected final long[] runBatch(List<String> statements, Batch.Entries entries) throws SQLException {
+        return connection.callLocked(() -> {
+            startExecution();
+            try {
+                return new Batch(connection.session(), statements, entries).run(cancellation);
+            } catch (BatchUpdateException e) {
+                if (e.getLargeUpdateCounts().length == 0) {
+                    releaseKeys();
+                }
+                throw e;
+            }
+        });
     }
 
     // Canceling and closing

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests that a batch has the same outcome as executing its entries one by one until the first error. */
+/** Tests that a batch has the same outcome as executing its entries one by one in a transaction. */
 class BatchInsertTest {
     private static final int ENTRIES = 5;
 
@@ -116,8 +116,15 @@ class BatchInsertTest {
             statement.execute("CREATE TABLE t (" + columns + ")");
             PreparedStatement insert = connection.prepareStatement("INSERT INTO t (a, b) VALUES (? + 1, ?)");
             for (int seed = 0; seed < 200; seed++) {
-                connection.setAutoCommit(seed % 2 == 0);
-                outcomes.add(run(insert, new Random(seed), batched));
+                boolean atomic = seed % 2 == 0;
+                connection.setAutoCommit(true);
+                connection.setAutoCommit(atomic && batched);
+                String outcome = run(insert, new Random(seed), batched);
+                if (atomic && !batched && !outcome.endsWith("]")) {
+                    connection.rollback();
+                    outcome = outcome.replaceFirst("\\[.*]", "[]");
+                }
+                outcomes.add(outcome);
                 try (ResultSet rows = statement.executeQuery("SELECT t::text FROM t ORDER BY 1")) {
                     while (rows.next()) {
                         outcomes.add(rows.getString(1));

@@ -268,15 +268,4 @@ class ConcurrentUseTest {
         run(waiter, "INSERT INTO t VALUES (30, 300)");
         assertEquals(List.of(1, 2, 20, 30), column(holder, "SELECT id FROM t ORDER BY id"));
     }
-
-    @Test
-    void commitErrorTakesPrecedenceOverBatchError() throws Exception {
-        BatchUpdateException e = batchThatCannotCommit(10, 11, Integer.MAX_VALUE);
-        assertEquals("23505", e.getSQLState());
-        assertEquals(0, e.getUpdateCounts().length);
-        SQLException commit = assertInstanceOf(SQLException.class, e.getCause());
-        assertEquals("22003", ((SQLException) commit.getSuppressed()[0]).getSQLState());
-        assertTrue(waiter.getAutoCommit());
-        assertEquals(List.of(1, 2, 20), column(holder, "SELECT id FROM t ORDER BY id"));
-    }
 }

@@ -170,7 +170,7 @@ class FrameworkFeaturesTest {
 
     @ParameterizedTest
     @CsvSource({"true, a, 23505", "false, a, 23505", "true, much too long, 22001"})
-    void failedBatchEntryLeavesEarlierRowsAndTheirKeys(boolean autoCommit, String bad, String state)
+    void failedBatchLeavesEarlierRowsAndTheirKeysOnlyInTransaction(boolean autoCommit, String bad, String state)
             throws SQLException {
         connection.setAutoCommit(autoCommit);
         try (PreparedStatement insert =
@@ -181,13 +181,15 @@ class FrameworkFeaturesTest {
                 insert.addBatch();
             }
             BatchUpdateException failure = (BatchUpdateException) assertState(state, insert::executeBatch);
-            assertArrayEquals(new int[] {2}, failure.getUpdateCounts());
-            assertEquals(List.of(1, 2), column(insert.getGeneratedKeys(), 1));
+            assertArrayEquals(autoCommit ? new int[0] : new int[] {2}, failure.getUpdateCounts());
+            assertEquals(autoCommit ? List.of() : List.of(1, 2), column(insert.getGeneratedKeys(), 1));
             assertEquals(autoCommit, connection.getAutoCommit());
             insert.addBatch();
             assertArrayEquals(new int[] {2}, insert.executeBatch());
         }
-        assertEquals(List.of("a", "b", "e", "f"), column(connection, "SELECT name FROM t ORDER BY name"));
+        assertEquals(
+                autoCommit ? List.of("e", "f") : List.of("a", "b", "e", "f"),
+                column(connection, "SELECT name FROM t ORDER BY name"));
     }
 
     @Test

@@ -167,11 +167,11 @@ class PreparedStatementTest {
     }
 
     @Test
-    void failedBatchKeepsEarlierEntries() throws Exception {
+    void failedBatchCommitsNothing() throws Exception {
         BatchUpdateException e = assertThrows(BatchUpdateException.class, () -> insertBatch(4, 5, 1, 6));
-        assertArrayEquals(new int[] {1, 1}, e.getUpdateCounts());
+        assertArrayEquals(new int[0], e.getUpdateCounts());
         assertEquals("23505", e.getSQLState());
-        assertEquals(List.of(1, 2, 3, 4, 5), column(connection, "SELECT id FROM t ORDER BY id"));
+        assertEquals(List.of(1, 2, 3), column(connection, "SELECT id FROM t ORDER BY id"));
         assertTrue(connection.getAutoCommit());
     }
 

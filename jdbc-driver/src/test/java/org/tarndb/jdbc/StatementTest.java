@@ -23,6 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.jdbc.error.SqlErrors;
 import org.tarndb.storage.error.TarnException;
 
@@ -170,11 +171,50 @@ class StatementTest {
         statement.addBatch("INSERT INTO t VALUES (4, 'e')");
         statement.addBatch("INSERT INTO t VALUES (5, 'f')");
         BatchUpdateException e = assertThrows(BatchUpdateException.class, statement::executeBatch);
-        assertArrayEquals(new int[] {1}, e.getUpdateCounts());
+        assertArrayEquals(new int[0], e.getUpdateCounts());
         assertEquals("23505", e.getSQLState());
         assertEquals("23505", e.getNextException().getSQLState());
         assertTrue(String.valueOf(e.getMessage()).contains("batch entry 2 of 3"), e.getMessage());
-        assertEquals(List.of(1, 2, 3, 4), column(connection, "SELECT id FROM t ORDER BY id"));
+        assertEquals(List.of(1, 2, 3), column(connection, "SELECT id FROM t ORDER BY id"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            SELECT add(5)                               | 0 | 3
+            CALL plain(5)                               | 0 | 3
+            INSERT INTO t VALUES (5, 0); SELECT add(6)     | 0 | 3
+            CREATE TABLE u ()                           | 0 | 3
+            COMMIT                                      | 2 | 4
+            CREATE INDEX ON t (id) ONLINE               | 2 | 4
+            REINDEX SCHEMA public                       | 2 | 4
+            CALL committing(5)                          | 1 | 5
+            """)
+    void failedBatchCommitsOnlyWhatAnEntryRequires(String entry, int counts, long rows) throws Exception {
+        statement.execute("""
+                CREATE FUNCTION add(i int) RETURNS void LANGUAGE sql AS 'INSERT INTO t VALUES (i, 0)';
+                CREATE PROCEDURE plain(i int) LANGUAGE sql AS 'INSERT INTO t VALUES (i, 0)';
+                CREATE PROCEDURE committing(i int) LANGUAGE plpgsql AS 'BEGIN PERFORM add(i); COMMIT; END'""");
+        for (String sql :
+                List.of("INSERT INTO t VALUES (4, 0)", entry, "SELECT add(7)", "INSERT INTO t VALUES (1, 0)")) {
+            statement.addBatch(sql);
+        }
+        BatchUpdateException e = (BatchUpdateException) assertState("23505", statement::executeBatch);
+        assertEquals(counts, e.getUpdateCounts().length);
+        assertEquals(List.of(rows), column(connection, "SELECT count(*) FROM t"));
+        assertState("42P01", () -> statement.execute("TABLE u"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void skippedCommitAbortsBlock(boolean batch) throws Exception {
+        List<String> script = List.of("BEGIN", "INSERT INTO t VALUES (4, 0)", "INSERT INTO t VALUES (1, 0)", "COMMIT");
+        for (String sql : script) {
+            statement.addBatch(sql);
+        }
+        assertState("23505", batch ? statement::executeBatch : () -> statement.execute(String.join(";", script)));
+        assertState("25P02", () -> statement.execute("INSERT INTO t VALUES (5, 0)"));
+        statement.execute("ROLLBACK");
+        assertEquals(List.of(1, 2, 3), column(connection, "SELECT id FROM t ORDER BY id"));
     }
 
     @Test

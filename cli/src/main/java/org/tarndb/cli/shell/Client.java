@@ -160,6 +160,18 @@ final class Client implements AutoCloseable {
         } else {
             output.status(entry.tag(statement.getLargeUpdateCount()));
         }
+        printMessages(statement);
+    }
+
+    /** Runs a transaction statement of the shell's own, without a confirmation. */
+    void control(String sql) throws SQLException, IOException {
+        run(statement -> {
+            statement.execute(sql);
+            printMessages(statement);
+        });
+    }
+
+    private void printMessages(Statement statement) throws SQLException {
         printWarnings(statement.getWarnings());
         for (Notification received : driver.notifications(connection)) {
             output.notice("Notification \"" + received.channel() + "\" from session " + received.processId()

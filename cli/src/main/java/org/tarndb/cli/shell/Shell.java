@@ -31,7 +31,7 @@ final class Shell {
     /** The time that the JVM may need to deliver SIGINT to its handler. */
     private static final int SIGNAL_DELAY_MILLIS = 50;
 
-    private interface Action {
+    interface Action {
         void run() throws SQLException, IOException;
     }
 
@@ -45,6 +45,9 @@ final class Shell {
 
     /** Whether the last statement or import of a script has failed. */
     private boolean aborted;
+
+    /** The transaction of the running {@code -c} option, or null if each statement commits separately. */
+    private @Nullable ImplicitTransaction implicit;
 
     private boolean timing;
     private boolean failed;
@@ -108,9 +111,31 @@ final class Shell {
         }
     }
 
-    /** Runs the text of a {@code -c} option. */
-    void runText(String text) {
+    /** Runs the text of a {@code -c} option, as one transaction unless the script is to continue after errors. */
+    void runText(String text) throws SQLException, IOException {
+        ImplicitTransaction transaction = new ImplicitTransaction(client);
+        implicit = !continueOnError && hasSeveralSteps(text) ? transaction : null;
         runScript(ScriptReader.withSeparateData(LineSource.of(text), standardInput), null);
+        implicit = null;
+        if (aborted && !client.isCanceled() && !outputClosed) {
+            transaction.end(false);
+        } else {
+            // After any other failure, closing the connection rolls back with a warning.
+            attempt(() -> transaction.end(true), null, 0, null);
+        }
+    }
+
+    /** Returns whether a text has several statements or commands that may change data, and does not watch a query. */
+    private static boolean hasSeveralSteps(String text) throws IOException {
+        ScriptReader script = new ScriptReader(LineSource.of(text), null);
+        int steps = 0;
+        for (ScriptEntry entry = script.next(); entry != null; entry = script.next()) {
+            if (entry.text().startsWith("\\watch")) {
+                return false;
+            }
+            steps += !entry.isCommand() || entry.text().matches("\\\\(i|import|g)\\b.*") ? 1 : 0;
+        }
+        return steps + (script.takeStatement() == null ? 0 : 1) > 1;
     }
 
     /** Runs a file, or standard input if the name is {@code -}. */
@@ -181,7 +206,9 @@ final class Shell {
     /** Runs a statement. As on a server, a script cannot commit a transaction in which a statement has failed. */
     private void execute(ScriptEntry entry, ScriptReader script) throws SQLException, IOException {
         if (!aborted || !client.inTransaction() || entry.verb().matches("ROLLBACK|ABORT")) {
-            abortOnError(() -> client.execute(entry, script));
+            Action action = () -> client.execute(entry, script);
+            ImplicitTransaction transaction = implicit;
+            abortOnError(transaction == null ? action : () -> transaction.run(entry, action));
             aborted = false;
         } else if (entry.verb().matches("COMMIT|END")) {
             String options = entry.text().substring(entry.verb().length());
@@ -251,13 +278,17 @@ final class Shell {
             case DI -> catalog.listIndexes(first);
             case JOBS -> catalog.listJobs();
             case CONNECTIONS -> catalog.listConnections();
-            case IMPORT ->
+            case IMPORT -> {
+                if (implicit != null) {
+                    implicit.begin();
+                }
                 abortOnError(() -> timed(new CsvImport(
                         client,
                         output,
                         Commands.expandHome(first),
                         call.argument(1, ""),
                         call.arguments().subList(2, call.arguments().size()))::run));
+            }
             case I -> include(first);
             case O -> output.redirect(first.isEmpty() ? null : Commands.expandHome(first));
             case G -> runEntry(currentStatement(script), script, name);

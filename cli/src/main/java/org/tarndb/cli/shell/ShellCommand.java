@@ -113,7 +113,7 @@ public final class ShellCommand extends BaseCommand {
     }
 
     /** Runs the {@code -c} and {@code -f} options in command-line order. */
-    private void runScripts(Shell shell) {
+    private void runScripts(Shell shell) throws SQLException, IOException {
         if (commands.isEmpty() && files.isEmpty()) {
             shell.runFile("-");
             return;

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.OnlineStatements;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
@@ -52,6 +53,28 @@ public interface Session extends AutoCloseable {
     default Result execute(PreparedSql statement, Parameters parameters, long timeoutNanos) {
         return execute(statement, parameters, timeoutNanos, newCancellation());
     }
+
+    /** Returns whether a statement, such as an online job, must be outside a {@link #runAsUnit unit}. */
+    default boolean needsEarlierCommit(String sql) {
+        return OnlineStatements.needsEarlierCommit(sql);
+    }
+
+    /** Returns whether a statement is CALL or DO, which can commit if it is the first of its unit. */
+    default boolean mayEndTransaction(String sql) {
+        return OnlineStatements.mayEndTransaction(sql);
+    }
+
+    /** The statements that {@link #runAsUnit} runs. */
+    @FunctionalInterface
+    interface Unit<E extends Exception> {
+        void run() throws E;
+    }
+
+    /**
+     * Runs statements that form one transaction in auto-commit mode, unless they include transaction control. If the
+     * work fails, that transaction is rolled back, and a block that the work has opened is aborted.
+     */
+    <E extends Exception> void runAsUnit(Unit<E> work, Cancellation cancellation) throws E;
 
     /**
      * Reports an error from reading a result before the client receives it. An error of SQLSTATE class 40 rolls back

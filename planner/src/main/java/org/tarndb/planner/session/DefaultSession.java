@@ -209,6 +209,31 @@ public final class DefaultSession implements Session {
         return memory;
     }
 
+    @Override
+    public <E extends Exception> void runAsUnit(Unit<E> work, Cancellation cancellation) throws E {
+        requireOpen();
+        boolean joinsBlock = !autoCommit() || transaction.isInBlock();
+        if (!transaction.beginUnit(SessionTransaction.CommitUnit.SCRIPT)) {
+            work.run();
+            return;
+        }
+        try {
+            work.run();
+            commitUnit(cancellation);
+        } catch (Exception | Error e) {
+            if (!joinsBlock && autoCommit() && transaction.isInBlock()) {
+                // The block's COMMIT was skipped. Later statements would succeed, and be lost when the connection
+                // closes.
+                transaction.failBlock(
+                        (e instanceof TarnException ? e : e.getCause()) instanceof TarnException error
+                                ? error
+                                : TarnException.internal("unexpected " + e));
+            }
+            rollBackUnit();
+            throw e;
+        }
+    }
+
     /** Ends the commit unit, and commits unless the client controls the transaction. */
     void commitUnit(Cancellation cancellation) {
         if (transaction.endUnit()) {

@@ -79,12 +79,9 @@ record PreparedScript(
         Cancellation timed = cancellation.newChild();
         Cancellation.Registration timer =
                 timeoutNanos == 0 ? null : session.engine().timer().schedule(timed, timeoutNanos);
-        session.transaction().beginUnit(SessionTransaction.CommitUnit.SCRIPT);
         try (timer) {
-            executeAll(session, parameters, timed, results);
-            session.commitUnit(timed);
+            session.runAsUnit(() -> executeAll(session, parameters, timed, results), timed);
         } catch (RuntimeException | Error e) {
-            session.rollBackUnit();
             results.forEach(Result::discard);
             throw e;
         }

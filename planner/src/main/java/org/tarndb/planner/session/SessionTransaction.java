@@ -77,7 +77,7 @@ final class SessionTransaction {
         STATEMENT,
         /** A statement together with the statements that its routines and triggers run. */
         NESTED,
-        /** The statements of a JDBC string, of the protocol messages up to Sync, or of a commit's triggers. */
+        /** The statements of a JDBC string or batch, of the protocol messages up to Sync, or of a commit's triggers. */
         SCRIPT,
         /** The statements of one query message. Unlike in a script, a procedure cannot end their transaction. */
         QUERY_MESSAGE
@@ -171,11 +171,16 @@ final class SessionTransaction {
         blockFailure = cause;
     }
 
-    /** Starts a unit of several statements. One that has already started continues, or becomes a query message. */
-    void beginUnit(CommitUnit next) {
-        if (unit == CommitUnit.STATEMENT || next == CommitUnit.QUERY_MESSAGE) {
+    /**
+     * Starts a unit of several statements. Returns false if one has already started, which continues or becomes a query
+     * message.
+     */
+    boolean beginUnit(CommitUnit next) {
+        boolean isNew = unit == CommitUnit.STATEMENT;
+        if (isNew || next == CommitUnit.QUERY_MESSAGE) {
             unit = next;
         }
+        return isNew;
     }
 
     /** Keeps the transaction of an auto-commit statement open for its nested statements. */
@@ -1033,7 +1038,9 @@ final class SessionTransaction {
     }
 
     TransactionSavepoint setSavepoint(@Nullable String name, SessionSettings.Snapshot settings, long lastPortalNumber) {
-        requireBlock();
+        if (name != null || unit != CommitUnit.SCRIPT) { // The driver uses unnamed savepoints within a batch.
+            requireBlock();
+        }
         Savepoint undoPoint = current().savepoint();
         long totalBytes = BYTES_PER_SAVEPOINT + (name == null ? 0 : 2L * name.length());
         if (!savepoints.isEmpty()) {
