@@ -291,7 +291,11 @@ class TarnPreparedStatement extends TarnStatement implements PreparedStatement {
 
     @Override
     public void setNull(int index, int sqlType) throws SQLException {
-        set(index, JdbcTypes.fromTypeCode(sqlType), null);
+        if (sqlType == Types.TIMESTAMP) {
+            setTimestamp(index, null); // It must not give a type to the timestamps beside it.
+        } else {
+            set(index, JdbcTypes.fromTypeCode(sqlType), null);
+        }
     }
 
     @Override
@@ -386,19 +390,20 @@ class TarnPreparedStatement extends TarnStatement implements PreparedStatement {
 
     private void setLegacy(int index, TypeKind kind, java.util.@Nullable Date value, @Nullable Calendar calendar)
             throws SQLException {
-        if (value == null) {
+        if (value == null && kind != TypeKind.TIMESTAMP) {
             set(index, SqlType.of(kind), null);
         } else {
-            int input = inputIndex(index);
-            try {
-                writableParameters()
-                        .setUntyped(
-                                input,
-                                JavaValues.ofLegacy(value, calendar, kind),
-                                prepared.parameterTypes().get(input));
-            } catch (TarnException e) {
-                throw SqlErrors.of(e);
-            }
+            setUntyped(index, JavaValues.ofLegacy(value, calendar, kind));
+        }
+    }
+
+    private void setUntyped(int index, Parameters.Untyped value) throws SQLException {
+        int input = inputIndex(index);
+        try {
+            writableParameters()
+                    .setUntyped(input, value, prepared.parameterTypes().get(input));
+        } catch (TarnException e) {
+            throw SqlErrors.of(e);
         }
     }
 
@@ -406,6 +411,8 @@ class TarnPreparedStatement extends TarnStatement implements PreparedStatement {
     public void setObject(int index, @Nullable Object value) throws SQLException {
         if (value instanceof java.util.Date date) {
             setLegacy(index, JavaValues.kindOf(date), date, null);
+        } else if (value instanceof Timestamp[] timestamps) {
+            setUntyped(index, JavaValues.ofLegacy(timestamps));
         } else {
             set(index, JavaValues.of(value));
         }
@@ -419,8 +426,12 @@ class TarnPreparedStatement extends TarnStatement implements PreparedStatement {
     @Override
     public void setObject(int index, @Nullable Object value, int sqlType, int scaleOrLength) throws SQLException {
         TypeKind kind = JdbcTypes.fromTypeCode(sqlType).kind();
-        if (value instanceof java.util.Date date && (kind.isDateTime() || kind == TypeKind.TIME)) {
+        if (value == null) {
+            setNull(index, sqlType);
+        } else if (value instanceof java.util.Date date && (kind.isDateTime() || kind == TypeKind.TIME)) {
             setLegacy(index, kind, date, null);
+        } else if ((value instanceof Timestamp || value instanceof Timestamp[]) && kind == TypeKind.UNKNOWN) {
+            setObject(index, value);
         } else if (value instanceof String text && kind == TypeKind.TIMESTAMP) {
             setLegacy(index, kind, JavaValues.parseTimestamp(text), null); // As in pgjdbc, an offset counts.
         } else {

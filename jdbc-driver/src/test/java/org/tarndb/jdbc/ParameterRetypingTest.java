@@ -11,9 +11,11 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Timestamp;
+import java.sql.Types;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
+import java.time.OffsetDateTime;
 import java.util.Calendar;
 import java.util.List;
 import java.util.TimeZone;
@@ -29,6 +31,9 @@ import org.tarndb.storage.testkit.PostgresServer;
 /** Tests statements that are planned again for their parameter values. The extended tier runs this on PostgreSQL. */
 @Tag("both-tiers")
 class ParameterRetypingTest {
+    /** An instant whose local time occurs twice in Berlin. */
+    private static final Timestamp REPEATED_HOUR = Timestamp.from(Instant.parse("2026-10-25T00:30:00Z"));
+
     private enum Timing {
         BEFORE_EXECUTION,
         BEFORE_BATCH,
@@ -141,6 +146,71 @@ class ParameterRetypingTest {
             update.setDate(2, java.sql.Date.valueOf("2020-01-02"));
             update.executeUpdate();
             assertEquals(List.of("2020-01-02 10:00:00"), column(connection, "SELECT at::text FROM event"));
+        }
+    }
+
+    /** The columns {@code z} and {@code l} must receive the instant and the calendar's local time. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "UPDATE e SET # = v.x FROM (VALUES (1, ?), (2, ?)) v(id, x) WHERE v.id = e.id",
+                "UPDATE e SET # = CASE id WHEN 1 THEN ? ELSE ? END",
+                "UPDATE e SET # = CASE id WHEN 1 THEN ? ELSE ? END WHERE localtimestamp <> now() OR true",
+                "UPDATE e SET # = coalesce(?, ?)",
+                "UPDATE e SET # = (SELECT max(x) FROM (SELECT ? UNION SELECT ?) s(x))",
+                "UPDATE e SET # = (ARRAY[?, ?])[1]",
+                "WITH w(x, y) AS (SELECT ?, ?) INSERT INTO e (#) SELECT x FROM w",
+                "INSERT INTO e (#) SELECT x::@ FROM (VALUES (?), (?)) v(x)",
+                "INSERT INTO e (#) SELECT $ FROM (VALUES (?), (?)) v(x) WHERE x = $",
+                "INSERT INTO e (#) SELECT $ FROM (VALUES (?), (?)) v(x) WHERE x IN ($, $)",
+                "INSERT INTO e (#) SELECT $ WHERE $ IN (VALUES (?), (?))",
+                "INSERT INTO e (#) SELECT $ FROM (VALUES (?), (?)) v(x) JOIN (SELECT $ AS x) u USING (x)",
+                "MERGE INTO e USING (VALUES (?, ?)) v(x) ON true WHEN MATCHED THEN UPDATE SET # = x"
+            })
+    void timestampKeepsItsMeaningWithoutExpectedType(String template) throws SQLException {
+        for (boolean zoned : List.of(true, false)) {
+            try (Connection connection = DriverManager.getConnection("jdbc:tarn:mem:")) {
+                run(connection, """
+                        SET TIME ZONE 'Europe/Berlin';
+                        CREATE TABLE e AS SELECT 1 AS id, NULL::timestamptz AS z, NULL::timestamp AS l""");
+                String column = zoned ? "z" : "l";
+                String expected = zoned ? "2026-10-25 02:30:00+02" : "2026-10-25 09:30:00";
+                String type = zoned ? "timestamptz" : "timestamp";
+                PreparedStatement write = connection.prepareStatement(
+                        template.replace("#", column).replace("@", type).replace("$", type + " '" + expected + "'"));
+                write.setTimestamp(1, REPEATED_HOUR, Calendar.getInstance(TimeZone.getTimeZone("Asia/Tokyo")));
+                write.setNull(2, Types.TIMESTAMP);
+                write.executeUpdate();
+                assertEquals(List.of(expected), column(connection, "SELECT max(" + column + ")::text FROM e"));
+            }
+        }
+    }
+
+    @Test
+    void rejectsTimestampsThatNeedBothMeanings() throws SQLException {
+        try (Connection connection = DriverManager.getConnection("jdbc:tarn:mem:")) {
+            run(connection, "CREATE TABLE e (z timestamptz, l timestamp)");
+            PreparedStatement insert = connection.prepareStatement("INSERT INTO e SELECT * FROM (VALUES (?, ?)) v");
+            insert.setTimestamp(1, REPEATED_HOUR);
+            insert.setTimestamp(2, REPEATED_HOUR);
+            Sql.assertState("42804", insert::execute);
+            insert.setObject(2, REPEATED_HOUR.toLocalDateTime());
+            assertEquals(1, insert.executeUpdate());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"SELECT ?", "SELECT unnest(?)", "SELECT (?::timestamptz[])[1]"})
+    void timestampKeepsItsInstantInResults(String sql) throws SQLException {
+        try (Connection connection = DriverManager.getConnection("jdbc:tarn:mem:")) {
+            run(connection, "SET TIME ZONE 'Pacific/Chatham'");
+            PreparedStatement query = connection.prepareStatement(sql);
+            query.setObject(1, sql.contains("(") ? new Timestamp[] {REPEATED_HOUR} : REPEATED_HOUR);
+            ResultSet rows = query.executeQuery();
+            rows.next();
+            assertEquals(
+                    REPEATED_HOUR.toInstant(),
+                    rows.getObject(1, OffsetDateTime.class).toInstant());
         }
     }
 

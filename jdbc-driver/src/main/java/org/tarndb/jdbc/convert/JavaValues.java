@@ -184,22 +184,37 @@ public final class JavaValues {
                     calendar.getTime(), calendar.getTimeZone(), TypeKind.TIMESTAMP_WITH_TIME_ZONE, TypeKind.UNKNOWN);
         }
         return value instanceof java.util.Date date
-                ? ofLegacy(date, TimeZone.getDefault(), kindOf(date), TypeKind.UNKNOWN)
+                ? ofLegacy(date, TimeZone.getDefault(), kindOf(date), kindOf(date))
                 : null;
     }
 
     /**
      * Converts an instance of the older date classes. As with PostgreSQL's driver, the value gets the
-     * date or time type that the statement expects.
+     * date or time type that the statement expects. Otherwise a timestamp is an instant.
      *
      * @param declared the type that the setter stands for: DATE, TIME, TIMESTAMP or TIMESTAMP WITH TIME ZONE
      */
-    public static Parameters.Untyped ofLegacy(java.util.Date value, @Nullable Calendar calendar, TypeKind declared) {
-        java.util.Date copy = (java.util.Date) value.clone();
+    public static Parameters.Untyped ofLegacy(
+            java.util.@Nullable Date value, @Nullable Calendar calendar, TypeKind declared) {
+        java.util.Date copy = value == null ? new Timestamp(0) : (java.util.Date) value.clone();
         TimeZone zone = LegacyDates.zoneOf(calendar);
         return (expected, target, index) -> {
             SqlValue resolved = ofLegacy(copy, zone, declared, expected.kind());
-            target.set(index, resolved.type(), resolved.value());
+            target.set(index, resolved.type(), value == null ? null : resolved.value());
+        };
+    }
+
+    /** Converts an array of timestamps, which are instants unless the statement expects local times. */
+    public static Parameters.Untyped ofLegacy(@Nullable Timestamp[] values) throws SQLException {
+        ZoneId zone = ZoneId.systemDefault();
+        List<@Nullable Object> instants = elements(values, SqlType.TIMESTAMP_TZ, zone, TextStyle.DEFAULT);
+        List<@Nullable Object> local = elements(values, SqlType.TIMESTAMP, zone, TextStyle.DEFAULT);
+        return (expected, target, index) -> {
+            boolean isLocal = expected.baseType().kind().isDateTime() && !expected.dependsOnZone();
+            target.set(
+                    index,
+                    SqlType.array(isLocal ? SqlType.TIMESTAMP : SqlType.TIMESTAMP_TZ),
+                    isLocal ? local : instants);
         };
     }
 
@@ -212,7 +227,8 @@ public final class JavaValues {
         if (date instanceof Timestamp exact) {
             date = declared == TypeKind.TIME ? new Time(exact.getTime()) : round(exact);
         }
-        return switch (adapts || zonedTime ? expected : declared) {
+        TypeKind fallback = declared == TypeKind.TIMESTAMP ? TypeKind.TIMESTAMP_WITH_TIME_ZONE : declared;
+        return switch (adapts || zonedTime ? expected : fallback) {
             case DATE -> ofDate(LegacyDates.toLocalDate(date, zone));
             case TIME -> ofTime(LegacyDates.toLocalTime(date, zone));
             case TIME_WITH_TIME_ZONE ->
@@ -417,7 +433,9 @@ public final class JavaValues {
             SqlValue value = isSubArray(item)
                     ? new SqlValue(SqlType.array(type), elements(item, type, zone, style, depth + 1))
                     : infer(item);
-            if (item != null && isChangedByCast(item) && value.type().kind() != type.kind()) {
+            if (item instanceof java.util.Date date && type.kind() == TypeKind.TIMESTAMP_WITH_TIME_ZONE) {
+                value = ofLegacy(date, TimeZone.getDefault(), kindOf(date), type.kind());
+            } else if (item != null && isChangedByCast(item) && value.type().kind() != type.kind()) {
                 value = infer(item.toString());
             }
             boolean nested = value.type().kind() == TypeKind.ARRAY;

@@ -4,6 +4,7 @@ import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -113,6 +114,7 @@ public final class BindContext {
     private @Nullable VariableBinder variables;
 
     private int depth;
+    private ZoneConversions zoneConversions = new ZoneConversions(new HashSet<>());
 
     /** The search path and user of the statement, which apply to the bodies of functions even in stored SQL. */
     private SearchPath sessionPath;
@@ -456,6 +458,14 @@ public final class BindContext {
         privileges.setSession(statement.session().services());
     }
 
+    public void setZoneConversions(ZoneConversions recorder) {
+        zoneConversions = recorder;
+    }
+
+    ZoneConversions zoneConversions() {
+        return zoneConversions;
+    }
+
     /** Checks the privileges that the SQL needs so far, if a statement is being planned. */
     public void checkPrivileges() {
         if (statement != null) {
@@ -506,6 +516,7 @@ public final class BindContext {
 
     /** Starts a nested construct, which {@link #exit} ends. Checks the nesting depth and polls for cancellation. */
     public void enter() {
+        zoneConversions.nextNode();
         cancellation.throwIfCancelled();
         checkLimit(++depth, MAX_DEPTH, "nested operations");
     }
@@ -643,6 +654,9 @@ public final class BindContext {
             return BuiltinFunctions.REGISTRY.resolve(name, types);
         }
         ResolvedCall call = extensions().operator(name, types);
+        if (call.function() instanceof Intrinsic operator && operator.isComparison()) {
+            zoneConversions.add(null, types.get(0), types.get(1)); // Its operands keep their types.
+        }
         use(call);
         return call;
     }

@@ -109,6 +109,7 @@ public final class Coercer {
     }
 
     private Expr convert(Expr expr, SqlType type) {
+        context.zoneConversions().add(expr, expr.type(), type);
         if (type.baseType().kind() == TypeKind.OID_ALIAS) {
             return convertToOidAlias(expr, type);
         }
@@ -356,6 +357,7 @@ public final class Coercer {
             if (!Coercions.isAllowed(expr.type(), target.type(), Coercions.Context.ASSIGNMENT)) {
                 throw notAssignable(expr, target, node);
             }
+            context.zoneConversions().add(expr, expr.type(), target.type());
             boolean takesFields = target.type().baseType().compositeDef() != null
                     || (isUnknown(expr)
                             && expr instanceof Literal

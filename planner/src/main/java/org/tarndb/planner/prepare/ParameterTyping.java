@@ -72,6 +72,20 @@ public final class ParameterTyping {
         return others;
     }
 
+    /** Returns a copy of a list of types in which {@link Parameters.Untyped} timestamps have no time zone. */
+    public static List<@Nullable SqlType> withLocalTimestamps(List<@Nullable SqlType> types, Parameters parameters) {
+        List<@Nullable SqlType> local = new ArrayList<>(types);
+        for (int i = 0; i < types.size(); i++) {
+            SqlType type = types.get(i);
+            if (type != null
+                    && parameters.isUntyped(i)
+                    && type.baseType().kind() == TypeKind.TIMESTAMP_WITH_TIME_ZONE) {
+                local.set(i, type.kind() == TypeKind.ARRAY ? SqlType.array(SqlType.TIMESTAMP) : SqlType.TIMESTAMP);
+            }
+        }
+        return local;
+    }
+
     /** Returns the types of all values, including strings, for calls such as {@code to_jsonb(?)} that imply no type. */
     public static List<@Nullable SqlType> declaredTypes(Parameters parameters) {
         List<@Nullable SqlType> types = new ArrayList<>();

@@ -45,6 +45,7 @@ import org.tarndb.txn.view.ReadView;
  * A plan and the assumptions under which it remains usable. Immutable.
  *
  * @param catalog the catalog that the plan is bound to, compared by identity
+ * @param zoneConversions the places that convert between instants and local times
  * @param targets the tables in which the plan writes or locks rows
  * @param written the names of the targets, and of the views that the plan changes through triggers
  * @param sources the other tables and views that the plan names
@@ -61,6 +62,7 @@ public record PlannedStatement(
         Catalog catalog,
         StatementPlan plan,
         Map<Integer, ColumnDef> parameterTargets,
+        List<String> zoneConversions,
         List<TableDef> targets,
         List<ObjectName> written,
         List<SchemaObject> sources,
@@ -86,6 +88,7 @@ public record PlannedStatement(
                 view.catalog(),
                 plan,
                 parameterTargets.isEmpty() ? Map.of() : Collections.unmodifiableMap(new HashMap<>(parameterTargets)),
+                new ArrayList<>(0),
                 new ArrayList<>(0),
                 new ArrayList<>(0),
                 privileges.relationsIn(view.catalog()),
@@ -118,6 +121,7 @@ public record PlannedStatement(
                 other,
                 plan,
                 parameterTargets,
+                zoneConversions,
                 targets,
                 written,
                 sources,

@@ -9,6 +9,7 @@ import org.tarndb.planner.analyzer.ParameterTypes;
 import org.tarndb.planner.analyzer.PlannedQuery;
 import org.tarndb.planner.analyzer.PrivilegeCollector;
 import org.tarndb.planner.analyzer.QueryPlanner;
+import org.tarndb.planner.analyzer.ZoneConversions;
 import org.tarndb.planner.analyzer.query.PlanContext;
 import org.tarndb.planner.analyzer.query.QueryCompilation;
 import org.tarndb.planner.analyzer.simple.PointQuery;
@@ -63,6 +64,7 @@ public final class QueryPlanners {
                 privileges);
         context.setStatement(execution);
         context.setGuards(guards);
+        context.setZoneConversions(new ZoneConversions(execution.zoneConversions()));
         context.setVariables(variables);
         return new DefaultQueryPlanner(
                 context,

@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -60,7 +61,7 @@ final class DefaultPreparedSql implements PreparedSql {
     /** The variant last used for parameter values that did not fit the inferred types, or null. */
     private @Nullable DefaultPreparedSql retyped;
 
-    /** The types of those values. Without an inferred plan, a second copy follows that has null for untyped values. */
+    /** The types of those values. A second copy follows that has null for untyped values. */
     private List<@Nullable SqlType> retypedFor = List.of();
 
     /** The types that a {@link #retyped} variant declares, with null for those that it infers. */
@@ -356,23 +357,23 @@ final class DefaultPreparedSql implements PreparedSql {
 
     private DefaultPreparedSql variantFor(Parameters values, Function<ParsedStatement, PlannedStatement> planner) {
         List<@Nullable SqlType> types = ParameterTyping.typesOf(parameterTypes(), values);
+        List<@Nullable SqlType> key = new ArrayList<>(types);
+        key.addAll(ParameterTyping.withoutUntyped(types, values));
         if (!isTyped()) {
-            List<@Nullable SqlType> key = new ArrayList<>(types);
-            key.addAll(ParameterTyping.withoutUntyped(types, values));
             if (retyped == null || !retypedFor.equals(key)) {
                 retyped = declareFewest(types, values, planner);
                 retypedFor = key;
             }
             return retyped.bind(values) ? retyped : retyped.variantFor(values, planner);
         }
-        if (retyped == null || !retypedFor.equals(types)) {
-            retyped = tryTypes(types, planner);
+        if (retyped == null || !retypedFor.equals(key)) {
+            DefaultPreparedSql variant = tryTypes(types, values, planner);
             List<@Nullable SqlType> others = ParameterTyping.withoutStrings(types);
-            if (retyped == null && !others.equals(types)) {
-                retyped = tryTypes(others, planner);
+            if (variant == null && !others.equals(types)) {
+                variant = tryTypes(others, values, planner);
             }
-            retyped = Objects.requireNonNullElse(retyped, this);
-            retypedFor = types;
+            retyped = Objects.requireNonNullElse(variant, this);
+            retypedFor = key;
         }
         values.resolve(retyped.parameterTypes()); // One parameter's type can determine another's.
         return retyped;
@@ -386,13 +387,45 @@ final class DefaultPreparedSql implements PreparedSql {
             List<@Nullable SqlType> types, Parameters values, Function<ParsedStatement, PlannedStatement> planner) {
         List<@Nullable SqlType> all = ParameterTyping.declaredTypes(values);
         for (List<@Nullable SqlType> attempt : new LinkedHashSet<>(List.of(
-                ParameterTyping.withoutUntyped(types, values), ParameterTyping.withoutUntyped(all, values), types))) {
-            DefaultPreparedSql variant = tryTypes(attempt, planner);
+                ParameterTyping.withoutUntyped(types, values),
+                ParameterTyping.withoutUntyped(all, values),
+                types,
+                all))) {
+            DefaultPreparedSql variant = tryTypes(attempt, values, planner);
             if (variant != null) {
                 return variant;
             }
         }
-        return withTypes(all, planner);
+        return withTypes(all, planner); // Throws the error.
+    }
+
+    /**
+     * Plans for some types, or returns null if they are invalid. An untyped timestamp is both an instant and a local time
+     * in its own zone. It gets the type that the statement does not convert to the other, which would shift it.
+     */
+    private @Nullable DefaultPreparedSql tryTypes(
+            List<@Nullable SqlType> types, Parameters values, Function<ParsedStatement, PlannedStatement> planner) {
+        DefaultPreparedSql asInstants = tryTypes(types, planner);
+        List<@Nullable SqlType> localTypes = ParameterTyping.withLocalTimestamps(types, values);
+        if (localTypes.equals(types)
+                || (asInstants != null && asInstants.planned.zoneConversions().isEmpty())) {
+            return asInstants;
+        }
+        DefaultPreparedSql asLocal = tryTypes(localTypes, planner);
+        if (asLocal == null || (asInstants != null && asInstants.convertsNoMoreThan(asLocal))) {
+            return asInstants;
+        }
+        if (asInstants == null || asLocal.convertsNoMoreThan(asInstants)) {
+            return asLocal;
+        }
+        throw new TarnException(
+                        ErrorCode.DATATYPE_MISMATCH,
+                        "could not determine whether timestamp parameters are with or without time zone")
+                .withHint("Write ?::timestamptz or ?::timestamp, or pass java.time values.");
+    }
+
+    private boolean convertsNoMoreThan(DefaultPreparedSql other) {
+        return Set.copyOf(other.planned.zoneConversions()).containsAll(planned.zoneConversions());
     }
 
     private @Nullable DefaultPreparedSql tryTypes(

@@ -328,6 +328,7 @@ public final class SqlEngine implements AutoCloseable {
         try {
             PrivilegeCollector privileges = new PrivilegeCollector();
             PlanGuards guards = new PlanGuards(view, context);
+            context.zoneConversions().clear();
             StatementPlan plan = new StatementPlanner(session, parsed, view, context, privileges, guards)
                     .plan(withCurrentNames(parsed, view.catalog()));
             RequiredPrivileges required = privileges.result();
@@ -340,6 +341,7 @@ public final class SqlEngine implements AutoCloseable {
                     required,
                     guards.neededBy(plan.operators()),
                     variants);
+            planned.zoneConversions().addAll(context.zoneConversions());
             return isPortable(parsed, privileges, planned) ? planned.asPortableIn(view.catalog()) : planned;
         } catch (StackOverflowError e) {
             // The nesting limits assume a thread stack of the default size. Planning changes no shared state.

@@ -4,10 +4,12 @@ import java.io.Reader;
 import java.io.Writer;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
@@ -84,6 +86,7 @@ public final class StatementContext implements PooledContext, VersionResolver {
     private @Nullable QueryMemory memory;
     private @Nullable Reservation valueMemory;
     private @Nullable Map<Integer, ColumnDef> parameterTargets;
+    private @Nullable Set<String> zoneConversions;
     private @Nullable Map<PointInTime, ReadView> versions;
     /** The open table snapshots. Each source resolves to a single version for the whole execution. */
     private @Nullable Map<SnapshotSource, SnapshotTable> snapshots;
@@ -306,6 +309,14 @@ public final class StatementContext implements PooledContext, VersionResolver {
             parameterTargets = new HashMap<>();
         }
         return parameterTargets;
+    }
+
+    /** Returns the set in which planning records the conversions between instants and local times. */
+    public Set<String> zoneConversions() {
+        if (zoneConversions == null) {
+            zoneConversions = new HashSet<>();
+        }
+        return zoneConversions;
     }
 
     /** Returns the file system for COPY, whose files other programs read and write. */
