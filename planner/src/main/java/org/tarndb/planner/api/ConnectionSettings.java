@@ -6,10 +6,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.tarndb.storage.env.Entropy;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.access.ExternalAccess;
@@ -103,7 +103,9 @@ public final class ConnectionSettings {
         Matcher properties = Pattern.compile(CONFIDENTIAL_PART).matcher(text);
         return properties.find() && text.matches("(?is).*(encr|key|passw|_store).*=.*")
                 ? text.substring(0, properties.start())
-                        + HIDDEN.computeIfAbsent(properties.group(), hidden -> HIDDEN_PREFIX + UUID.randomUUID())
+                        + HIDDEN.computeIfAbsent(
+                                properties.group(),
+                                hidden -> HIDDEN_PREFIX + Entropy.system().nextUuid())
                 : text;
     }
 
