@@ -1,7 +1,6 @@
 package org.tarndb.planner.security;
 
 import java.util.HashSet;
-import java.util.Locale;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -54,10 +53,7 @@ public final class ErrorRedaction {
                         || statement instanceof ReindexAll
                         || changesHiddenRows(user, privileges)
                         || (privileges.requirements().isEmpty() && !ownsSubject(error, user)))) {
-            return new TarnException(
-                            error.code(),
-                            error.code().name().toLowerCase(Locale.ROOT).replace('_', ' '))
-                    .withDetail("The message is withheld because it may quote a row that the user cannot read.");
+            return error.withoutMessage();
         } else if (DATA_ERROR.matcher(state).matches()) {
             showsDetail = privileges.requirements().stream().noneMatch(required -> isHiddenTarget(required, user));
         } else if (state.startsWith("23")) {

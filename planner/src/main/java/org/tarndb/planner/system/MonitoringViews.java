@@ -263,7 +263,7 @@ final class MonitoringViews {
                 .bigint("longest_latch_micros", job -> job.metrics().longestLatchNanos() / NANOS_PER_MICRO)
                 .error(
                         JobStatus::failure,
-                        (job, scan) -> scan.services().authorizer().seesValuesInErrors(job.tableId()));
+                        (job, scan) -> job.showsErrorTo(scan.services().authorizer()));
     }
 
     private ViewBuilder<?> indexProgress() {

@@ -2,6 +2,7 @@ package org.tarndb.storage.error;
 
 import java.io.Serial;
 import java.io.Serializable;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -156,6 +157,12 @@ public final class TarnException extends RuntimeException {
     /** Returns a copy without the cause and the suppressed exceptions. */
     public TarnException withoutCause() {
         return new TarnException(code, primaryMessage, detail, hint, position, subject, null).inherit(this);
+    }
+
+    /** Returns an error that has only this code, for a user who may not see the values that the message quotes. */
+    public TarnException withoutMessage() {
+        return new TarnException(code, code.name().toLowerCase(Locale.ROOT).replace('_', ' '))
+                .withDetail("The message is withheld because it may quote a row that the user cannot read.");
     }
 
     /** Returns the error to report in place of this one if the failed operation may have taken effect. */

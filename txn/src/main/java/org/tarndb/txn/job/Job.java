@@ -216,7 +216,10 @@ public final class Job {
                 wait == null ? null : wait.reason(),
                 wait == null || wait.csn() == JobWait.NO_CSN ? List.of() : blockers(wait.csn()),
                 pacer.settings(),
-                error);
+                error,
+                target instanceof JobTarget.Statement statement
+                        ? statement.job().request().userIds().get(2) // The current user.
+                        : null);
     }
 
     private JobStatus.Metrics metrics() {

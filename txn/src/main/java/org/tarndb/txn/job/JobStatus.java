@@ -3,6 +3,7 @@ package org.tarndb.txn.job;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.job.JobWait.Reason;
@@ -17,6 +18,7 @@ import org.tarndb.txn.job.JobWait.Reason;
  * @param blockers the IDs of the awaited transactions in commit order; if only internal commits are pending, the
  *     resource that they wait for, such as {@code JOURNAL}
  * @param failure the error of a failed or canceled job, otherwise null
+ * @param userId the user as whom the job runs a statement, or null if it runs as the table's owner
  */
 public record JobStatus(
         long indexId,
@@ -30,7 +32,8 @@ public record JobStatus(
         @Nullable Reason waitReason,
         List<String> blockers,
         JobSettings settings,
-        @Nullable TarnException failure) {
+        @Nullable TarnException failure,
+        @Nullable Long userId) {
     /**
      * Progress and performance counters.
      *
@@ -66,6 +69,13 @@ public record JobStatus(
 
     public JobStatus {
         blockers = List.copyOf(blockers);
+    }
+
+    /** Returns whether a user may see the values in the job's error, which can come from any table that it reads. */
+    public boolean showsErrorTo(Authorizer user) {
+        return kind == JobKind.REFRESH
+                ? user.owns(user.catalog().addressOfTable(tableId))
+                : user.seesValuesInErrors(tableId) && (userId == null || user.inherits(userId));
     }
 
     public long rowsDone() {

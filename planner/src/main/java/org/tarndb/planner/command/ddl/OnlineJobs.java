@@ -18,6 +18,7 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.job.Job;
 import org.tarndb.txn.job.JobKind;
 import org.tarndb.txn.job.JobPhase;
+import org.tarndb.txn.job.JobStatus;
 import org.tarndb.txn.job.Jobs;
 
 /** Helpers for statements that start, wait for or cancel jobs. */
@@ -72,15 +73,14 @@ final class OnlineJobs {
         return job;
     }
 
-    /** Waits for ALTER JOB. A failure names the table if the user does not own it, so that its values are redacted. */
+    /** Waits for ALTER JOB. The error of a failed job has no values that the user may not see. */
     static void awaitNamed(Job job, SessionControl session) {
         try {
             session.await(job);
         } catch (TarnException e) {
             Authorizer user = session.authorizer();
-            throw user.owns(user.catalog().addressOfTable(job.tableId()))
-                    ? e
-                    : e.withSubject(job.status().table().tableSubject());
+            JobStatus status = job.status();
+            throw status.failure() == null || status.showsErrorTo(user) ? e : e.withoutMessage();
         }
     }
 
