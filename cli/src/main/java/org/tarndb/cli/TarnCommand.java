@@ -27,8 +27,7 @@ import picocli.CommandLine.Command;
 public final class TarnCommand {
     public static void main(String[] args) {
         if (System.getProperty("java.util.logging.config.file") == null) {
-            // A configuration class that does nothing leaves the engine's loggers without a console handler.
-            System.getProperties().putIfAbsent("java.util.logging.config.class", Object.class.getName());
+            System.getProperties().putIfAbsent("java.util.logging.config.class", CommandLog.class.getName());
         }
         System.exit(run(args));
     }
