@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
@@ -67,6 +68,8 @@ public final class SessionLocks {
     /** The keys of {@link #transactionLocks} in the order of acquisition. */
     private final List<Request> transactionOrder = new ArrayList<>();
 
+    private final AtomicInteger advisoryLocks = new AtomicInteger();
+
     /** The session's latest commit, which need not be confirmed. */
     private long lastCsn;
 
@@ -109,7 +112,14 @@ public final class SessionLocks {
         }
         Holder holder = newHolder();
         held.put(request, holder);
+        boolean advisory = key.kind() == LockKey.Kind.ADVISORY;
         try {
+            if (advisory) {
+                advisoryLocks.incrementAndGet(); // Before the check, so that a later step-down finds the lock.
+                if (!context.pipeline.isLeader()) {
+                    context.pipeline.requireWritable();
+                }
+            }
             if (scope == Scope.TRANSACTION) {
                 transactionOrder.add(request);
             }
@@ -125,6 +135,9 @@ public final class SessionLocks {
             return granted;
         } finally {
             if (holder.count == 0) {
+                if (advisory) {
+                    advisoryLocks.decrementAndGet();
+                }
                 context.locks.releaseAll(holder);
                 held.remove(request);
                 transactionOrder
@@ -132,6 +145,11 @@ public final class SessionLocks {
                         .clear();
             }
         }
+    }
+
+    /** Returns whether the session holds or awaits an advisory lock, which only a leader grants. Thread-safe. */
+    public boolean hasAdvisoryLocks() {
+        return advisoryLocks.get() > 0;
     }
 
     private Holder newHolder() {
@@ -211,6 +229,7 @@ public final class SessionLocks {
         }
         if (request.key.kind() == LockKey.Kind.ADVISORY) {
             context.releasedAdvisoryLocks.add(holder, lastCsn);
+            advisoryLocks.decrementAndGet();
         }
         context.locks.releaseAll(holder);
     }

@@ -62,7 +62,11 @@ final class MigrationConnection extends Connection<TarnDatabase> {
     public <T> T lock(Table table, Callable<T> action) {
         int key = table.toString().hashCode();
         String outerRole = lockingRole;
-        execute("SELECT pg_catalog.pg_advisory_lock(?, ?)", LOCK_NAMESPACE, key);
+        // A follower grants no lock and can apply no migration, but it can confirm that none is pending.
+        execute(
+                "SELECT pg_catalog.pg_advisory_lock(?, ?) WHERE NOT pg_catalog.pg_is_in_recovery()",
+                LOCK_NAMESPACE,
+                key);
         try (AutoCloseable unlock = () -> execute("SELECT pg_catalog.pg_advisory_unlock(?, ?)", LOCK_NAMESPACE, key)) {
             lockingRole = outerRole != null ? outerRole : jdbcTemplate.queryForString("SHOW role");
             return action.call();

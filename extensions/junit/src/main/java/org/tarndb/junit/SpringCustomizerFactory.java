@@ -60,7 +60,7 @@ final class SpringCustomizerFactory implements ContextCustomizerFactory {
                     "spring.test.database.replace", "none",
                     "spring.datasource.url", url,
                     "spring.datasource.driver-class-name", driverClass,
-                    "spring.datasource.username", "",
+                    "spring.datasource.username", "tarn",
                     "spring.datasource.password", ""));
             for (String key :
                     List.of("spring.datasource.hikari.jdbc-url", "spring.flyway.url", "spring.liquibase.url")) {

@@ -34,7 +34,8 @@ public final class AdvisoryLockService extends StandardLockService {
     @Override
     public boolean acquireLock() throws LockException {
         if (!hasChangeLogLock) {
-            hasChangeLogLock = call("pg_try_advisory_lock");
+            // A follower grants no lock and can apply no change set, but it can confirm that none is pending.
+            hasChangeLogLock = call("CASE WHEN pg_is_in_recovery() THEN true ELSE pg_try_advisory_lock(?, ?) END");
             // The previous holder may have changed the history.
             Scope.getCurrentScope()
                     .getSingleton(ChangeLogHistoryServiceFactory.class)
@@ -48,13 +49,13 @@ public final class AdvisoryLockService extends StandardLockService {
     public void releaseLock() throws LockException {
         // Liquibase can replace this service during a command, so only the database knows the number of holds.
         do {
-            hasChangeLogLock = call("pg_advisory_unlock");
+            hasChangeLogLock = call("pg_advisory_unlock(?, ?)");
         } while (hasChangeLogLock);
     }
 
-    private boolean call(String function) throws LockException {
+    private boolean call(String expression) throws LockException {
         JdbcConnection connection = (JdbcConnection) database.getConnection();
-        try (PreparedStatement statement = connection.prepareStatement("SELECT " + function + "(?, ?)")) {
+        try (PreparedStatement statement = connection.prepareStatement("SELECT " + expression)) {
             statement.setInt(1, LOCK_NAMESPACE);
             statement.setInt(
                     2, Objects.hash(database.getLiquibaseSchemaName(), database.getDatabaseChangeLogTableName()));

@@ -23,8 +23,8 @@ import org.tarndb.storage.error.TarnException;
  * from the properties {@code socketFactory} and {@code socketFactoryArg}; {@link #url} sets both.
  *
  * <p>The database opens and closes as it does with the embedded driver, and connections of both drivers share it. A
- * connection is trusted: it logs in as the requested role without a password, or as the administrator if no such role
- * exists. Each open connection uses one thread. Thread-safe.
+ * connection is trusted: it logs in as the requested role without a password. An unknown name stands for the
+ * administrator, unless the database has other login roles. Each open connection uses one thread. Thread-safe.
  */
 public final class InProcessSocketFactory extends SocketFactory {
     private static final SessionFactory SESSIONS = SessionFactory.load();

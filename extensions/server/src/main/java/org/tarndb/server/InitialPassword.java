@@ -46,8 +46,10 @@ final class InitialPassword implements AutoCloseable {
             deferred = true;
             return false;
         }
-        ScramVerifier verifier =
-                ScramVerifier.of(password.isEmpty() ? readOrGenerate() : password, Scram.randomBytes(RANDOM_BYTES));
+        ScramVerifier verifier = ScramVerifier.of(
+                password.isEmpty() ? readOrGenerate() : password,
+                Scram.randomBytes(ScramVerifier.SALT_BYTES),
+                ScramVerifier.DEFAULT_ITERATIONS);
         session.execute(
                 session.prepare("ALTER USER " + ADMINISTRATOR + " PASSWORD '" + verifier + "'"), new Parameters(0), 0);
         deferred = false;
@@ -98,10 +100,14 @@ final class InitialPassword implements AutoCloseable {
 
     /** Deletes the temporary file of an in-memory database. */
     @Override
-    public void close() throws IOException {
+    public void close() {
         Path file = usedFile;
         if (configuredFile == null && file != null) {
-            Files.deleteIfExists(file);
+            try {
+                Files.deleteIfExists(file);
+            } catch (IOException e) {
+                Listener.LOG.log(System.Logger.Level.WARNING, "could not delete the password file", e);
+            }
         }
     }
 }

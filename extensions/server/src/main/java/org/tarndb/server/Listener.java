@@ -29,6 +29,7 @@ final class Listener implements Server, Gateway {
 
     private static final long SHUTDOWN_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(5);
     private static final int BACKLOG = 1024;
+    private static final int MAX_LOGGED_CHARS = 200;
 
     private final Env env = Env.system();
     private final ServerSettings options;
@@ -39,26 +40,38 @@ final class Listener implements Server, Gateway {
     private final InitialPassword password;
     private final BackendGroup backends;
     private final Signal closing = new Signal();
-    private volatile boolean hasCaughtUp;
 
-    private Listener(ServerSettings options, Server.Host host) {
-        Path certificate = options.certificate();
+    private Listener(
+            ServerSettings options, Server.Host host, @Nullable Tls tls, Session trusted, InitialPassword password) {
         this.options = options;
         this.host = host;
-        this.tls = certificate == null
-                ? null
-                : Tls.load(certificate, Objects.requireNonNullElse(options.key(), certificate));
+        this.tls = tls;
+        this.trusted = trusted;
+        this.password = password;
         this.socket = bind(options.address());
         this.backends = new BackendGroup(
                 Integer.toString(socket.getLocalPort()), options.maxConnections(), options.timeoutNanos());
-        this.trusted = host.openSession();
-        this.password = new InitialPassword(trusted, options.passwordFile());
     }
 
     static Listener start(ServerSettings options, Server.Host host) {
-        Listener listener = new Listener(options, host);
+        Path certificate = options.certificate();
+        Tls tls = certificate == null
+                ? null
+                : Tls.load(certificate, Objects.requireNonNullElse(options.key(), certificate));
+        Session trusted = host.openSession();
+        InitialPassword password = new InitialPassword(trusted, options.passwordFile());
+        boolean hasPassword;
+        Listener listener;
         try {
-            if (!listener.password.ensure()) {
+            hasPassword = password.ensure(); // A script may read the file as soon as the port is open.
+            listener = new Listener(options, host, tls, trusted, password);
+        } catch (RuntimeException | Error e) {
+            password.close();
+            trusted.close();
+            throw e;
+        }
+        try {
+            if (!hasPassword) {
                 listener.backends.startThread("setup", listener::awaitPassword);
             }
             listener.backends.startThread("listener", listener::acceptAll);
@@ -110,21 +123,49 @@ final class Listener implements Server, Gateway {
     @Override
     public RemoteSession logIn(Handshake.Startup startup, Transport transport, Consumer<TarnException> onTerminate)
             throws IOException {
+        try {
+            return authenticate(startup, transport, onTerminate);
+        } catch (TarnException e) {
+            InetSocketAddress client = transport.client();
+            LOG.log(
+                    Level.WARNING,
+                    () -> "login failed for user \"" + printable(startup.user()) + "\" from " + client.getHostString()
+                            + ":" + client.getPort() + ": " + printable(e.primaryMessage()) + " (SQLSTATE "
+                            + e.code().sqlState() + ")");
+            throw e;
+        }
+    }
+
+    /** Keeps the text of a client from forging or flooding log records. */
+    private static String printable(String text) {
+        return text.substring(0, Math.min(text.length(), MAX_LOGGED_CHARS)).replaceAll("[\\p{C}\\p{Zl}\\p{Zp}]", "?");
+    }
+
+    private RemoteSession authenticate(
+            Handshake.Startup startup, Transport transport, Consumer<TarnException> onTerminate) throws IOException {
         String user = startup.user();
         Tls used = transport.isEncrypted() ? tls : null;
         if (used == null && options.requireTls()) {
             throw new TarnException(ErrorCode.INVALID_AUTHORIZATION, "this server requires TLS")
                     .withHint("Connect with sslmode=verify-full.");
         }
-        ScramVerifier verifier = passwordVerifier(user);
+        if (password.isPending()) {
+            throw new TarnException(ErrorCode.NO_QUORUM, "this node has not joined its cluster yet")
+                    .withHint("A new cluster forms when all of its nodes are running.");
+        }
+        boolean isCurrent = trusted.catchUp();
+        ScramVerifier verifier = trusted.passwordVerifier(user);
         new Scram(transport.in(), transport.out(), used == null ? null : used.certificateHash())
-                .authenticate(user, verifier);
+                .authenticate(user, verifier, trusted.decoyVerifier(user));
 
         RemoteSession session =
                 host.openRemoteSession(user, startup.database(), transport.client(), transport.server(), onTerminate);
         try {
             // A client can prolong the exchange until its password has changed or its name belongs to another user.
-            ScramVerifier current = passwordVerifier(user);
+            if (!isCurrent || !trusted.catchUp()) {
+                admitWithoutQuorum(session.session());
+            }
+            ScramVerifier current = trusted.passwordVerifier(user);
             if (current == null
                     || !MessageDigest.isEqual(
                             current.storedKey(),
@@ -140,16 +181,13 @@ final class Listener implements Server, Gateway {
         }
     }
 
-    private @Nullable ScramVerifier passwordVerifier(String user) {
-        if (password.isPending()) {
-            throw new TarnException(ErrorCode.NO_QUORUM, "this node has not joined its cluster yet")
-                    .withHint("A new cluster forms when all of its nodes are running.");
+    /** Lets an administrator diagnose the cluster, although the other nodes may have changed the password. */
+    private static void admitWithoutQuorum(Session session) {
+        if (!"on".equals(session.setting("is_superuser"))) {
+            throw new TarnException(ErrorCode.NO_QUORUM, "could not confirm the login with a quorum")
+                    .withHint("Retry, or use another node.");
         }
-        if (!hasCaughtUp) {
-            trusted.catchUp(); // A restarted node begins with the users and passwords of its last checkpoint.
-            hasCaughtUp = true;
-        }
-        return trusted.passwordVerifier(user);
+        session.restrictToClusterStatus();
     }
 
     @Override
@@ -168,7 +206,7 @@ final class Listener implements Server, Gateway {
         try (password) {
             socket.close();
         } catch (IOException e) {
-            LOG.log(Level.WARNING, "could not release the server's port or password file", e);
+            LOG.log(Level.WARNING, "could not release the server's port", e);
         }
         trusted.stop();
         backends.close(env.clock().deadlineAfter(SHUTDOWN_TIMEOUT_NANOS));

@@ -8,7 +8,6 @@ import com.ongres.scram.common.ScramFunctions;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.security.SecureRandom;
-import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
@@ -29,15 +28,11 @@ final class Scram {
     private static final int SASL_CONTINUE = 11;
     private static final int SASL_FINAL = 12;
     private static final int NONCE_BYTES = 18;
-    private static final int SALT_BYTES = 16;
     private static final Pattern CLIENT_FIRST = Pattern.compile(
             "(?<header>(?:n|y|p=tls-server-end-point),,)(?<bare>n=[^,]*+,r=(?<nonce>[!-~&&[^,]]++)(?:,.*+)?)");
     private static final Pattern CLIENT_FINAL =
             Pattern.compile("(?<bare>c=(?<binding>[^,]++),r=(?<nonce>[^,]++)(?:,.*)?),p=(?<proof>[A-Za-z0-9+/]{43}=)");
     private static final SecureRandom RANDOM = new SecureRandom();
-    /** The verifier for unknown users, whose exchange must look like one with a wrong password. */
-    private static final ScramVerifier MOCK =
-            ScramVerifier.of(base64(randomBytes(NONCE_BYTES)), randomBytes(SALT_BYTES));
 
     private final MessageReader in;
     private final MessageWriter out;
@@ -55,15 +50,15 @@ final class Scram {
         return bytes;
     }
 
-    /** Runs the exchange. {@code stored} is null if the user does not exist or has no password. */
-    void authenticate(String user, @Nullable ScramVerifier stored) throws IOException {
-        ScramVerifier verifier = stored == null ? MOCK : stored;
-        byte[] mockSalt =
-                Arrays.copyOf(ScramFunctions.hmac(SCRAM_SHA_256, MOCK.serverKey(), user.getBytes(UTF_8)), SALT_BYTES);
+    /**
+     * Runs the exchange. {@code stored} is null if the user does not exist or has no password. With the decoy, that looks
+     * like a wrong password.
+     */
+    void authenticate(String user, @Nullable ScramVerifier stored, ScramVerifier decoy) throws IOException {
+        ScramVerifier verifier = stored == null ? decoy : stored;
         Matcher first = negotiate();
         String nonce = first.group("nonce") + base64(randomBytes(NONCE_BYTES));
-        String challenge = "r=" + nonce + ",s=" + base64(stored == null ? mockSalt : stored.salt()) + ",i="
-                + verifier.iterations();
+        String challenge = "r=" + nonce + ",s=" + base64(verifier.salt()) + ",i=" + verifier.iterations();
         out.begin('R').int32(SASL_CONTINUE).text(challenge).end();
         awaitResponse();
         Matcher last = read(CLIENT_FINAL, in.remaining());

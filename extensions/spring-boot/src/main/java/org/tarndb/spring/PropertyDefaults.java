@@ -9,6 +9,7 @@ import org.springframework.beans.BeanWrapperImpl;
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.jdbc.SchemaManagementProvider;
 import org.springframework.boot.sql.init.DatabaseInitializationMode;
 import org.springframework.context.ApplicationContext;
@@ -60,14 +61,14 @@ final class PropertyDefaults implements BeanPostProcessor {
                             context.getBean(InMemoryDatabase.class)
                                     .open(url.substring(DataSources.IN_MEMORY_PREFIX.length())));
                 }
-                setDriver(properties);
+                setDriver(properties, "username");
             }
             case "spring.flyway" -> {
                 setVendor(properties, "locations");
                 setVendor(properties, "callbackLocations");
-                setDriver(properties);
+                setDriver(properties, "user");
             }
-            case "spring.liquibase" -> setDriver(properties);
+            case "spring.liquibase" -> setDriver(properties, "user");
             case "spring.sql.init" -> setInitializationMode(properties, "mode");
             case "spring.batch.jdbc", "spring.integration.jdbc", "spring.session.jdbc" ->
                 setPlatform(properties, "postgresql");
@@ -90,8 +91,17 @@ final class PropertyDefaults implements BeanPostProcessor {
                         || driver.className().equals(driverClass));
     }
 
-    private void setDriver(BeanWrapper properties) {
+    private void setDriver(BeanWrapper properties, String userProperty) {
         if (properties.getPropertyValue("url") instanceof String url && DataSources.isTarn(url)) {
+            // pgjdbc would send the name of the operating system's user.
+            if (driver == DriverChoice.POSTGRESQL
+                    && !StringUtils.hasText((String) properties.getPropertyValue(userProperty))) {
+                properties.setPropertyValue(
+                        userProperty,
+                        Binder.get(context.getEnvironment())
+                                .bind("spring.datasource.hikari.data-source-properties.user", String.class)
+                                .orElse("tarn"));
+            }
             properties.setPropertyValue("url", driver.url(url));
             Object driverClass = properties.getPropertyValue("driverClassName");
             if (driverClass == null || DRIVER.equals(driverClass)) {

@@ -8,7 +8,7 @@ import org.tarndb.parser.error.Suggestions;
 
 /** The connection properties that Tarn recognizes. */
 public enum ConnectionProperty {
-    USER("user", false, "", "User name reported in metadata; not authenticated"),
+    USER("user", false, "", "Role whose privileges the connection has; the administrator if empty"),
     PASSWORD("password", false, "", "Ignored; embedded connections are trusted"),
     ENCRYPTION_KEY("encryption_key", false, "", "Passphrase, or key of 64 hexadecimal digits, that encrypts all files"),
     PREVIOUS_ENCRYPTION_KEY(

@@ -131,10 +131,16 @@ public interface Session extends AutoCloseable {
     void stop();
 
     /**
-     * Waits until a cluster node has applied all acknowledged commits. Also returns if the node has stopped, or applies
-     * nothing for the time that a read waits for a quorum. Does nothing outside a cluster. Thread-safe.
+     * Waits until a cluster node has applied all acknowledged commits. Returns false if the node has stopped, or applies
+     * nothing for the time that a read waits for a quorum. Returns true outside a cluster. Thread-safe.
      */
-    void catchUp();
+    boolean catchUp();
+
+    /** Limits a session whose password was checked without a quorum. Other statements end it with NO_QUORUM. */
+    void restrictToClusterStatus();
+
+    /** Returns the verifier to present for a user who does not exist or has no password. Thread-safe. */
+    ScramVerifier decoyVerifier(String user);
 
     /** Returns the verifier of a user's password, or null if there is no such user or password. Thread-safe. */
     @Nullable

@@ -195,6 +195,11 @@ public interface SessionServices {
         return UserDef.BUILT_IN;
     }
 
+    /** Waits until a leader knows that it has not been replaced, or throws NO_QUORUM. */
+    default void confirmLeader(Cancellation cancellation) {
+        throw noSession();
+    }
+
     default SessionLocks locks() {
         throw noSession();
     }

@@ -120,13 +120,18 @@ public final class ParsedStatement {
         Boolean result = readsReplicatedData;
         if (result == null) {
             result = !(statement() instanceof Query)
-                    || mentionsReplicatedData(statement())
+                    || mentionsData(statement(), false)
                     || parameterTypes.stream()
                             .anyMatch(type ->
                                     type != null && !type.typeAddresses().isEmpty());
             readsReplicatedData = result;
         }
         return result;
+    }
+
+    /** Returns whether a query reveals and changes nothing but the state of the session and of the cluster. */
+    public boolean isClusterStatus() {
+        return !readsReplicatedData() && !mentionsData(statement(), true);
     }
 
     public String sql() {
@@ -191,10 +196,19 @@ public final class ParsedStatement {
         return reference == null ? null : reference.get();
     }
 
-    /** Returns whether a query's syntax tree reads more than this node's monitoring views, which need no quorum. */
-    private static boolean mentionsReplicatedData(@Nullable Object tree) {
+    /**
+     * Returns whether a query's syntax tree reads more than this node's monitoring views, which need no quorum.
+     *
+     * @param ofNode whether the node's own views, and the functions that administer it, count too
+     */
+    private static boolean mentionsData(@Nullable Object tree, boolean ofNode) {
         if (tree instanceof NamedTable table) {
-            return !table.name().toString().startsWith("information_schema.tarn_");
+            return !table.name().toString().startsWith("information_schema.tarn_" + (ofNode ? "cluster" : ""));
+        }
+        if (ofNode
+                && tree instanceof FunctionCall call
+                && call.name().toString().matches("(.*\\.)?(pg_(stat|cancel|terminate|notify)|tarn_cluster).*")) {
+            return true;
         }
         if (tree instanceof TypeName type) {
             return !BuiltinTypes.hasName(type.builtinName());
@@ -204,12 +218,12 @@ public final class ParsedStatement {
             return true;
         }
         if (tree instanceof List<?> list) {
-            return list.stream().anyMatch(ParsedStatement::mentionsReplicatedData);
+            return list.stream().anyMatch(element -> mentionsData(element, ofNode));
         }
         return tree instanceof ModifyingQuery
                 || (tree instanceof Record
                         && Arrays.stream(tree.getClass().getRecordComponents())
-                                .anyMatch(component -> mentionsReplicatedData(valueOf(component, tree))));
+                                .anyMatch(component -> mentionsData(valueOf(component, tree), ofNode)));
     }
 
     private static @Nullable Object valueOf(RecordComponent component, Object node) {

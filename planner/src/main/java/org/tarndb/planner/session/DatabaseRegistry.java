@@ -16,7 +16,6 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.ast.Identifier;
 import org.tarndb.planner.api.ConnectionProperty;
 import org.tarndb.planner.api.ConnectionSettings;
 import org.tarndb.planner.api.Parameters;
@@ -24,6 +23,7 @@ import org.tarndb.planner.api.RemoteSession;
 import org.tarndb.planner.api.ServerSettings;
 import org.tarndb.planner.api.SessionFactory;
 import org.tarndb.storage.catalog.DatabaseProperty;
+import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.checkpoint.DatabaseFiles;
 import org.tarndb.storage.checkpoint.KeyFile;
 import org.tarndb.storage.env.Encryption;
@@ -58,6 +58,11 @@ public final class DatabaseRegistry implements SessionFactory {
     @Override
     public DefaultSession open(ConnectionSettings settings) {
         return open(settings, null, session -> {
+            String user = settings.value(ConnectionProperty.USER);
+            // NOLOGIN must not lock the application out of its own database.
+            if (!user.isEmpty() && !user.equals(UserDef.BUILT_IN.name())) {
+                session.executor().login().trust(user);
+            }
             session.applyDatabaseSettings();
             return session;
         });
@@ -67,12 +72,21 @@ public final class DatabaseRegistry implements SessionFactory {
     public RemoteSession openRemote(
             ConnectionSettings settings, String user, String database, Consumer<TarnException> onTerminate) {
         return open(settings, database, session -> {
-            if (session.identity().exists(Identifier.truncate(user))) {
-                session.logIn(user);
-            }
+            session.executor().login().trust(chooseUser(settings.value(ConnectionProperty.USER), user));
             InetSocketAddress local = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
             return DefaultRemoteSession.attach(session, local, local, onTerminate);
         });
+    }
+
+    /** Lets the user of the embedded URL replace a default name of the client. Two chosen names must be the same. */
+    private static String chooseUser(String ofUrl, String ofClient) {
+        if (ofUrl.isEmpty() || ofUrl.equals(ofClient) || ofUrl.equals(UserDef.BUILT_IN.name())) {
+            return ofClient;
+        }
+        if (ofClient.equals(UserDef.BUILT_IN.name()) || ofClient.equals(System.getProperty("user.name"))) {
+            return ofUrl;
+        }
+        throw new TarnException(ErrorCode.INVALID_PROPERTY, "conflicting values for connection property \"user\"");
     }
 
     /**

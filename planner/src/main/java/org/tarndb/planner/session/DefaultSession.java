@@ -70,6 +70,9 @@ import org.tarndb.txn.view.ReadView;
  * The implementation of {@link Session}. It owns the parts of a session, and coordinates them when a transaction ends.
  */
 public final class DefaultSession implements Session {
+    /** The wait of {@link #catchUp} after a failure, which is short so that clients soon try another node. */
+    private static final long CUT_OFF_WAIT_NANOS = 500_000_000;
+
     private final SqlEngine engine;
     private int processId;
     private final FunctionServices services = new FunctionServices(this);
@@ -106,6 +109,9 @@ public final class DefaultSession implements Session {
 
     private boolean closed;
     private volatile boolean clusterConsole;
+
+    /** Whether the latest {@link #catchUp} has failed. */
+    private volatile boolean isCutOff;
 
     DefaultSession(SqlEngine engine, ExternalAccess access, List<String> startupWarnings, Runnable onClose) {
         this.startupWarnings = startupWarnings;
@@ -255,19 +261,42 @@ public final class DefaultSession implements Session {
     }
 
     @Override
-    public void catchUp() {
+    public boolean catchUp() {
         Database database = engine.database();
+        if (!database.isReplicated()) {
+            return true;
+        }
         for (long applied = -1; applied < database.confirmedVersion().csn(); ) {
             applied = database.confirmedVersion().csn();
-            try {
-                database.awaitCurrent(newCancellation());
-                return;
+            Cancellation cancellation = newCancellation();
+            try (Cancellation.Registration timer =
+                    isCutOff ? engine.timer().schedule(cancellation, CUT_OFF_WAIT_NANOS) : () -> {}) {
+                database.awaitCurrent(cancellation);
+                isCutOff = false;
+                return true;
             } catch (TarnException e) {
-                if (e.code() != ErrorCode.NO_QUORUM) {
-                    return;
-                }
+                // A node that has applied commits meanwhile tries again.
             }
         }
+        isCutOff = true;
+        return false;
+    }
+
+    @Override
+    public void restrictToClusterStatus() {
+        executor.login().markUnconfirmed();
+    }
+
+    @Override
+    public ScramVerifier decoyVerifier(String name) {
+        Database database = engine.database();
+        return ScramVerifier.decoy(
+                Identifier.truncate(name),
+                database.backups().ownerId(),
+                database.confirmedVersion().catalog().access().users().stream()
+                        .map(user -> user.verifier() == null ? null : ScramVerifier.parse(user.verifier()))
+                        .filter(Objects::nonNull)
+                        .toList());
     }
 
     @Override
@@ -279,6 +308,9 @@ public final class DefaultSession implements Session {
     @Override
     public void logIn(String user) {
         identity.logIn(Identifier.truncate(user));
+        if (engine.database().isReplicated()) {
+            executor.login();
+        }
     }
 
     SessionIndexes indexes() {

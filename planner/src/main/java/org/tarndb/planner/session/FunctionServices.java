@@ -229,6 +229,13 @@ class FunctionServices implements SessionServices {
     }
 
     @Override
+    public void confirmLeader(Cancellation cancellation) {
+        if (session.engine().database().isLeader()) {
+            session.engine().database().awaitCurrent(cancellation);
+        }
+    }
+
+    @Override
     public SessionLocks locks() {
         return session.transaction().locks();
     }

@@ -53,14 +53,25 @@ final class SessionIdentity {
             throw new IllegalStateException("the session already has a user");
         }
         UserDef user = catalog().access().user(name);
-        if (user == null || !user.canLogIn()) {
-            throw new TarnException(
-                    ErrorCode.INVALID_AUTHORIZATION, "role \"" + name + "\" is not permitted to log in");
+        if (user == null) {
+            throw cannotLogIn(name);
+        }
+        logIn(user);
+    }
+
+    /** Replaces the built-in administrator. A role that the session has assumed stays if the user may assume it. */
+    void logIn(UserDef user) {
+        if (!user.canLogIn()) {
+            throw cannotLogIn(user.name());
         }
         loggedIn = true;
         authenticated = user;
-        setSessionUser(NONE);
-        authorizer().require(ObjectAddress.DATABASE, Privilege.CONNECT);
+        restore("session_authorization", sessionUser.isBuiltIn() ? user : sessionUser);
+        new Authorizer(catalog(), user.id()).require(ObjectAddress.DATABASE, Privilege.CONNECT);
+    }
+
+    private static TarnException cannotLogIn(String name) {
+        return new TarnException(ErrorCode.INVALID_AUTHORIZATION, "role \"" + name + "\" is not permitted to log in");
     }
 
     /** Returns the IDs of the authenticated user, the session user and the current user. */
@@ -84,10 +95,6 @@ final class SessionIdentity {
             throw new TarnException(ErrorCode.INVALID_AUTHORIZATION, "the role that started the job was dropped");
         }
         return user;
-    }
-
-    boolean exists(String name) {
-        return catalog().access().user(name) != null;
     }
 
     boolean isAuthenticatedAs(long userId) {
@@ -123,7 +130,8 @@ final class SessionIdentity {
         if (parameter.equals("role")) {
             role = user;
         } else {
-            sessionUser = user;
+            // A trusted connection can get its user later than the saved value.
+            sessionUser = new Authorizer(catalog(), authenticated.id()).isAdministrator() ? user : authenticated;
         }
         refresh();
     }

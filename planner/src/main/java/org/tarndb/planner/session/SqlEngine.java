@@ -1,5 +1,6 @@
 package org.tarndb.planner.session;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -51,6 +52,7 @@ import org.tarndb.txn.view.ReadView;
  */
 public final class SqlEngine implements AutoCloseable {
     private static final int PLAN_CACHE_CAPACITY = 512;
+    private static final long MAX_PRIVILEGE_AGE_MILLIS = 1000;
 
     private final Database database;
     private final DatabaseServer shared;
@@ -70,6 +72,9 @@ public final class SqlEngine implements AutoCloseable {
     private volatile @Nullable Preloader preloader;
     private final Set<DefaultSession> sessions = ConcurrentHashMap.newKeySet();
     private volatile @Nullable Server server;
+
+    /** When this node last knew all commits. Unlike the monotonic clock, the wall clock advances during a suspend. */
+    private volatile Instant lastCurrent = Instant.EPOCH;
 
     private volatile boolean closed;
 
@@ -166,9 +171,23 @@ public final class SqlEngine implements AutoCloseable {
         return started.startupWarnings();
     }
 
+    /** Waits until this node's privileges are at most a second older than the leader's, or throws NO_QUORUM. */
+    void awaitRecent(Cancellation cancellation) {
+        Instant last = lastCurrent;
+        Instant now = database.env().clock().now();
+        if (now.isBefore(last) || now.isAfter(last.plusMillis(MAX_PRIVILEGE_AGE_MILLIS))) {
+            try {
+                database.awaitCurrent(cancellation);
+            } catch (TarnException e) {
+                throw e.code() == ErrorCode.NO_QUORUM ? e.withHint("Retry, or use another node.") : e;
+            }
+            lastCurrent = now;
+        }
+    }
+
     /**
      * Closes the network connections, so that their pools look for the new leader. Also stops the sessions that listen
-     * or have temporary objects, because a failover loses both. Non-blocking.
+     * or have temporary objects or advisory locks, because a failover loses those. Non-blocking.
      */
     private void onStepDown() {
         TarnException reason = new TarnException(
@@ -177,6 +196,7 @@ public final class SqlEngine implements AutoCloseable {
             ClientConnection connection = shared.connections.get(session.processId());
             if (session.notifications().isListening()
                     || session.settings().hasTemporarySchema()
+                    || session.transaction().locks().hasAdvisoryLocks()
                     || (connection != null && !session.isClusterConsole())) {
                 session.stop(reason);
             }

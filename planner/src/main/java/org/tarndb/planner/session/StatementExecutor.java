@@ -123,6 +123,9 @@ final class StatementExecutor {
     /** Created when the session first runs a statement under {@code online_ddl}. */
     private @Nullable SessionBackfills backfills;
 
+    /** Null unless the connection has named a user. */
+    private @Nullable SessionLogin login;
+
     // The client's options for its next statements.
     final StatementContext.CopyStreams copyStreams = new StatementContext.CopyStreams();
     long maxRows;
@@ -190,7 +193,10 @@ final class StatementExecutor {
         Cancellation.Registration timer = null;
         Result result = null;
         try {
-            // 1. Bind the parameters and start the timeout.
+            // 1. Check the login, bind the parameters and start the timeout.
+            if (login != null) {
+                login.admit(statement.parsed(), caller == null, cancellation);
+            }
             statement.followSearchPath(cancellation);
             if (parameters.count() != statement.parameterTypes().size() || !parameters.isComplete()) {
                 requireParameters(statement, parameters);
@@ -277,6 +283,14 @@ final class StatementExecutor {
             }
         }
         return Objects.requireNonNull(result);
+    }
+
+    /** Returns the login, which from now on is checked before each statement. */
+    SessionLogin login() {
+        if (login == null) {
+            login = new SessionLogin(session);
+        }
+        return login;
     }
 
     private static Result export(ExportPlan plan, Result result, StatementContext context) {

@@ -503,7 +503,7 @@ class PrivilegeRulesTest {
         assertEquals(
                 "SCRAM-SHA-256$4096:W22ZaJ0SNY7soEsUEjb6gQ==$WG5d8oPm3OtcPnkdi4Uo7BkeZkBFzpcXkuLmtbsT4qY="
                         + ":wfPLwcE6nTWhTAmQ7tl2KeoiWGPlZqQxSrmfPwDl2dU=",
-                ScramVerifier.of("pencil", Base64.getDecoder().decode("W22ZaJ0SNY7soEsUEjb6gQ=="))
+                ScramVerifier.of("pencil", Base64.getDecoder().decode("W22ZaJ0SNY7soEsUEjb6gQ=="), 4096)
                         .toString());
     }
 
@@ -527,7 +527,7 @@ class PrivilegeRulesTest {
             String defaults = "SELECT (defaclrole::regrole, defaclobjtype, defaclacl)::text FROM pg_default_acl";
             assertEquals(run(admin, defaults), run(copy, defaults));
             ScramVerifier restored = Objects.requireNonNull(copy.passwordVerifier("eve"));
-            assertEquals(ScramVerifier.of(password, restored.salt()).toString(), restored.toString());
+            assertEquals(ScramVerifier.of(password, restored.salt(), 4096).toString(), restored.toString());
         }
     }
 

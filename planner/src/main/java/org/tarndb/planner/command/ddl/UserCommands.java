@@ -27,7 +27,6 @@ import org.tarndb.txn.schema.AccessEditor;
 /** CREATE USER, ALTER USER and DROP USER. */
 public final class UserCommands {
     private static final int MAX_PASSWORD_LENGTH = 1024;
-    private static final int SALT_BYTES = 16;
 
     private UserCommands() {}
 
@@ -189,7 +188,10 @@ public final class UserCommands {
         }
         return ScramVerifier.parse(password) != null
                 ? password
-                : ScramVerifier.of(password, ddl.session().context().entropy().nextBytes(SALT_BYTES))
+                : ScramVerifier.of(
+                                password,
+                                ddl.session().context().entropy().nextBytes(ScramVerifier.SALT_BYTES),
+                                Integer.parseInt(ddl.session().services().requireSetting("scram_iterations")))
                         .toString();
     }
 

@@ -67,9 +67,9 @@ final class AdvisoryLockFunctions implements FunctionLibrary {
     }
 
     private static boolean lock(Arguments a, Scope scope, LockMode mode, LockWait wait) {
-        return SystemFunctions.services(a)
-                .locks()
-                .lock(scope, key(a), mode, wait, a.context().cancellation());
+        SessionServices session = SystemFunctions.services(a);
+        session.confirmLeader(a.context().cancellation());
+        return session.locks().lock(scope, key(a), mode, wait, a.context().cancellation());
     }
 
     private static boolean unlock(Arguments a, LockMode mode) {

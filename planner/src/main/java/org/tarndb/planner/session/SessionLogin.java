@@ -1,0 +1,118 @@
+package org.tarndb.planner.session;
+
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.Identifier;
+import org.tarndb.parser.ast.statement.AlterUser;
+import org.tarndb.parser.ast.statement.Commit;
+import org.tarndb.parser.ast.statement.CreateUser;
+import org.tarndb.parser.ast.statement.ReleaseSavepoint;
+import org.tarndb.parser.ast.statement.Rollback;
+import org.tarndb.parser.ast.statement.Savepoint;
+import org.tarndb.parser.ast.statement.SessionStatement;
+import org.tarndb.parser.ast.statement.SetTransaction;
+import org.tarndb.parser.ast.statement.SetVariable;
+import org.tarndb.parser.ast.statement.ShowVariable;
+import org.tarndb.parser.ast.statement.StartTransaction;
+import org.tarndb.parser.ast.statement.Statement;
+import org.tarndb.planner.prepare.ParsedStatement;
+import org.tarndb.storage.catalog.AccessControl;
+import org.tarndb.storage.catalog.UserDef;
+import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.txn.Database;
+
+/**
+ * The name that a connection has given, and the check before each statement that the name still entitles the session to
+ * its user. Not thread-safe.
+ */
+final class SessionLogin {
+    private final DefaultSession session;
+    private final Database database;
+
+    /** The name of a trusted connection for which no role exists yet, or null. */
+    private @Nullable String unknownName;
+
+    private boolean hasManagedRoles;
+    private boolean isUnconfirmed;
+
+    SessionLogin(DefaultSession session) {
+        this.session = session;
+        this.database = session.engine().database();
+    }
+
+    /**
+     * Logs a trusted connection in as a role. An unknown name stands for the administrator, but only while no other role
+     * can log in, so that a misspelled name cannot bypass privileges.
+     */
+    void trust(String name) {
+        unknownName = Identifier.truncate(name);
+        resolve(unknownName);
+    }
+
+    private void resolve(String name) {
+        AccessControl access = database.confirmedVersion().catalog().access();
+        UserDef user = access.user(name);
+        if (user != null) {
+            session.identity().logIn(user);
+            unknownName = null;
+        } else if (!hasManagedRoles && access.users().stream().anyMatch(role -> role.canLogIn() && !role.isBuiltIn())) {
+            throw new TarnException(ErrorCode.INVALID_AUTHORIZATION, "role \"" + name + "\" does not exist")
+                    .withHint("Create the role, or connect as \"" + UserDef.BUILT_IN.name() + "\".");
+        }
+    }
+
+    /** Records that a node has checked the password without a quorum, so that it may have been an old one. */
+    void markUnconfirmed() {
+        isUnconfirmed = true;
+    }
+
+    /**
+     * Admits a statement, or throws NO_QUORUM. Ends the session if its login is no longer valid.
+     *
+     * @param isOutermost whether no other statement is running, so that the user may change
+     */
+    void admit(ParsedStatement parsed, boolean isOutermost, Cancellation cancellation) {
+        Statement statement = parsed.statement();
+        boolean needsPrivileges = database.isReplicated() && !controlsSession(statement) && !parsed.isClusterStatus();
+        if (needsPrivileges && isUnconfirmed) {
+            throw end(new TarnException(ErrorCode.NO_QUORUM, "could not confirm the login with a quorum")
+                    .withDetail("This connection can only read information_schema.tarn_cluster.")
+                    .withHint("Connect again, or use another node."));
+        }
+        String name = unknownName;
+        if (name != null && isOutermost) {
+            if (needsPrivileges && parsed.readsReplicatedData()) {
+                session.transaction().awaitCurrent(cancellation); // The roles may not have reached this node yet.
+            }
+            try {
+                resolve(name);
+            } catch (TarnException e) {
+                throw end(e);
+            }
+        }
+        // The connection that creates the first role must be able to grant it privileges.
+        hasManagedRoles |= statement instanceof CreateUser || statement instanceof AlterUser;
+        if (needsPrivileges && !session.identity().isAuthenticatedAs(UserDef.BUILT_IN.id())) {
+            session.engine().awaitRecent(cancellation);
+        }
+    }
+
+    private TarnException end(TarnException reason) {
+        session.stop(reason);
+        return reason;
+    }
+
+    private static boolean controlsSession(Statement statement) {
+        return statement instanceof StartTransaction
+                || statement instanceof SetTransaction
+                || statement instanceof Commit
+                || statement instanceof Rollback
+                || statement instanceof Savepoint
+                || statement instanceof ReleaseSavepoint
+                || statement instanceof SetVariable
+                || statement instanceof ShowVariable
+                || statement instanceof SessionStatement.Close
+                || statement instanceof SessionStatement.Deallocate;
+    }
+}
