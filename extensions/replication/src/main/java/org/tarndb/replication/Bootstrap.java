@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.format.ByteReader;
@@ -20,12 +21,20 @@ final class Bootstrap {
     /** The log index of a founder's state. */
     static final long INITIAL_INDEX = 1;
 
+    private static final int MIN_PIECE_BYTES = 16 << 10;
+
+    /** The time in which a piece should arrive, which leaves a margin to the request timeout. */
+    private static final long PIECE_NANOS = TimeUnit.MILLISECONDS.toNanos(750);
+
     private final NodeContext context;
     private final NodeConfig config;
     private final Replica replica;
 
     /** Whether the replica's state was replaced after its latest checkpoint. */
     private boolean unsaved;
+
+    /** The size of the next piece of a copy, which follows the speed of the link. */
+    private int pieceBytes;
 
     /** A reachable node that belongs to a cluster. */
     private record Contact(Member member, UUID cluster, Report report) {}
@@ -211,6 +220,7 @@ final class Bootstrap {
         List<Member> members = Member.parse(context.client()
                 .call(source, cluster, PeerService.Request.BEGIN_TRANSFER, requiredIndex(cluster, logIntact))
                 .getString());
+        pieceBytes = MIN_PIECE_BYTES;
         replica.install(() -> nextChunk(source, cluster), position -> {
             if (logIntact) {
                 directory.writeMembers(members);
@@ -235,8 +245,15 @@ final class Bootstrap {
             ByteReader reply;
             do {
                 context.closing().throwIfCancelled();
-                reply = context.client().call(source, cluster, PeerService.Request.NEXT_CHUNK);
-                chunk.putRaw(reply.getBytes());
+                long start = System.nanoTime();
+                reply = context.client().call(source, cluster, PeerService.Request.NEXT_CHUNK, pieceBytes);
+                byte[] piece = reply.getBytes();
+                chunk.putRaw(piece);
+                if (System.nanoTime() - start > PIECE_NANOS) {
+                    pieceBytes = Math.max(pieceBytes / 2, MIN_PIECE_BYTES);
+                } else if (piece.length == pieceBytes) {
+                    pieceBytes = Math.min(pieceBytes * 2, PeerService.PIECE_BYTES);
+                }
             } while (reply.getBoolean());
             return chunk.toBytes();
         } catch (IOException e) {

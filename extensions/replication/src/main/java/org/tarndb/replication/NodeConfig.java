@@ -7,11 +7,14 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.apache.ratis.client.RaftClientConfigKeys;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.grpc.GrpcTlsConfig;
 import org.apache.ratis.protocol.RaftGroup;
+import org.apache.ratis.security.TlsConf.CertificatesConf;
+import org.apache.ratis.security.TlsConf.PrivateKeyConf;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.RaftServerConfigKeys.Log;
@@ -19,6 +22,8 @@ import org.apache.ratis.server.RaftServerConfigKeys.Rpc;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.StateMachine;
 import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
+import org.apache.ratis.thirdparty.io.netty.handler.ssl.OpenSsl;
+import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslProvider;
 import org.apache.ratis.util.ExitUtils;
 import org.apache.ratis.util.IOUtils;
 import org.apache.ratis.util.SizeInBytes;
@@ -50,7 +55,7 @@ final class NodeConfig {
     final Member self;
     final String clientAddress;
     private final String bindAddress;
-    private final @Nullable GrpcTlsConfig tls;
+    private final GrpcTlsConfig tls;
 
     NodeConfig(FileSystem files, Path databaseDirectory, ClusterOptions options) {
         this.files = files;
@@ -65,7 +70,6 @@ final class NodeConfig {
                     .replaceFirst(
                             "^(\\*:|0\\.0\\.0\\.0:|\\[::]:)?(?=\\d+$)",
                             Member.parseAddress(self.address()).getHostString() + ":");
-            this.tls = tls(options);
             requireSecure(bindAddress);
             peers.forEach(peer -> requireSecure(peer.address()));
         } catch (TarnException e) {
@@ -74,17 +78,29 @@ final class NodeConfig {
         if (options.electionTimeout().toMillis() < 100) {
             throw new TarnException(ErrorCode.INVALID_PROPERTY, "election_timeout must be at least 100ms");
         }
+        this.tls = tls();
     }
 
-    private static @Nullable GrpcTlsConfig tls(ClusterOptions options) {
-        if ((options.certificateFile() + options.keyFile() + options.authorityFile()).isEmpty()) {
-            return null;
+    private boolean hasAuthority() {
+        return !(options.certificateFile() + options.keyFile() + options.authorityFile()).isEmpty();
+    }
+
+    private GrpcTlsConfig tls() {
+        GrpcTlsConfig.Builder builder = GrpcTlsConfig.newBuilder()
+                .setMutualTls(true)
+                .setSslProvider(OpenSsl.isAvailable() ? SslProvider.OPENSSL : SslProvider.JDK);
+        if (hasAuthority()) {
+            return builder.setPrivateKey(new PrivateKeyConf(readable("peer_tls_key", options.keyFile())))
+                    .setKeyCertificates(
+                            new CertificatesConf(readable("peer_tls_certificate", options.certificateFile())))
+                    .setTrustCertificates(new CertificatesConf(readable("peer_tls_ca", options.authorityFile())))
+                    .build();
         }
-        return new GrpcTlsConfig(
-                readable("peer_tls_key", options.keyFile()),
-                readable("peer_tls_certificate", options.certificateFile()),
-                readable("peer_tls_ca", options.authorityFile()),
-                true);
+        Path key = UserKey.findOrCreate();
+        return builder.setPrivateKey(new PrivateKeyConf(key.toFile()))
+                .setKeyCertificates(new CertificatesConf(key.toFile()))
+                .setTrustManager(new SameKeyTrust(key))
+                .build();
     }
 
     private static File readable(String property, String path) {
@@ -96,10 +112,10 @@ final class NodeConfig {
         return file;
     }
 
-    /** Throws INVALID_PARAMETER_VALUE if traffic to or from the address would leave the host unprotected. */
+    /** Throws INVALID_PARAMETER_VALUE if the address needs certificates, because other hosts can reach it. */
     void requireSecure(String address) {
         InetSocketAddress parsed = Member.parseAddress(address);
-        if (tls != null) {
+        if (hasAuthority()) {
             return;
         }
         InetAddress host = new InetSocketAddress(parsed.getHostString(), 0).getAddress();
@@ -117,14 +133,22 @@ final class NodeConfig {
 
     Parameters parameters() {
         Parameters parameters = new Parameters();
-        if (tls != null) {
-            GrpcConfigKeys.TLS.setConf(parameters, tls);
-        }
+        GrpcConfigKeys.TLS.setConf(parameters, tls);
         return parameters;
     }
 
-    static RaftProperties transportProperties() {
+    /** Returns the time limit of a request that may last for some election timeouts, but at least Ratis's default. */
+    private TimeDuration requestTimeout(int electionTimeouts) {
+        return TimeDuration.max(
+                Rpc.REQUEST_TIMEOUT_DEFAULT,
+                TimeDuration.valueOf(
+                        electionTimeouts * options.electionTimeout().toMillis(), TimeUnit.MILLISECONDS));
+    }
+
+    RaftProperties transportProperties() {
         RaftProperties properties = new RaftProperties();
+        RaftClientConfigKeys.Rpc.setRequestTimeout(properties, requestTimeout(1));
+        Rpc.setRequestTimeout(properties, requestTimeout(3));
         // A chunk of a transfer ends with a whole row, however large.
         GrpcConfigKeys.setMessageSizeMax(properties, SizeInBytes.valueOf(Integer.MAX_VALUE));
         return properties;

@@ -108,7 +108,7 @@ final class PeerClient implements AutoCloseable {
 
     private RaftClientRpc connect(Member peer) {
         RaftClientRpc connection =
-                new GrpcFactory(config.parameters()).newRaftClientRpc(id, NodeConfig.transportProperties());
+                new GrpcFactory(config.parameters()).newRaftClientRpc(id, config.transportProperties());
         connection.addRaftPeers(peer.toPeer());
         return connection;
     }

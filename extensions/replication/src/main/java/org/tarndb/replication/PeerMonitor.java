@@ -1,6 +1,7 @@
 package org.tarndb.replication;
 
 import java.io.IOException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -8,25 +9,32 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.env.Clock;
 import org.tarndb.txn.cluster.NodeStatus;
 
 /** The latest reports of the other members. Thread-safe. */
 final class PeerMonitor {
-    /** The result of a poll, with the time at which its request was sent. */
-    private record Answer(@Nullable Report report, String error, long askedNanos) {}
+    /** How far the wall clock may gain on the monotonic one. It is less than the unused part of the lease. */
+    private static final long MAX_GAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+
+    /** The result of a poll, with the time at which its request was sent on both clocks. */
+    private record Answer(@Nullable Report report, String error, long askedNanos, Instant asked) {}
 
     private final PeerClient client;
     private final UUID cluster;
     private final Executor executor;
+    private final Clock clock;
     private final Runnable onAnswer;
     private final Map<String, Answer> answers = new ConcurrentHashMap<>();
     private final Set<Member> polling = ConcurrentHashMap.newKeySet();
 
-    PeerMonitor(PeerClient client, UUID cluster, Executor executor, Runnable onAnswer) {
+    PeerMonitor(PeerClient client, UUID cluster, Executor executor, Clock clock, Runnable onAnswer) {
         this.client = client;
         this.cluster = cluster;
         this.executor = executor;
+        this.clock = clock;
         this.onAnswer = onAnswer;
     }
 
@@ -41,11 +49,12 @@ final class PeerMonitor {
     }
 
     private void ask(Member peer) {
-        long now = System.nanoTime();
+        long now = clock.nanoTime();
+        Instant asked = clock.now();
         try {
-            answers.put(peer.name(), new Answer(client.report(peer, cluster), "", now));
+            answers.put(peer.name(), new Answer(client.report(peer, cluster), "", now, asked));
         } catch (IOException | RuntimeException e) {
-            answers.put(peer.name(), new Answer(null, Calls.describe(e), now));
+            answers.put(peer.name(), new Answer(null, Calls.describe(e), now, asked));
         } finally {
             polling.remove(peer);
         }
@@ -66,7 +75,14 @@ final class PeerMonitor {
 
     private @Nullable NodeStatus statusSince(String peer, long nanos) {
         Answer answer = answers.get(peer);
-        return answer != null && answer.report != null && answer.askedNanos - nanos > 0 ? answer.report.status() : null;
+        return answer != null && answer.report != null && answer.askedNanos - nanos > 0 && !predatesSuspend(answer)
+                ? answer.report.status()
+                : null;
+    }
+
+    /** Returns whether an answer is older than the monotonic clock says, which stands still during a suspend. */
+    private boolean predatesSuspend(Answer answer) {
+        return clock.now().isAfter(answer.asked.plusNanos(clock.nanoTime() - answer.askedNanos + MAX_GAIN_NANOS));
     }
 
     /** Returns whether a peer is the leader and does not count a node among the members. */

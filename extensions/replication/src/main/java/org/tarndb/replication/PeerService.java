@@ -20,7 +20,7 @@ import org.tarndb.txn.replica.Replica;
 final class PeerService implements AutoCloseable {
     static final int VERSION = 4;
 
-    /** A chunk ends with a whole value, however large, but each reply must arrive within the request timeout. */
+    /** The largest reply. A chunk ends with a whole value, however large, so the receiver asks for it in pieces. */
     static final int PIECE_BYTES = 2 << 20;
 
     private static final long WAIT_NANOS = TimeUnit.SECONDS.toNanos(2);
@@ -56,7 +56,7 @@ final class PeerService implements AutoCloseable {
                     reply.putLong(Calls.await(node.followerReadIndex(), WAIT_NANOS, Cancellation.never()));
                 case BEGIN_TRANSFER ->
                     reply.putString(Member.format(beginTransfer(reader.getString(), reader.getLong())));
-                case NEXT_CHUNK -> writeNextPiece(reader.getString(), reply);
+                case NEXT_CHUNK -> writeNextPiece(reader.getString(), reader.getLong(), reply);
             }
             return reply.toBytes();
         } catch (IOException | RuntimeException e) {
@@ -69,6 +69,9 @@ final class PeerService implements AutoCloseable {
     }
 
     private List<Member> beginTransfer(String receiver, long requiredIndex) throws IOException {
+        if (!node.isMemberOrInvited(receiver)) {
+            throw new IOException("node \"" + receiver + "\" has not been added to the cluster");
+        }
         node.awaitCopyable(requiredIndex, WAIT_NANOS);
         Transfer previous = transfers.put(
                 receiver,
@@ -84,7 +87,7 @@ final class PeerService implements AutoCloseable {
     }
 
     /** Writes a piece of the current chunk, and whether more pieces of it follow. */
-    private void writeNextPiece(String receiver, ByteWriter reply) throws IOException {
+    private void writeNextPiece(String receiver, long maxBytes, ByteWriter reply) throws IOException {
         Transfer transfer = transfers.get(receiver);
         if (transfer == null) {
             throw new IOException("transfer has expired");
@@ -94,7 +97,7 @@ final class PeerService implements AutoCloseable {
         try {
             ByteBuffer chunk =
                     transfer.unsent.isEmpty() ? ByteBuffer.wrap(transfer.chunks.next()) : transfer.unsent.remove();
-            byte[] piece = new byte[Math.min(chunk.remaining(), PIECE_BYTES)];
+            byte[] piece = new byte[(int) Math.min(chunk.remaining(), maxBytes)];
             chunk.get(piece);
             reply.putBytes(piece).putBoolean(chunk.hasRemaining());
             if (chunk.hasRemaining()) {

@@ -1,5 +1,6 @@
 package org.tarndb.replication;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Arrays;
@@ -9,7 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
@@ -64,6 +67,7 @@ final class RaftNode implements AutoCloseable {
     private final ClientId clientId = ClientId.randomId();
     private final Conditions conditions = new Conditions();
     private final AtomicLong announcedIndex = new AtomicLong();
+    private final Queue<String> invited = new ConcurrentLinkedQueue<>();
     private final LogDirectory directory;
     private final Watermark watermark;
     private final PeerMonitor peers;
@@ -92,7 +96,8 @@ final class RaftNode implements AutoCloseable {
         this.replica = context.replica();
         this.self = context.config().self;
         this.group = RaftGroupId.valueOf(checkpointed.clusterId());
-        this.peers = new PeerMonitor(context.client(), group.getUuid(), context.executor(), conditions::check);
+        this.peers = new PeerMonitor(
+                context.client(), group.getUuid(), context.executor(), Clock.system(), conditions::check);
         this.service = new PeerService(this, replica);
         this.directory = directory;
         this.watermark = new Watermark(directory);
@@ -249,6 +254,17 @@ final class RaftNode implements AutoCloseable {
                         .map(peers::status)
                         .anyMatch(node -> node.role() == NodeStatus.Role.LEADER
                                 && node.error().isEmpty());
+    }
+
+    /** Lets a node that is being added copy the database, until the result is closed. */
+    Closeable invite(Member node) {
+        invited.add(node.name());
+        return () -> invited.remove(node.name());
+    }
+
+    boolean isMemberOrInvited(String name) {
+        return invited.contains(name)
+                || members().stream().anyMatch(member -> member.name().equals(name));
     }
 
     boolean isTransferringTo(Member node) {

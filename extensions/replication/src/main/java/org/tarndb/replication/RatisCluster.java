@@ -1,5 +1,6 @@
 package org.tarndb.replication;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
@@ -35,13 +36,18 @@ record RatisCluster(RatisLog log, NodeContext context) implements Cluster {
         administer("add " + member, leader -> {
             List<Member> members = leader.members();
             member.requireDistinct(members);
-            awaitJoined(leader, member, cancellation);
-            // Ratis lets a new node vote only once it has received the change, so no election may depend on that node.
-            if (members.size() > 1 && countReachable(members) <= (members.size() + 1) / 2) {
-                throw new IOException("too few members are reachable; start or remove the unreachable ones first");
+            try (Closeable invitation = leader.invite(member)) {
+                awaitJoined(leader, member, cancellation);
+                // Ratis lets a new node vote only once it has received the change, so no election may depend on that
+                // node.
+                if (members.size() > 1 && countReachable(members) <= (members.size() + 1) / 2) {
+                    throw new IOException("too few members are reachable; start or remove the unreachable ones first");
+                }
+                leader.changeMembers(
+                        members,
+                        Stream.concat(members.stream(), Stream.of(member)).toList(),
+                        cancellation);
             }
-            leader.changeMembers(
-                    members, Stream.concat(members.stream(), Stream.of(member)).toList(), cancellation);
         });
     }
 

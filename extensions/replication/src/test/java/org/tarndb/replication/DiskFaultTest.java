@@ -458,7 +458,6 @@ class DiskFaultTest {
         cluster.write("CREATE TABLE IF NOT EXISTS t (id int PRIMARY KEY, v text)");
         insertUpTo(10);
         cluster.start("b", "ab", OPTIONS);
-        cluster.awaitLocal("b", "term >= 0");
         String add = "SELECT tarn_cluster_add('b', '" + cluster.address("b") + "')";
         try (TestDisk.Hang hang = TestDisk.hang(directory.resolve("b"), () -> membersOfA() == 2)) {
             hang.failWrites();

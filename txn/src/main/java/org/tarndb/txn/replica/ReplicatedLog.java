@@ -14,7 +14,7 @@ import org.tarndb.txn.commit.LogPosition;
 public interface ReplicatedLog extends Peers, AutoCloseable {
     /** The service that a replication extension registers with {@link ServiceLoader}. */
     interface Provider {
-        /** Validates the options without writing or connecting. Throws INVALID_PROPERTY. */
+        /** Validates the options without connecting or writing to the directory. Throws INVALID_PROPERTY. */
         ReplicatedLog create(Path databaseDirectory, ClusterOptions options);
     }
 

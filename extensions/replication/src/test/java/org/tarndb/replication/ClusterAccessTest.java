@@ -1,0 +1,195 @@
+package org.tarndb.replication;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.tarndb.replication.TestCluster.assertFails;
+import static org.tarndb.replication.TestCluster.run;
+
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.tarndb.storage.env.Clock;
+import org.tarndb.storage.env.FileSystem;
+import org.tarndb.storage.error.Cancellation;
+import org.tarndb.txn.cluster.ClusterOptions;
+
+/** Tests who may read a node's data, and what a node grants when it is not the current leader. */
+@Tag("slow")
+@Timeout(300)
+class ClusterAccessTest {
+    private final Path directory;
+    private final TestCluster cluster;
+
+    ClusterAccessTest(@TempDir Path directory) {
+        this.directory = directory;
+        this.cluster = new TestCluster(directory, "3s");
+    }
+
+    @AfterEach
+    void close() throws Exception {
+        cluster.close();
+    }
+
+    /** A node of another user, which prints its state once it has either joined or been rejected. */
+    public static final class OtherUser {
+        public static void main(String[] args) throws SQLException {
+            try (Connection node = DriverManager.getConnection(args[0])) {
+                String state = "";
+                while (!state.matches("(?s)FOLLOWER.*|.*the key.*")) {
+                    Calls.pause(50, Cancellation.never());
+                    state = run(node, "SELECT concat(role, ' ', csn, ' ', error) FROM information_schema.tarn_cluster");
+                }
+                System.out.println(state);
+            }
+        }
+    }
+
+    @Test
+    void nodeOfAnotherUserCannotReplaceMember() throws Exception {
+        cluster.startAll("abc", "");
+        cluster.write("CREATE TABLE IF NOT EXISTS t AS SELECT 1");
+        cluster.stop("c");
+        Process process = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-Duser.home=" + directory,
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        OtherUser.class.getName(),
+                        cluster.url("other") + cluster.properties("c", "abc"))
+                .redirectErrorStream(true)
+                .start();
+        try {
+            String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+            assertTrue(output.contains("JOINING 0 could not reach"), output);
+        } finally {
+            process.destroyForcibly().waitFor();
+        }
+    }
+
+    @Test
+    void nodeGetsNoCopyUntilItIsAdded() throws Exception {
+        cluster.startAll("a", "");
+        cluster.write("CREATE TABLE t AS SELECT 1");
+        cluster.start("x", "ax", ";limbo_timeout=30s");
+        cluster.awaitLocal("x", "csn > 0 OR error LIKE '%has not been added%'");
+        assertEquals("0", cluster.local("x", "csn"));
+        cluster.write("SELECT tarn_cluster_add('x', '" + cluster.address("x") + "')");
+        cluster.assertReads("1", "x", "TABLE t");
+    }
+
+    private Connection logIn(String node, String user, String password) throws SQLException {
+        return DriverManager.getConnection(
+                "jdbc:postgresql://" + cluster.address("sql " + node) + "/tarn", user, password);
+    }
+
+    private void startServer(String node) throws SQLException {
+        cluster.start(node, "abc", ";limbo_timeout=2s;listen=" + cluster.address("sql " + node));
+    }
+
+    @Test
+    void cutOffNodeGrantsNothingFromItsOwnCopyOfTheRoles() throws Exception {
+        for (String node : List.of("a", "b", "c")) {
+            startServer(node);
+        }
+        cluster.await(() ->
+                "1".equals(cluster.tryRun("a", "SELECT count(rolpassword) FROM pg_authid WHERE rolname = 'tarn'")));
+        cluster.write("ALTER USER tarn PASSWORD 'old'; CREATE TABLE t AS SELECT 1; CREATE USER u PASSWORD 'old';"
+                + " GRANT SELECT ON t TO u; CREATE USER boss SUPERUSER PASSWORD 'old'");
+        String node = cluster.followers().get(0);
+        try (Connection user = logIn(node, "u", "old");
+                Connection embeddedUser = DriverManager.getConnection(cluster.url(node), "u", "");
+                Connection boss = logIn(node, "boss", "old");
+                Connection builtIn = logIn(node, "tarn", "old")) {
+            for (Connection connection : List.of(user, embeddedUser, boss, builtIn)) {
+                run(connection, "SET read_consistency = stale");
+                assertEquals("1", run(connection, "TABLE t"));
+            }
+            // This node cannot tell stopped nodes from those that continue without it.
+            for (String other : List.of("a", "b", "c")) {
+                if (!other.equals(node)) {
+                    cluster.stop(other);
+                }
+            }
+            assertFails("57P03", "quorum", () -> logIn(node, "u", "old"));
+            assertFails("57P03", "quorum", () -> run(user, "TABLE t"));
+            assertFails("57P03", "quorum", () -> run(embeddedUser, "TABLE t"));
+            assertFails("57P03", "quorum", () -> run(boss, "SHOW CREATE DATABASE"));
+            assertEquals("1", run(builtIn, "TABLE t"));
+        }
+        for (String sql : List.of(
+                "TABLE t",
+                "SHOW CREATE DATABASE",
+                "TABLE information_schema.tarn_transactions",
+                "SELECT pg_terminate_backend(1)",
+                "SHUTDOWN")) {
+            try (Connection administrator = logIn(node, "tarn", "old")) {
+                run(administrator, "SET read_consistency = stale");
+                assertEquals("3", run(administrator, "SELECT count(*) FROM information_schema.tarn_cluster"));
+                assertFails("57P03", "confirm the login", () -> run(administrator, sql));
+            }
+        }
+    }
+
+    @Test
+    void advisoryLockHasOneHolderInTheCluster() throws Exception {
+        String leader = cluster.startAll("ab", ";limbo_timeout=30s");
+        String follower = cluster.followers().get(0);
+        try (Connection holder = DriverManager.getConnection(cluster.url(leader));
+                Connection formerHolder = DriverManager.getConnection(cluster.url(leader))) {
+            run(holder, "SELECT pg_advisory_lock(1)");
+            run(formerHolder, "SELECT pg_advisory_xact_lock(2), pg_advisory_lock(3), pg_advisory_unlock(3)");
+            assertEquals("0", run(formerHolder, "SELECT pg_try_advisory_lock(1)::int"));
+            for (String function : List.of("pg_try_advisory_lock", "pg_advisory_xact_lock_shared")) {
+                assertFails("25006", "leader", () -> cluster.run(follower, "SELECT " + function + "(1)"));
+            }
+            cluster.run(leader, "SELECT tarn_cluster_transfer('" + follower + "')");
+            cluster.assertReads("1", follower, "SELECT pg_try_advisory_lock(1)::int");
+            assertFails("57P01", "no longer the leader", () -> run(holder, "SELECT 1"));
+            assertFalse(holder.isValid(0));
+            assertEquals("1", run(formerHolder, "SELECT 1"));
+        }
+    }
+
+    @Test
+    void reportFromBeforeSuspendConfirmsNoLease() throws Exception {
+        cluster.startAll("a", "");
+        AtomicLong wallSeconds = new AtomicLong();
+        Clock clock = new Clock() {
+            @Override
+            public long nanoTime() {
+                return 1;
+            }
+
+            @Override
+            public Instant now() {
+                return Instant.ofEpochSecond(wallSeconds.get());
+            }
+        };
+        ClusterOptions options =
+                new ClusterOptions("b", "b=" + cluster.address("b"), "", "", Duration.ofSeconds(30), "", "", "", "");
+        try (PeerClient client = new PeerClient(new NodeConfig(FileSystem.local(), directory, options))) {
+            UUID id = UUID.fromString(cluster.local("a", "cluster_id"));
+            PeerMonitor monitor = new PeerMonitor(client, id, Runnable::run, clock, () -> {});
+            List<Member> peers = List.of(new Member("a", cluster.address("a")));
+            monitor.poll(peers);
+            assertTrue(monitor.termSince("a", 0) > 0);
+            wallSeconds.set(1);
+            assertEquals(-1, monitor.termSince("a", 0));
+            monitor.poll(peers);
+            assertTrue(monitor.termSince("a", 0) > 0);
+        }
+    }
+}
