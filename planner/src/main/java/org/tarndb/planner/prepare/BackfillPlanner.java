@@ -253,7 +253,8 @@ public final class BackfillPlanner {
                     own.add(expanded.size());
                     expanded.add(new Source(
                             level,
-                            ordinal -> source.reads().test(table.ordinalOf(level, ordinal)),
+                            ordinal -> source.reads()
+                                    .test(ordinal == Source.VERSION ? ordinal : table.ordinalOf(level, ordinal)),
                             parent,
                             linkIn(level, source.own()),
                             linkIn(expanded.get(Math.max(0, parent)).table(), source.inParent()),
@@ -439,7 +440,7 @@ public final class BackfillPlanner {
                             keyParts.isEmpty(),
                             !keyParts.isEmpty())
                     .forExtent(extentOf(unit));
-            add(origin, new Source(origin.table, origin.reads::get, 0, own, null, extentOf(unit)));
+            add(origin, new Source(origin.table, origin::reads, 0, own, null, extentOf(unit)));
         }
     }
 
@@ -494,13 +495,7 @@ public final class BackfillPlanner {
                         .forExtent(reference.extent);
                 add(
                         reference,
-                        new Source(
-                                reference.table,
-                                reference.reads::get,
-                                Source.UNLINKED,
-                                filter,
-                                null,
-                                reference.extent));
+                        new Source(reference.table, reference::reads, Source.UNLINKED, filter, null, reference.extent));
             }
         }
         for (; next < sources.size(); next++) {
@@ -517,9 +512,7 @@ public final class BackfillPlanner {
             if (rows >= 0 && allowed != Unlinked.ANY && !(allowed == Unlinked.SMALL && isSmall)) {
                 return reference;
             }
-            add(
-                    reference,
-                    new Source(reference.table, reference.reads::get, Source.UNLINKED, null, null, Extent.MATCHES));
+            add(reference, new Source(reference.table, reference::reads, Source.UNLINKED, null, null, Extent.MATCHES));
         }
         return null;
     }
@@ -604,7 +597,7 @@ public final class BackfillPlanner {
                 child,
                 new Source(
                         child.table,
-                        child.reads::get,
+                        child::reads,
                         position,
                         new RowLink(child.table, child.filters, to, codec, matchesNulls, !childKey.isEmpty()),
                         new RowLink(parent.table, parent.filters, from, codec, matchesNulls, isParentKey),

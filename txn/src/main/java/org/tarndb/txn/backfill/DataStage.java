@@ -462,7 +462,7 @@ final class DataStage extends Stage {
         byte[] after = firstRow(round, position, current);
         return before == null || after == null || source.extent() == Extent.ANY_ROW
                 ? (before == null) == (after == null)
-                : haveSameValues(source.table(), source.reads(), before, after);
+                : looksSame(source, before, after);
     }
 
     /** Returns the old and new values of a source's changed rows, and those of the rows that its children affect. */
@@ -480,7 +480,7 @@ final class DataStage extends Stage {
         // A repair copies each changed row of the target over the result, so an upsert must then update it again.
         boolean isOverwritten = statement.updatesOnConflict() && source.table().id() == target.id();
         round.forEachChange(before, after, change -> {
-            if (isOverwritten || !haveSameValues(source.table(), source.reads(), change.before(), change.after())) {
+            if (isOverwritten || !looksSame(source, change.before(), change.after())) {
                 add.accept(before, change.before());
                 add.accept(after, change.after());
             }
@@ -488,6 +488,13 @@ final class DataStage extends Stage {
         round.forEach(
                 affectedKeys, (key, ignored) -> add.accept(after, after.rows().get(key)));
         return values.build();
+    }
+
+    /** Returns whether the statement cannot tell two versions of a source's row apart. */
+    private static boolean looksSame(Source source, byte @Nullable [] first, byte @Nullable [] second) {
+        return source.reads().test(Source.VERSION)
+                ? Arrays.equals(first, second)
+                : haveSameValues(source.table(), source.reads(), first, second);
     }
 
     private static boolean haveSameValues(

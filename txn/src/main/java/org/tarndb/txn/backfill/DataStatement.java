@@ -121,6 +121,9 @@ public record DataStatement(
             Extent extent) {
         /** The parent of a source whose rows can affect every unit. */
         public static final int UNLINKED = -1;
+
+        /** The ordinal that {@code reads} selects if the statement reads {@code ctid}, which every update changes. */
+        public static final int VERSION = -1;
     }
 
     public TableDef target() {

@@ -23,6 +23,11 @@ public record SortSpace(SortFiles files, MemoryAccount memory, StoreManager stor
     public static final long MIN_SPILL_BYTES = 4 << 10;
     private static final int SPILL_SHARE_DIVISOR = 16;
 
+    /** Auxiliary structures count a memtable of up to this size as {@link #SCRATCH_FACTOR} times as large. */
+    private static final long SMALL_MEMTABLE_BYTES = 256 << 10;
+
+    private static final int SCRATCH_FACTOR = 64;
+
     /** Sorts entirely on the heap, without spilling or a memory limit. */
     public static final SortSpace HEAP =
             new SortSpace(SortFiles.NONE, new MemoryAccount(Long.MAX_VALUE), StoreManager.HEAP);
@@ -48,14 +53,22 @@ public record SortSpace(SortFiles files, MemoryAccount memory, StoreManager stor
      * transactions hold half of the pool, so that many of them can load rows at the same time.
      */
     public long spillBytes() {
-        long usual = Math.min(stores.memtableBytes() / 4, memory.limitBytes() / SPILL_SHARE_DIVISOR);
+        return spillBytes(stores.memtableBytes());
+    }
+
+    private long spillBytes(long memtableBytes) {
+        long usual = Math.min(memtableBytes / 4, memory.limitBytes() / SPILL_SHARE_DIVISOR);
         long share = (memory.limitBytes() / 4 * 3 - memory.transactionBytes()) / 4;
         return Math.max(MIN_SPILL_BYTES, Math.max(usual / SPILL_SHARE_DIVISOR, Math.min(usual, share)));
     }
 
-    /** Returns the heap size above which each auxiliary structure of a transaction spills. */
+    /**
+     * Returns the heap size above which each auxiliary structure of a transaction spills. A spill forces a file, so a
+     * limit in proportion to a small memtable would make the rounds of a migration slower than its writers.
+     */
     public long scratchBytes() {
-        return spillBytes() / 2;
+        long memtable = stores.memtableBytes();
+        return spillBytes(Math.max(memtable, SCRATCH_FACTOR * Math.min(memtable, SMALL_MEMTABLE_BYTES))) / 2;
     }
 
     /** Spills an auxiliary store if it is large, and returns the editor to continue with. */

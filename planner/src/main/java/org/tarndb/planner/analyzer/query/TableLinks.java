@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -48,6 +49,7 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 import org.tarndb.txn.backfill.DataStatement.Extent;
+import org.tarndb.txn.backfill.DataStatement.Source;
 
 /**
  * The equality conditions that link the table references of a query. A link from one reference to another means that a
@@ -58,8 +60,8 @@ public final class TableLinks {
     /** A reference to a table. Its expressions refer to the table's columns by ordinal. */
     public static final class Reference {
         public final TableDef table;
-        /** The columns that the query reads. */
-        public final BitSet reads;
+        /** The columns that the query reads, followed by a bit for the version of the row. */
+        private final BitSet reads;
         /** The conditions that every relevant row satisfies. */
         public final List<Expr> filters = new ArrayList<>();
         /** Whether this is a second view of a reference, which only leads from a row to the others of its group. */
@@ -71,6 +73,11 @@ public final class TableLinks {
             this.table = table;
             this.reads = reads;
             this.isOptional = isOptional;
+        }
+
+        /** Returns whether the query reads a column, or {@link Source#VERSION}. */
+        public boolean reads(int ordinal) {
+            return reads.get(ordinal == Source.VERSION ? table.columns().size() : ordinal);
         }
     }
 
@@ -341,8 +348,10 @@ public final class TableLinks {
             Term term = new Term(reference, new ColumnRef(i, column.type(), column.nullable()));
             columns.add(new Column(List.of(term), Set.of(term), false, false));
         }
-        Column wholeRow = new Column(List.of(), inputsOf(columns), false, false);
-        columns.addAll(Collections.nCopies(Rels.width(scan) - columns.size(), wholeRow));
+        Set<Term> wholeRow = new HashSet<>(inputsOf(columns));
+        wholeRow.add(new Term(reference, new ColumnRef(columns.size(), SqlType.BYTEA, false)));
+        columns.add(Column.OPAQUE); // A row with another key is another row.
+        columns.add(new Column(List.of(), wholeRow, false, false));
         return columns;
     }
 
