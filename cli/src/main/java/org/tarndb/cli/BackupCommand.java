@@ -86,7 +86,6 @@ abstract class BackupCommand extends BaseCommand {
                         warning = warning.getNextWarning()) {
                     commandLine().getErr().println("Warning: " + warning.getMessage());
                 }
-                warnAboutOtherDatabases(connection, commandLine().getErr());
                 return found;
             }
         } finally {

@@ -37,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.cli.support.Commands;
+import org.tarndb.storage.checkpoint.DatabaseFiles;
 import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.testkit.ChildJvm;
 import org.tarndb.storage.testkit.TypeSamples;
@@ -185,6 +186,7 @@ class DumpAndBackupTest {
         }
         Files.move(directory.resolve("db"), directory.resolve("abandoned"));
         Files.move(directory.resolve("volume"), directory.resolve("db"));
+        DatabaseFiles.deleteTree(FileSystem.local(), directory.resolve("backups/nodes"));
         csv("INSERT INTO t VALUES (3)", path("db"));
         output(0, "restore", path("backups"), path("then"), "--time", time);
         assertEquals("n\n1\n", csv("TABLE t", path("then")));
@@ -210,6 +212,7 @@ class DumpAndBackupTest {
         csv("CREATE TABLE salary (n int); ALTER TABLE salary OWNER TO payroll", path("db" + other));
         output(0, "backup", path("db" + other), path("hr"));
         output(0, "restore", path("main"), path("new"));
+        DatabaseFiles.deleteTree(FileSystem.local(), Path.of(path("new" + other)));
         output(0, "restore", path("hr"), path("new" + other));
         assertEquals(
                 id,
@@ -274,18 +277,7 @@ class DumpAndBackupTest {
                         .toList()
                         .get(1);
         assertEquals(0, tarn("backup", path("db"), path("main")));
-        assertExits(
-                0,
-                "Warning: database \"shop\" is not included",
-                "1",
-                "restore",
-                "--encryption",
-                "add",
-                path("main"),
-                path("new"));
-        assertExits(1, "database \"shop\" is missing", "1", "check", path("new"));
-        assertEquals(0, tarn("backup", path("db" + other), path("other")));
-        assertExits(0, "Restored", "1", "restore", "--encryption", "add", path("other"), path("new" + other));
+        assertExits(0, "Restored", "1", "restore", "--encryption", "add", path("main"), path("new"));
         assertExits(0, "No problems", "1", "check", path("new"));
 
         String key = ";encryption_key=" + "1".repeat(64);
@@ -297,6 +289,11 @@ class DumpAndBackupTest {
                 Statement statement = shop.createStatement()) {
             assertEquals(1, statement.executeUpdate("DELETE FROM t WHERE n = 7"));
         }
+
+        assertExits(0, "Backup 1", "1", "backup", path("new"), path("encrypted"));
+        assertExits(0, "of database \"third\"", "1", "backups", "--check", path("encrypted"));
+        assertExits(0, "Restored", "1", "restore", "--encryption", "remove", path("encrypted"), path("plain"));
+        assertEquals("n\n", csv("TABLE t", path("plain" + other)));
 
         assertExits(0, path("salvaged" + other), "1", "salvage", path("new"), path("salvaged"));
         assertExits(0, "No problems", "1", "check", path("salvaged"));
@@ -448,16 +445,20 @@ class DumpAndBackupTest {
     }
 
     @Test
-    void warnsAboutMissingDatabase() throws Exception {
+    void missingDatabaseFailsBackup() throws Exception {
         Files.move(Path.of(path("a" + createDatabase("shop"))), Path.of(path("elsewhere")));
-        String report = output(0, "backup", path("a"), path("backups"));
-        assertTrue(report.contains("\"shop\" is not included"), report);
+        String report = output(1, "backup", path("a"), path("backups"));
+        assertTrue(report.contains("could not back up database \"shop\""), report);
+        report = output(1, "backups", path("backups"), "--check");
+        assertTrue(report.contains("database \"shop\": no backup exists"), report);
+        report = output(0, "restore", path("backups"), path("new"));
+        assertTrue(report.contains("database \"shop\" is not included"), report);
     }
 
     @Test
     void warnsAboutOtherDatabases() {
         csv("CREATE DATABASE shop", path("a"));
-        for (String command : List.of("dump " + path("a") + " -o", "backup " + path("a"))) {
+        for (String command : List.of("dump " + path("a") + " -o")) {
             StringWriter errors = new StringWriter();
             String[] args = (command + " " + path(command.substring(0, 4))).split(" ", -1);
             assertEquals(

@@ -8,6 +8,7 @@ import java.util.UUID;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.checkpoint.DatabaseFiles;
+import org.tarndb.storage.checkpoint.Lineage;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.HeapReserve;
 import org.tarndb.storage.env.Waits;
@@ -83,6 +84,7 @@ final class DatabaseRuntime {
     final @Nullable DatabaseFiles files;
     final @Nullable Archiver archiver;
     final Backups backups;
+    private final Lineage lineage;
     final List<String> recoveryWarnings;
 
     @GuardedBy("this")
@@ -97,7 +99,7 @@ final class DatabaseRuntime {
             @Nullable RecoveredDatabase stored,
             DatabaseVersion template,
             long epoch,
-            @Nullable MemoryAccount pool) {
+            @Nullable DatabaseRuntime main) {
         ConfirmedState initial = stored == null
                 ? ConfirmedState.of(template)
                 : stored.recovered().state();
@@ -114,7 +116,7 @@ final class DatabaseRuntime {
         this.quorumTimeoutNanos = options.limboTimeout().toNanos();
         this.files = stored == null ? null : stored.files();
         this.recoveryWarnings = stored == null ? List.of() : stored.warnings();
-        this.memory = pool == null ? new MemoryAccount(options.memoryLimitBytes()) : new MemoryAccount(pool);
+        this.memory = main == null ? new MemoryAccount(options.memoryLimitBytes()) : new MemoryAccount(main.memory);
         this.history = new VersionHistory(version, env.clock(), memory, VersionHistory::retentionMicros);
 
         this.stores = stored == null
@@ -126,7 +128,17 @@ final class DatabaseRuntime {
         stores.addRoots(history::stores);
         RunningJobs running = new RunningJobs(version);
         Supplier<UUID> nodeId = files == null ? env.entropy().lazyUuid() : files::databaseId;
-        this.archiver = stored == null ? null : new Archiver(env, stored, log != null, externalAccess, this::backups);
+        this.lineage = files == null ? Lineage.NONE : new Lineage(env, files.directory());
+        this.archiver = stored == null
+                ? null
+                : new Archiver(
+                        env,
+                        stored,
+                        lineage,
+                        log != null,
+                        externalAccess,
+                        this::backups,
+                        main == null ? null : main.archiver);
         this.publications = log != null
                 ? new LeaderPublications(id -> attachPublications(() -> id, tipCsn()))
                 : attachPublications(nodeId, version.csn());
@@ -210,6 +222,7 @@ final class DatabaseRuntime {
                 files == null || log != null
                         ? null
                         : files.directory().resolve(PublicationService.Source.STATE_FILE_NAME),
+                log == null ? lineage : Lineage.NONE,
                 files == null ? Path.of(System.getProperty("java.io.tmpdir")) : files.temporaryDirectory(),
                 recoveredCsn,
                 this::confirmedVersion,
@@ -237,8 +250,8 @@ final class DatabaseRuntime {
             JobOptions jobOptions,
             @Nullable Journal journal,
             DatabaseVersion template,
-            @Nullable MemoryAccount pool) {
-        return new DatabaseRuntime(name, env, options, jobOptions, journal, null, template, 1, pool);
+            @Nullable DatabaseRuntime main) {
+        return new DatabaseRuntime(name, env, options, jobOptions, journal, null, template, 1, main);
     }
 
     /**
@@ -250,7 +263,7 @@ final class DatabaseRuntime {
             Env env,
             DatabaseOptions options,
             JobOptions jobOptions,
-            @Nullable MemoryAccount pool) {
+            @Nullable DatabaseRuntime main) {
         DatabaseFiles files = stored.files();
         Recovery.RecoveredState recovered = stored.recovered();
         LogPosition position = recovered.state().position();
@@ -278,7 +291,7 @@ final class DatabaseRuntime {
                 stored,
                 DatabaseVersion.empty(),
                 epoch,
-                pool);
+                main);
     }
 
     /** Starts a recovered database as a follower. On success the runtime owns the log and the directory lock. */

@@ -21,6 +21,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.run.Pin;
 import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.txn.backup.Backups;
 import org.tarndb.txn.job.JobOptions;
 import org.tarndb.txn.recovery.RecoveredDatabase;
 
@@ -54,6 +55,18 @@ public final class Databases implements AutoCloseable {
         this.root = main.runtime.files == null
                 ? null
                 : main.runtime.files.directory().resolve(DIRECTORY);
+        main.backups().setOtherDatabases(this::backupsOf);
+    }
+
+    private @Nullable Backups backupsOf(DatabaseDef database) {
+        lock.lock();
+        try {
+            return main.isReplicated() || isEmpty(database) || (root != null && !isExpectedHere(database))
+                    ? null
+                    : get(database).backups();
+        } finally {
+            lock.unlock();
+        }
     }
 
     /** Returns the directories of a closed server's other databases, except those of an interrupted CREATE or DROP. */
@@ -199,14 +212,14 @@ public final class Databases implements AutoCloseable {
                     JobOptions.DEFAULT,
                     null,
                     copies.getOrDefault(definition.oid(), DatabaseVersion.empty()),
-                    main.memory());
+                    main.runtime);
         }
         if (!definition.isCreatedOnDemand()) {
             DatabaseFiles.requireExists(files, directory(definition.oid()));
         }
         RecoveredDatabase stored = RecoveredDatabase.open(main.env(), directory(definition.oid()), options.storage());
         try {
-            return DatabaseRuntime.startWriter(stored, main.env(), options, JobOptions.DEFAULT, main.memory());
+            return DatabaseRuntime.startWriter(stored, main.env(), options, JobOptions.DEFAULT, main.runtime);
         } catch (RuntimeException | Error e) {
             stored.close();
             throw e;

@@ -268,7 +268,6 @@ class BackupTest {
             flip(source.files, run, 40);
             assertEquals(List.of("backup 1"), source.check());
             assertFails(ErrorCode.FILE_CORRUPTED, "runs/", () -> source.restore(RecoveryTarget.LATEST));
-            source.files.delete(run);
             source.backUp(null);
             assertEquals(List.of(), source.check());
             flip(source.files, filesIn(source, "backups").get(1), 30);
@@ -387,8 +386,8 @@ class BackupTest {
     @Test
     void restoreFailsIfRetentionDeletesItsArchive() {
         try (BackupFixture source = archiving(1, TestStorage.MEMORY.options());
-                Database other =
-                        intercepting(source, "lock", "target", () -> source.backUp(new RetentionPolicy(1, null)))) {
+                Database other = intercepting(
+                        source, "lockDirectory", "target", () -> source.backUp(new RetentionPolicy(1, null)))) {
             source.write(3, 60);
             source.pass(10);
             assertFails(

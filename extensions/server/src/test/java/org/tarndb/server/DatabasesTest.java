@@ -12,7 +12,6 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -280,38 +279,58 @@ class DatabasesTest {
 
     @Test
     @Tag("slow")
-    void restoreReportsPostgresDatabaseOnceItExists() throws Exception {
-        Connector server = inProcess(directory.resolve("old") + ";allowed_locations=" + directory);
-        server.in("postgres", "CREATE TABLE t (n int)");
-        server.in("tarn", "BACKUP TO '" + directory + "/main'");
-        try (Connection admin = DriverManager.getConnection("jdbc:tarn:mem:;allowed_locations=" + directory);
-                Statement sql = admin.createStatement()) {
-            sql.execute("RESTORE FROM '" + directory + "/main' TO '" + directory + "/new'");
-            assertTrue(String.valueOf(sql.getWarnings()).contains("\"postgres\" is not included"));
+    void backupCoversAllDatabases() throws Exception {
+        for (String address : List.of(directory.resolve("old").toString(), "mem:backupCoversAllDatabases")) {
+            Path files = Files.createTempDirectory(directory, "files");
+            Connector server = inProcess(address + ";allowed_locations=" + files);
+            server.in("tarn", "CREATE USER u", "CREATE DATABASE a OWNER u", "CREATE DATABASE b");
+            server.in("postgres", "CREATE TABLE t AS SELECT 5 AS n");
+            server.in(
+                    "a", "CREATE TABLE t AS SELECT 7 AS n", "ALTER TABLE t OWNER TO u", "BACKUP TO '" + files + "/a'");
+            server.in(
+                    "tarn",
+                    "BACKUP TO '" + files + "/main'",
+                    "RESTORE FROM '" + files + "/main' TO '" + files + "/new'",
+                    "RESTORE FROM '" + files + "/a' TO '" + files + "/alone'",
+                    "SHUTDOWN");
+            Connector restored = inProcess(files.resolve("new"));
+            assertEquals("a,7", restored.in("a", "SELECT current_database(), n FROM t"));
+            assertEquals("5", restored.in("postgres", "TABLE t"));
+            assertEquals("a,b,tarn", restored.in("b", NAMES));
+            assertEquals("tarn", inProcess(files.resolve("alone")).in("tarn", "TABLE t", NAMES));
         }
     }
 
     @Test
     @Tag("slow")
-    void restoresEachDatabaseFromItsOwnBackup() throws Exception {
+    void archiveCoversAllDatabases() throws Exception {
         Connector server = inProcess(directory.resolve("old") + ";allowed_locations=" + directory);
-        server.in("tarn", "CREATE USER u", "CREATE DATABASE a OWNER u", "CREATE DATABASE b");
-        String oid = server.in(
-                "a",
-                "CREATE TABLE t AS SELECT 7 AS n",
-                "BACKUP TO '" + directory + "/a'",
-                "SELECT oid FROM pg_database WHERE datname = 'a'");
-        server.in(
-                "tarn",
-                "BACKUP TO '" + directory + "/main'",
-                "RESTORE FROM '" + directory + "/main' TO '" + directory + "/new'",
-                "RESTORE FROM '" + directory + "/a' TO '" + directory + "/new/databases/" + oid + "'",
-                "RESTORE FROM '" + directory + "/a' TO '" + directory + "/alone'");
-        Connector restored = inProcess(directory.resolve("new"));
-        assertEquals("a,7", restored.in("a", "SELECT current_database(), n FROM t"));
-        assertState("08001", () -> restored.in("b"));
-        assertEquals("a,tarn", restored.in("tarn", "DROP DATABASE b", NAMES));
-        assertEquals("tarn", inProcess(directory.resolve("alone")).in("tarn", "TABLE t", NAMES));
+        String backups = "'" + directory + "/backups'";
+        String restore = "RESTORE FROM " + backups + " TO '" + directory + "/%s' %s";
+        server.in("tarn", "CREATE DATABASE a", "SET DATABASE archive " + backups);
+        server.in("a", "CREATE TABLE t AS SELECT 1 AS n");
+        String csn =
+                server.in("tarn", "BACKUP TO " + backups, "SELECT confirmed_csn FROM information_schema.tarn_database");
+        server.in("a", "UPDATE t SET n = 2", "CREATE DATABASE b TEMPLATE a");
+        server.in("b", "CREATE ROLE r", "ALTER TABLE t OWNER TO r", "UPDATE t SET n = 3");
+        String time = server.in("a", "SELECT clock_timestamp()::text");
+        server.in("b", "UPDATE t SET n = 4");
+        server.in("tarn", restore.formatted("latest", ""), "DROP DATABASE a");
+        server.in("tarn", restore.formatted("then", "WITH (time = '" + time + "')"));
+        server.in("tarn", restore.formatted("first", "WITH (csn = " + csn + ")"));
+        assertEquals("2", inProcess(directory.resolve("latest")).in("a", "TABLE t"));
+        assertEquals("4", inProcess(directory.resolve("latest")).in("b", "TABLE t"));
+        assertEquals("2", inProcess(directory.resolve("then")).in("a", "TABLE t"));
+        assertEquals("3", inProcess(directory.resolve("then")).in("b", "TABLE t"));
+        assertEquals("1", inProcess(directory.resolve("first")).in("a", "TABLE t"));
+        assertEquals("a,tarn", inProcess(directory.resolve("first")).in("a", NAMES));
+
+        server.in("tarn", "BACKUP TO " + backups + " RETAIN 1 VERSIONS", restore.formatted("retained", ""));
+        assertEquals("4", inProcess(directory.resolve("retained")).in("b", "TABLE t"));
+        try (Stream<Path> files = Files.walk(directory.resolve("backups"))) {
+            assertEquals(
+                    2, files.filter(file -> file.toString().endsWith(".backup")).count());
+        }
     }
 
     @Test

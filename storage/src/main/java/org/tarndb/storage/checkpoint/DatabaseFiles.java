@@ -28,6 +28,7 @@ import org.tarndb.storage.journal.JournalFiles;
  * <pre>
  *   tarn.identity    database ID and format version; written last during creation
  *   tarn.key         wrapped keys of an encrypted database
+ *   tarn.lineage     distinguishes the directory from its copies
  *   tarn.lock        locked while the database is open; names the owning process
  *   tarn.opens       number of times the database has been opened
  *   tarn.owner       exists while the database is open; backs up the lock
@@ -250,7 +251,8 @@ public final class DatabaseFiles implements AutoCloseable {
                     DatabaseIdentity.TEMPORARY_NAME,
                     KeyFile.FILE_NAME,
                     KeyFile.TEMPORARY_NAME,
-                    WATERMARK_NAME)) {
+                    WATERMARK_NAME,
+                    DATABASES_NAME)) {
                 deleteTree(files, directory.resolve(name));
             }
             files.syncDirectory(directory);
@@ -461,6 +463,12 @@ public final class DatabaseFiles implements AutoCloseable {
                 && directory.toAbsolutePath().normalize().endsWith(Long.toString(oid));
     }
 
+    /** Returns whether a main database's catalog expects another database to have a directory. */
+    public static boolean hasDirectory(Catalog catalog, DatabaseDef other) {
+        return !other.isMain()
+                && (!other.isCreatedOnDemand() || catalog.properties().containsKey(other.creationKey()));
+    }
+
     /**
      * Returns the absent directories of the other databases that a main database lists, by database name. Every database
      * of a server has that list, so the result is empty for any but the main one.
@@ -472,9 +480,7 @@ public final class DatabaseFiles implements AutoCloseable {
                 return Map.of();
             }
             Path path = directory.resolve(DATABASES_NAME).resolve(Long.toString(other.oid()));
-            if (!other.isMain()
-                    && (!other.isCreatedOnDemand() || catalog.properties().containsKey(other.creationKey()))
-                    && !files.exists(path)) {
+            if (hasDirectory(catalog, other) && !files.exists(path)) {
                 missing.put(other.name(), path);
             }
         }

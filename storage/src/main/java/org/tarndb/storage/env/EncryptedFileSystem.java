@@ -77,6 +77,11 @@ final class EncryptedFileSystem implements FileSystem {
     }
 
     @Override
+    public List<String> fingerprints(Path file) {
+        return files.fingerprints(file);
+    }
+
+    @Override
     public List<Path> list(Path directory) {
         return files.list(directory);
     }

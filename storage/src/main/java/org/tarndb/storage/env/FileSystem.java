@@ -70,6 +70,14 @@ public interface FileSystem {
     /** Returns the attributes of a path, or an empty result if it does not exist. Any other failure throws. */
     Optional<FileStatus> status(Path path);
 
+    /**
+     * Returns values that tell an unmodified file from its copies. A rename, a remount or a change of permissions
+     * preserves at least one of them. The list is empty if the file system has none.
+     */
+    default List<String> fingerprints(Path file) {
+        return List.of();
+    }
+
     /** Returns the sorted entries of a directory, or an empty list if the directory does not exist. */
     List<Path> list(Path directory);
 

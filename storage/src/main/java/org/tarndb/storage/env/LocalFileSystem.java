@@ -225,6 +225,19 @@ enum LocalFileSystem implements FileSystem {
         }
     }
 
+    /** Some file systems renumber their inodes when they are mounted, and a change of the owner sets the ctime. */
+    @Override
+    public List<String> fingerprints(Path file) {
+        boolean isUnix = file.getFileSystem().supportedFileAttributeViews().contains("unix");
+        try {
+            return Files.readAttributes(file, isUnix ? "unix:ino,ctime" : "creationTime").entrySet().stream()
+                    .map(attribute -> attribute.getKey() + "=" + attribute.getValue())
+                    .toList();
+        } catch (IOException e) {
+            throw IoErrors.of("get the status of", file, e);
+        }
+    }
+
     /** Detects ENOTDIR (an ancestor is a regular file), for which readAttributes throws no specific exception. */
     private static boolean hasFileAncestor(Path path) {
         for (Path ancestor = path.getParent(); ancestor != null; ancestor = ancestor.getParent()) {

@@ -49,6 +49,11 @@ record ArchiveFile(CommitPoint previous, CommitPoint last) {
         return Crc32c.of(frames.array(), frames.arrayOffset() + start, end - start);
     }
 
+    /** Returns whether the file starts at, contains or ends with a CSN. */
+    boolean spans(long csn) {
+        return previous.csn() <= csn && csn <= last.csn();
+    }
+
     /** A writer for a new file. Not thread-safe. */
     static final class Writer implements AutoCloseable {
         private final FileHandle file;
@@ -120,11 +125,16 @@ record ArchiveFile(CommitPoint previous, CommitPoint last) {
             this.point = name.previous;
         }
 
-        /** Reads the file's header. A copy of a database shares commits with it, so the name alone proves nothing. */
-        void verifyStart(UUID ownerId) {
+        /** Reads from the start up to a CSN that the file spans, and returns whether the commit there is the given one. */
+        boolean seek(UUID ownerId, CommitPoint commit) {
+            // A copy of a database shares commits with it, so the name alone proves nothing.
             fill(4 * Long.BYTES);
             require(new UUID(buffer.getLong(), buffer.getLong()).equals(ownerId), "file belongs to another database");
             require(new CommitPoint(buffer.getLong(), buffer.getLong()).equals(point), "file has another name");
+            while (point.csn() < commit.csn()) {
+                next();
+            }
+            return point.equals(commit);
         }
 
         /** Returns the commit of the last record that was read, or the one before the file. */

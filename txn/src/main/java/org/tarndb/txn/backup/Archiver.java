@@ -3,7 +3,9 @@ package org.tarndb.txn.backup;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.nio.file.Path;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -18,6 +20,7 @@ import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.DatabaseProperty;
 import org.tarndb.storage.checkpoint.Checkpoint;
 import org.tarndb.storage.checkpoint.DatabaseFiles;
+import org.tarndb.storage.checkpoint.Lineage;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.env.FileSystem.OpenMode;
@@ -31,6 +34,7 @@ import org.tarndb.storage.format.FileErrors;
 import org.tarndb.storage.journal.JournalReader;
 import org.tarndb.storage.journal.JournalRecord;
 import org.tarndb.storage.metrics.Metrics;
+import org.tarndb.storage.sort.SortFiles;
 import org.tarndb.storage.type.Interval;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.version.DatabaseVersion;
@@ -39,7 +43,8 @@ import org.tarndb.txn.recovery.RecoveredDatabase;
 
 /**
  * The copying of committed journal records to the repository that the {@code archive} property names. Records are
- * first <em>sealed</em> in a durable local file, which a background thread then uploads. Thread-safe.
+ * first <em>sealed</em> in a durable local file, which a background thread then uploads. The property of a server's main
+ * database also applies to its other databases. Thread-safe.
  */
 public final class Archiver implements AutoCloseable {
     private static final System.Logger LOGGER = System.getLogger(Archiver.class.getName());
@@ -50,11 +55,15 @@ public final class Archiver implements AutoCloseable {
 
     final ExternalAccess access;
     final DatabaseFiles database;
+    final Lineage lineage;
 
     private final Env env;
     private final FileSystem files;
     private final Supplier<Backups> backups;
     private final Path unsealed;
+
+    /** The archiver of the server's main database, or null if this is that database. */
+    private final @Nullable Archiver main;
 
     /** The last CSN to take from the local journal. A cluster node receives later records through {@link #append}. */
     private final long journalEndCsn;
@@ -77,14 +86,25 @@ public final class Archiver implements AutoCloseable {
 
     private volatile DatabaseVersion confirmed;
     private volatile boolean enabled;
+
+    /** Whether the server was archiving at the last commit. Written under the commit latch. */
+    private volatile boolean inherited;
+
     private volatile Threads.@Nullable Handle thread;
     private volatile Signal wake = new Signal();
     private volatile boolean closed;
     private volatile @Nullable TarnException lastError;
 
+    /** The policy of a connection that has backed up to the archive's location. */
+    private record Grant(BackupLocation location, ExternalAccess access) {}
+
+    private volatile @Nullable Grant grant;
+
     // Confined to the thread.
-    private @Nullable BackupRepository repository;
-    private @Nullable BackupLocation repositoryLocation;
+    private final Map<BackupLocation, BackupRepository> repositories = new HashMap<>();
+
+    /** The server's location for which {@link #joinServer} has last succeeded. */
+    private @Nullable BackupLocation joined;
 
     /**
      * Creates an archiver that resumes at the database's checkpoint.
@@ -92,7 +112,15 @@ public final class Archiver implements AutoCloseable {
      * @param backups supplies the database's backup service, which is created later
      */
     public Archiver(
-            Env env, RecoveredDatabase stored, boolean replicated, ExternalAccess access, Supplier<Backups> backups) {
+            Env env,
+            RecoveredDatabase stored,
+            Lineage lineage,
+            boolean replicated,
+            ExternalAccess access,
+            Supplier<Backups> backups,
+            @Nullable Archiver main) {
+        this.lineage = lineage;
+        this.main = main;
         this.env = env;
         this.files = env.files();
         this.database = stored.files();
@@ -100,7 +128,7 @@ public final class Archiver implements AutoCloseable {
         this.backups = backups;
         this.unsealed = database.archiveDirectory().resolve("unsealed");
         this.confirmed = stored.recovered().state().version();
-        this.enabled = isEnabled(confirmed);
+        this.enabled = hasArchive(confirmed);
         this.journalEndCsn = replicated ? confirmed.csn() : Long.MAX_VALUE;
         this.sealed = CommitPoint.of(
                 stored.checkpoints().latest().map(Checkpoint::version).orElseGet(DatabaseVersion::empty));
@@ -117,18 +145,120 @@ public final class Archiver implements AutoCloseable {
         files.status(pathOf(file)).ifPresent(status -> pending.put(file, status.sizeBytes()));
     }
 
-    private static boolean isEnabled(DatabaseVersion version) {
+    /** Returns the file that exists while a database has records that it has failed to upload. */
+    static Path stoppedMarker(Path directory) {
+        return directory.resolve("tarn.unarchived");
+    }
+
+    private static boolean hasArchive(DatabaseVersion version) {
         return version.catalog().property(DatabaseProperty.ARCHIVE) != null;
+    }
+
+    private boolean isEnabled(DatabaseVersion version) {
+        return hasArchive(version) || (main != null && main.enabled);
+    }
+
+    private @Nullable BackupLocation serverLocation() {
+        return main == null ? null : BackupLocation.ofArchive(main.confirmed.catalog());
+    }
+
+    private BackupLocation within(BackupLocation server) {
+        return server.ofDatabase(String.valueOf(database.directory().getFileName()));
+    }
+
+    private List<BackupLocation> locations(@Nullable BackupLocation server) {
+        List<BackupLocation> locations = new ArrayList<>();
+        BackupLocation own = BackupLocation.ofArchive(confirmed.catalog());
+        if (own != null) {
+            locations.add(own);
+        }
+        if (server != null) {
+            locations.add(within(server));
+        }
+        return locations;
+    }
+
+    /** Resumes an archive that the opening connection may not write, once another connection has backed up to it. */
+    void onBackup(BackupRepository repository, BackupLocation location, ExternalAccess allowing) {
+        BackupLocation own = BackupLocation.ofArchive(confirmed.catalog());
+        TarnException error = lastError;
+        if (own != null
+                && error != null
+                && repository.isAt(own)
+                && Objects.equals(own.objectStore(), location.objectStore())) {
+            grant = error.code() == ErrorCode.INSUFFICIENT_PRIVILEGE ? new Grant(own, allowing) : grant;
+            wake.set();
+        }
+    }
+
+    private ExternalAccess accessTo(BackupLocation location) {
+        BackupLocation server = serverLocation();
+        if (main != null && server != null && (location.equals(server) || location.equals(within(server)))) {
+            return main.accessTo(server);
+        }
+        Grant granted = grant;
+        return granted != null && granted.location.equals(location) ? granted.access : access;
+    }
+
+    /** Returns false if the database is known to lack a commit. The records of uploaded files are not available. */
+    synchronized boolean mayHave(CommitPoint commit) {
+        DatabaseVersion version = confirmed;
+        if (commit.csn() >= version.csn()) {
+            return commit.equals(CommitPoint.of(version));
+        }
+        if (commit.csn() > sealed.csn() && isEnabled(version)) {
+            seal(version);
+        }
+        SortFiles temporary = SortFiles.in(files, database.temporaryDirectory(), "archive-");
+        for (ArchiveFile file : pending.keySet()) {
+            if (file.spans(commit.csn())) {
+                try (ArchiveFile.Reader reader =
+                        new ArchiveFile.Reader(file, files.open(pathOf(file), OpenMode.READ), temporary)) {
+                    if (!reader.seek(backups.get().ownerId(), commit)) {
+                        return false;
+                    }
+                }
+            }
+        }
+        return commit.csn() != sealed.csn() || commit.equals(sealed);
+    }
+
+    /** Returns why this database cannot archive to a repository, or null if it can or does not try to. */
+    @Nullable
+    TarnException failureAt(BackupRepository repository) {
+        for (BackupLocation location : locations(serverLocation())) {
+            if (repository.isAt(location)) {
+                try {
+                    location.authorize(accessTo(location), files);
+                    repository.requireAvailable(backups.get().ownerId(), this);
+                    Long csn = archivedCsn();
+                    // A node of a cluster also counts the records that it leaves to the others.
+                    if (csn != null && journalEndCsn == Long.MAX_VALUE && csn > repository.lastCsn()) {
+                        return FileErrors.corrupted("the location lacks the commits up to CSN " + csn);
+                    }
+                    return lastError;
+                } catch (TarnException e) {
+                    return e;
+                }
+            }
+        }
+        return null;
     }
 
     /** Receives each confirmed version under the commit latch, and starts the thread once it has work. */
     public void onConfirmed(DatabaseVersion version) {
         Catalog previous = confirmed.catalog();
         boolean changed = previous != version.catalog()
-                && !previous.properties().equals(version.catalog().properties());
-        enabled = changed ? isEnabled(version) : enabled;
+                && (!previous.properties().equals(version.catalog().properties())
+                        // The archives of the other databases may be about to refer to a new role.
+                        || previous.access().shared().version()
+                                != version.catalog().access().shared().version());
+        enabled = changed ? hasArchive(version) : enabled;
+        boolean inherits = main != null && main.enabled;
+        changed |= inherits != inherited;
+        inherited = inherits;
         confirmed = version;
-        if (thread == null && !closed && (enabled || !pending.isEmpty())) {
+        if (thread == null && !closed && (enabled || inherits || !pending.isEmpty())) {
             try {
                 thread = env.threads().start("tarn-archive", this::run);
             } catch (OutOfMemoryError e) {
@@ -176,11 +306,12 @@ public final class Archiver implements AutoCloseable {
 
     private synchronized void seal(DatabaseVersion version) {
         write(() -> {
-            if (isEnabled(version)) {
+            boolean isOn = isEnabled(version);
+            if (isOn) {
                 copyJournal(version.csn());
             }
             finishFile();
-            if (!isEnabled(version) && version.csn() > sealed.csn()) {
+            if (!isOn && version.csn() > sealed.csn()) {
                 sealed = CommitPoint.of(version);
             }
         });
@@ -267,21 +398,42 @@ public final class Archiver implements AutoCloseable {
                         e);
                 lastError = describe(e);
                 failures.increment();
-                closeRepository();
+                closeRepositories();
             }
+            markStopped();
             if (!closed) {
                 env.waits().awaitUninterruptibly(wake, nextDeadlineNanos());
             }
         } while (!lastRound);
-        closeRepository();
+        closeRepositories();
+    }
+
+    private void markStopped() {
+        TarnException error = lastError;
+        Long csn = archivedCsn();
+        boolean stopped = error != null && csn != null && csn < confirmed.csn();
+        Path marker = stoppedMarker(database.directory());
+        try {
+            if (stopped && !files.exists(marker)) {
+                LOGGER.log(System.Logger.Level.WARNING, "Archiving has stopped: {0}", String.valueOf(error));
+                files.open(marker, OpenMode.CREATE).close();
+            } else if (!stopped && files.exists(marker)) {
+                files.delete(marker);
+            }
+        } catch (TarnException | OutOfMemoryError e) {
+            // The next round tries again.
+        }
     }
 
     private long nextDeadlineNanos() {
         String interval = confirmed.catalog().property(DatabaseProperty.ARCHIVE_INTERVAL);
+        if (interval == null && main != null) {
+            interval = main.confirmed.catalog().property(DatabaseProperty.ARCHIVE_INTERVAL);
+        }
         long micros = interval == null
                 ? DEFAULT_INTERVAL_MICROS
                 : ((Interval) SqlType.INTERVAL.parse(interval, ZoneOffset.UTC)).toMicros();
-        return isEnabled(confirmed)
+        return isEnabled(confirmed) || inherited
                 ? env.clock()
                         .deadlineAfter(TimeUnit.MICROSECONDS.toNanos(
                                 Math.max(MIN_INTERVAL_MICROS, Math.min(MAX_INTERVAL_MICROS, micros))))
@@ -302,28 +454,63 @@ public final class Archiver implements AutoCloseable {
         List<ArchiveFile> batch = pending.keySet().stream()
                 .sorted(Comparator.comparingLong(file -> file.previous().csn()))
                 .toList();
-        BackupLocation location = BackupLocation.ofArchive(confirmed.catalog());
-        if (!Objects.equals(location, repositoryLocation)) {
-            closeRepository();
+        BackupLocation server = serverLocation();
+        List<BackupLocation> locations = locations(server);
+        if (!locations.containsAll(repositories.keySet())) {
+            closeRepositories();
         }
-        if (location == null && !batch.isEmpty()) {
+        if (locations.isEmpty() && !batch.isEmpty()) {
             LOGGER.log(System.Logger.Level.WARNING, "Archiving is off; deleting {0} pending files", batch.size());
-        } else if (location != null && repository == null) {
-            repository = new BackupRepository(env, location, access, cancellation);
-            repositoryLocation = location;
+            batch.forEach(this::forget);
         }
-        if (repository != null && location != null && !batch.isEmpty()) {
-            location.authorize(access, files);
+        TarnException failure = null;
+        for (int i = 0; i < locations.size(); i++) {
+            boolean isLast = i == locations.size() - 1;
+            try {
+                if (isLast && server != null && !server.equals(joined)) {
+                    joinServer(server);
+                }
+                upload(batch, locations.get(i), isLast && failure == null);
+            } catch (TarnException e) {
+                failure = e;
+            }
+        }
+        if (failure != null) {
+            throw failure;
+        }
+    }
+
+    /** Backs up a database that is younger than the server's backups, because its records need a starting point. */
+    private void joinServer(BackupLocation server) {
+        Backups owner = Objects.requireNonNull(main).backups.get();
+        try (BackupRepository root = new BackupRepository(env, server, accessTo(server), cancellation)) {
+            owner.claim(root);
+            if (!root.backups().isEmpty()) {
+                backups.get().joinServer(owner, within(server), accessTo(server), cancellation);
+            }
+        }
+        joined = server;
+    }
+
+    private BackupRepository repository(BackupLocation location) {
+        return repositories.computeIfAbsent(
+                location, key -> new BackupRepository(env, key, accessTo(key), cancellation));
+    }
+
+    private void upload(List<ArchiveFile> batch, BackupLocation location, boolean thenForget) {
+        BackupRepository repository = repository(location);
+        if (!batch.isEmpty()) {
+            location.authorize(accessTo(location), files);
             backups.get().claim(repository);
         }
         for (ArchiveFile file : batch) {
-            if (repository != null) {
-                repository.store.putFile(file.key(), pathOf(file));
-                if (file.equals(batch.get(batch.size() - 1))) {
-                    repository.markArchived(file.last());
-                }
+            repository.store.putFile(file.key(), pathOf(file));
+            if (file.equals(batch.get(batch.size() - 1))) {
+                repository.markArchived(file.last());
             }
-            forget(file);
+            if (thenForget) {
+                forget(file);
+            }
         }
     }
 
@@ -332,11 +519,10 @@ public final class Archiver implements AutoCloseable {
         pending.remove(file);
     }
 
-    private void closeRepository() {
-        try (BackupRepository open = repository) {
-            repository = null;
-            repositoryLocation = null;
-        }
+    private void closeRepositories() {
+        List<BackupRepository> open = List.copyOf(repositories.values());
+        repositories.clear();
+        open.forEach(BackupRepository::close);
     }
 
     /** Returns the CSN up to which this node has uploaded its records, or null if archiving is off. */

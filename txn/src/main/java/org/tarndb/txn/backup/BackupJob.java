@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.HexFormat;
@@ -14,10 +15,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.DatabaseDef;
 import org.tarndb.storage.catalog.JobDef;
 import org.tarndb.storage.catalog.StatementJobDef;
 import org.tarndb.storage.catalog.TableDef;
@@ -25,7 +30,6 @@ import org.tarndb.storage.check.CheckResult;
 import org.tarndb.storage.checkpoint.Checkpoint;
 import org.tarndb.storage.checkpoint.CheckpointStore;
 import org.tarndb.storage.checkpoint.DatabaseFiles;
-import org.tarndb.storage.env.Encryption;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.env.TimeSlice;
@@ -58,14 +62,15 @@ final class BackupJob implements AutoCloseable {
     private static final long MAX_TOTAL_INLINE_BYTES = 4 << 20;
 
     final BackupRepository repository;
-    final AtomicLong doneBytes = new AtomicLong();
-    final AtomicLong totalBytes = new AtomicLong();
+    final AtomicLong doneBytes;
+    final AtomicLong totalBytes;
 
     private final Env env;
     private final SortFiles temporary;
     private final Cancellation cancellation;
     private final Runnable pacer;
     private final Consumer<BackupJob> onClose;
+    private long copiedBytes;
 
     /** @param timeSlice shares the processor with statements */
     BackupJob(
@@ -79,10 +84,28 @@ final class BackupJob implements AutoCloseable {
         this.temporary = temporary;
         this.cancellation = cancellation;
         this.onClose = onClose;
+        this.doneBytes = new AtomicLong();
+        this.totalBytes = new AtomicLong();
         this.pacer = () -> {
             cancellation.throwIfCancelled();
             timeSlice.yieldIfDue();
         };
+    }
+
+    /** Starts the part of a restore or check that concerns another database of the server. */
+    private BackupJob forDatabase(String oid) {
+        return new BackupJob(repository.openDatabase(oid), this);
+    }
+
+    private BackupJob(BackupRepository repository, BackupJob server) {
+        this.repository = repository;
+        this.env = server.env;
+        this.temporary = server.temporary;
+        this.cancellation = server.cancellation;
+        this.onClose = job -> {};
+        this.pacer = server.pacer;
+        this.doneBytes = server.doneBytes;
+        this.totalBytes = server.totalBytes;
     }
 
     /** Creates storage whose new runs are temporary files. The caller must close its directory. */
@@ -103,8 +126,12 @@ final class BackupJob implements AutoCloseable {
         return Math.min(MAX_INLINE_BYTES, MAX_TOTAL_INLINE_BYTES / Math.max(1, storeCount));
     }
 
-    /** Adds a backup of a pinned state. Requires the repository's lock. */
-    BackupInfo backUp(ConfirmedState state, UUID ownerId, long createdMicros) {
+    /**
+     * Adds a backup of a pinned state. Requires the repository's lock.
+     *
+     * @param others the backups of the server's other databases, whose sizes this one includes
+     */
+    BackupInfo backUp(ConfirmedState state, UUID ownerId, long createdMicros, Collection<BackupInfo> others) {
         DatabaseVersion version = withFixedLayers(state.version());
         List<NamedStore> stores = NamedStore.allOf(version);
         long lastNumber = stores.stream()
@@ -115,6 +142,7 @@ final class BackupJob implements AutoCloseable {
         long inlineBytes = inlineBytes(stores.size());
         StoreManager scratch = scratchStores(
                 repository.store instanceof DirectoryStore directory ? directory.temporaryFiles() : temporary);
+        Set<String> intactRuns = new HashSet<>();
         try {
             scratch.directory().reserveNumber(lastNumber);
             DatabaseVersion exported = NamedStore.replaceAll(version, named -> {
@@ -124,7 +152,7 @@ final class BackupJob implements AutoCloseable {
             Checkpoint checkpoint = Checkpoint.of(exported, Recovery.standaloneProperties(version, state.outcomes()));
             Map<Long, String> names = new TreeMap<>();
             checkpoint.runs().forEach(run -> names.put(run.number(), nameOf(run, run.number() > lastNumber)));
-            repository.repeatUntilLocked(() -> upload(checkpoint.runs(), names));
+            repository.repeatUntilLocked(() -> upload(checkpoint.runs(), names, intactRuns));
             long id = repository.backups().stream()
                             .mapToLong(BackupInfo::id)
                             .max()
@@ -137,8 +165,12 @@ final class BackupJob implements AutoCloseable {
                     id,
                     createdMicros,
                     CommitPoint.of(version),
-                    checkpoint.sizeBytes() + manifest.length,
-                    doneBytes.get() + manifest.length);
+                    checkpoint.sizeBytes()
+                            + manifest.length
+                            + others.stream().mapToLong(BackupInfo::sizeBytes).sum(),
+                    copiedBytes
+                            + manifest.length
+                            + others.stream().mapToLong(BackupInfo::copiedBytes).sum());
             repository.putDescriptor(backup, ownerId, names, manifest);
             return backup;
         } finally {
@@ -161,22 +193,51 @@ final class BackupJob implements AutoCloseable {
         }
     }
 
-    private void upload(List<Run> runs, Map<Long, String> names) {
-        Map<String, Long> storedSizes = repository.store.list(BackupRepository.RUNS);
-        Map<String, Run> missing = new TreeMap<>();
+    /** Uploads the runs of which the repository has no intact copy. That also repairs the earlier backups. */
+    private void upload(List<Run> runs, Map<Long, String> names, Set<String> intactRuns) {
+        Set<String> stored = repository.store.list(BackupRepository.RUNS).keySet();
+        intactRuns.retainAll(stored);
+        Map<String, Run> remaining = new TreeMap<>();
         for (Run run : runs) {
             String name = Objects.requireNonNull(names.get(run.number()));
-            long storedBytes = repository.isEncrypted() ? Encryption.storedBytes(run.sizeBytes()) : run.sizeBytes();
-            if (storedSizes.getOrDefault(name, -1L) != storedBytes && missing.put(name, run) == null) {
+            if (!intactRuns.contains(name) && remaining.put(name, run) == null) {
                 totalBytes.addAndGet(run.sizeBytes());
             }
         }
-        missing.forEach((name, run) -> {
+        remaining.forEach((name, run) -> {
             repository.renewLock();
-            run.verify(null, pacer);
-            repository.store.putFile(BackupRepository.RUNS + "/" + name, run.path());
+            String key = BackupRepository.RUNS + "/" + name;
+            if (!stored.contains(name) || !isIntact(key, run)) {
+                run.verify(null, pacer);
+                repository.store.putFile(key, run.path());
+                copiedBytes += run.sizeBytes();
+            }
+            intactRuns.add(name);
             doneBytes.addAndGet(run.sizeBytes());
         });
+    }
+
+    /** Reads the repository's copy of one of this database's runs. */
+    private boolean isIntact(String key, Run run) {
+        try {
+            if (repository.store instanceof DirectoryStore directory) {
+                run.verifyCopy(directory.pathOf(key), pacer);
+                return true;
+            }
+            Path copy = temporary.reservePath();
+            try {
+                repository.download(key, temporary.fileSystem(), copy, false);
+                run.verifyCopy(copy, pacer);
+                return true;
+            } finally {
+                temporary.delete(copy);
+            }
+        } catch (TarnException e) {
+            if (e.code() != ErrorCode.DISK_FULL && e.code() != ErrorCode.FILE_FORMAT_UNKNOWN) {
+                FileErrors.requireDamage(e);
+            }
+            return false; // Uploading is also the way out if there is no room for the download.
+        }
     }
 
     /**
@@ -185,9 +246,17 @@ final class BackupJob implements AutoCloseable {
      * @param copyEnv the environment with the keys of the new database, if any
      */
     CommitPoint restore(RecoveryTarget target, Path directory, Env copyEnv, Consumer<String> warnings) {
+        return restore(target, directory, copyEnv, warnings, true).point;
+    }
+
+    /** @param reachedTarget whether the repository proves that no commit before the target is missing */
+    private record Restored(CommitPoint point, boolean reachedTarget) {}
+
+    private Restored restore(
+            RecoveryTarget target, Path directory, Env copyEnv, Consumer<String> warnings, boolean isMain) {
         BackupInfo backup = selectBackup(target);
         try {
-            return restore(repository.read(backup), target, directory, copyEnv, warnings);
+            return restore(repository.read(backup), target, directory, copyEnv, warnings, isMain);
         } catch (TarnException e) {
             if (isDamage(e)) {
                 requireRetained(backup, "restore");
@@ -206,14 +275,15 @@ final class BackupJob implements AutoCloseable {
         }
     }
 
-    private CommitPoint restore(
+    private Restored restore(
             BackupRepository.Descriptor backup,
             RecoveryTarget target,
             Path directory,
             Env copyEnv,
-            Consumer<String> warnings) {
+            Consumer<String> warnings,
+            boolean isMain) {
         FileSystem copyFiles = copyEnv.files();
-        CommitPoint[] reached = new CommitPoint[1];
+        Restored[] restored = new Restored[1];
         DatabaseFiles.createCopy(copyEnv, directory, files -> {
             SortFiles sorts = SortFiles.in(copyFiles, files.temporaryDirectory());
             StoreManager stores =
@@ -221,7 +291,7 @@ final class BackupJob implements AutoCloseable {
             CheckpointStore checkpoints = CheckpointStore.open(copyFiles, stores.directory(), files.databaseId());
             try (StoreMaintenance maintenance = new StoreMaintenance(stores, checkpoints)) {
                 Checkpoint checkpoint = Checkpoint.read(backup.manifest(), stores.directory());
-                totalBytes.set(checkpoint.sizeBytes()
+                totalBytes.addAndGet(checkpoint.sizeBytes()
                         + repository.archiveBytesAfter(backup.info().point()));
                 for (Run run : new LinkedHashSet<>(checkpoint.runs())) {
                     stores.directory().reserveNumber(run.number());
@@ -229,17 +299,91 @@ final class BackupJob implements AutoCloseable {
                 }
                 checkpoints.write(checkpoint.version(), checkpoint.properties());
                 Recovery recovery = new Recovery(maintenance, sorts, false);
-                replay(backup, target, recovery, maintenance, sorts);
+                boolean reached = replay(backup, target, recovery, maintenance, sorts);
+                CommitPoint point = CommitPoint.of(recovery.version());
+                if (!reached && (target.micros() == null || hasBackupAfter(point))) {
+                    throw endsBeforeTarget(point);
+                }
+                String stopped = stoppedReason(null);
+                if (stopped != null) {
+                    warnings.accept(stopped);
+                }
                 recovery.checkpointCopy(withPausedJobs(recovery.version(), warnings));
-                DatabaseFiles.missingDatabases(
-                                env.files(), directory, recovery.version().catalog())
-                        .forEach((name, path) -> warnings.accept("database \"" + name
-                                + "\" is not included; restore its own backup to \"" + path + "\""));
-                reached[0] = CommitPoint.of(recovery.version());
-                return reached[0].csn();
+                restored[0] = new Restored(point, reached);
+                if (isMain) {
+                    Map<String, Path> others = DatabaseFiles.missingDatabases(
+                            env.files(), directory, recovery.version().catalog());
+                    restoreOthers(others, backup.info(), restored[0], target, copyEnv, warnings);
+                }
+                return point.csn();
             }
         });
-        return reached[0];
+        return restored[0];
+    }
+
+    private boolean hasBackupAfter(CommitPoint point) {
+        return repository.backups().stream().anyMatch(backup -> backup.point().compareTo(point) > 0);
+    }
+
+    private static TarnException endsBeforeTarget(CommitPoint last) {
+        return ArchiveReader.unreachable("archive ends before the recovery target", last);
+    }
+
+    /**
+     * Restores the other databases of a server to the moment that its main database has reached. An idle database has no
+     * commit after a target time, so one database must reach that time, and the others cause warnings.
+     */
+    private void restoreOthers(
+            Map<String, Path> directories,
+            BackupInfo backup,
+            Restored main,
+            RecoveryTarget target,
+            Env copyEnv,
+            Consumer<String> warnings) {
+        Map<String, Restored> results = new TreeMap<>(Map.of(Catalog.SQL_NAME, main));
+        directories.forEach((name, directory) -> {
+            String database = "database \"" + name + "\"";
+            try (BackupJob part = forDatabase(String.valueOf(directory.getFileName()))) {
+                RecoveryTarget same = part.matching(target, backup, main.point);
+                if (same == null) {
+                    warnings.accept(database + " is not included; restore its own backup to \"" + directory + "\"");
+                } else {
+                    results.put(
+                            name,
+                            part.restore(
+                                    same, directory, copyEnv, text -> warnings.accept(database + ": " + text), false));
+                }
+            } catch (TarnException e) {
+                cancellation.throwIfCancelled();
+                throw e.wrap(e.code(), "could not restore " + database + ": " + e.primaryMessage());
+            }
+        });
+        if (results.values().stream().noneMatch(Restored::reachedTarget)) {
+            throw endsBeforeTarget(main.point);
+        }
+        results.forEach((name, result) -> {
+            if (!result.reachedTarget) {
+                warnings.accept("the archive of database \"" + name + "\" ends with " + result.point);
+            }
+        });
+    }
+
+    /** Translates the target of the main database for this other one. Returns null if it has no suitable backup. */
+    private @Nullable RecoveryTarget matching(RecoveryTarget target, BackupInfo mainBackup, CommitPoint reached) {
+        List<BackupInfo> backups = repository.backups();
+        BackupInfo partner = backups.stream()
+                .filter(backup -> backup.createdMicros() <= mainBackup.createdMicros())
+                .reduce((earlier, later) -> later)
+                .orElse(null);
+        boolean byCsn = Objects.equals(target.csn(), reached.csn());
+        if (byCsn && reached.equals(mainBackup.point()) && target.micros() == null && partner != null) {
+            return new RecoveryTarget(partner.id(), partner.point().csn(), null);
+        }
+        RecoveryTarget same = new RecoveryTarget(
+                target.backupId() == null || partner == null ? null : partner.id(),
+                null,
+                byCsn ? Long.valueOf(reached.micros()) : target.micros());
+        return backups.stream().anyMatch(backup -> same.includes(backup.point())) ? same : null;
     }
 
     /** Pauses the jobs that change tables, because the purpose of the restore may be to undo one of them. */
@@ -304,12 +448,13 @@ final class BackupJob implements AutoCloseable {
                 throw e;
             }
             throw e.wrap(e.code(), "file \"" + key + "\" in \"" + repository.address + "\" is missing or corrupted")
-                    .withHint("Restore from another backup. Delete the file, so that the next backup replaces it.");
+                    .withHint("Restore from another backup. A new backup replaces the file if the database has it.");
         }
         doneBytes.addAndGet(run.sizeBytes());
     }
 
-    private void replay(
+    /** Applies the archive up to a target. Returns false if nothing shows that it has all commits before the target. */
+    private boolean replay(
             BackupRepository.Descriptor backup,
             RecoveryTarget target,
             Recovery recovery,
@@ -325,7 +470,7 @@ final class BackupJob implements AutoCloseable {
             // Retention deletes a descriptor first, so the reader has listed all files if the descriptor remains.
             requireRetained(backup.info(), "restore");
             if (createdAfterTarget && archive.candidates().isEmpty()) {
-                return;
+                return true;
             }
             while (!Objects.equals(target.csn(), archive.point().csn())) {
                 JournalRecord record = archive.next(micros == null ? Long.MAX_VALUE : micros);
@@ -333,10 +478,10 @@ final class BackupJob implements AutoCloseable {
                         && !archive.isAtLimit()
                         && !createdAfterTarget
                         && (micros != null || target.csn() != null)) {
-                    throw ArchiveReader.unreachable("archive ends before the recovery target", archive.point());
+                    return false;
                 }
                 if (record == null || !target.includes(archive.point())) {
-                    return;
+                    return true;
                 }
                 pacer.run();
                 recovery.apply(archive.point().csn(), record);
@@ -346,6 +491,8 @@ final class BackupJob implements AutoCloseable {
                     writtenBytes = runs.writtenBytes();
                 }
             }
+            archive.stop();
+            return true;
         }
     }
 
@@ -353,16 +500,75 @@ final class BackupJob implements AutoCloseable {
         doneBytes.addAndGet(ArchiveFile.HEADER_BYTES + record.sizeBytes());
     }
 
-    /** Reads all backups and the archive, and returns a result for each backup and each part of the archive. */
-    List<CheckResult> check() {
+    /** Returns the names of the other databases that a backup of a main database includes, by OID. */
+    Map<String, String> databasesOf(BackupInfo backup) {
+        Catalog catalog = Checkpoint.read(
+                        repository.read(backup).manifest(),
+                        scratchStores(temporary).directory())
+                .version()
+                .catalog();
+        Map<String, String> names = new TreeMap<>();
+        for (DatabaseDef other : catalog.access().shared().databases().values()) {
+            if (catalog.access().database().isMain() && DatabaseFiles.hasDirectory(catalog, other)) {
+                names.put(Long.toString(other.oid()), other.name());
+            }
+        }
+        return names;
+    }
+
+    /**
+     * Reads all backups and archives, and returns a result for each backup and each part of an archive.
+     *
+     * @param archiver the archiver of the checking database, which need not own the repository
+     * @param otherArchivers returns that of another database of its server, by OID
+     */
+    List<CheckResult> check(@Nullable Archiver archiver, Function<String, @Nullable Archiver> otherArchivers) {
+        List<CheckResult> results = checkDatabase(archiver, true);
         List<BackupInfo> backups = repository.requireBackups();
-        totalBytes.set(repository.store.list(BackupRepository.RUNS).values().stream()
+        BackupInfo newest = backups.get(backups.size() - 1);
+        Map<String, String> names = new TreeMap<>();
+        statusOf(() -> names.putAll(databasesOf(newest))); // A damaged descriptor has already been reported.
+        Set<String> oids = new TreeSet<>(names.keySet());
+        oids.addAll(repository.databases());
+        for (String oid : oids) {
+            String database = "database " + (names.containsKey(oid) ? "\"" + names.get(oid) + "\"" : oid);
+            try (BackupJob part = forDatabase(oid)) {
+                if (!part.repository.backups().isEmpty()) {
+                    for (CheckResult result : part.checkDatabase(otherArchivers.apply(oid), false)) {
+                        results.add(new CheckResult(
+                                result.status(), result.object() + " of " + database, 0, result.detail()));
+                    }
+                } else if (names.containsKey(oid)
+                        || !part.repository.archiveFiles().isEmpty()) {
+                    results.add(new CheckResult("no backup exists", database, 0, ""));
+                }
+            }
+        }
+        return results;
+    }
+
+    /** Returns why a database has stopped archiving to the repository, or null. */
+    private @Nullable String stoppedReason(@Nullable Archiver archiver) {
+        TarnException failure = archiver == null ? null : archiver.failureAt(repository);
+        return failure != null
+                ? "archiving has failed: " + failure.primaryMessage()
+                : repository
+                        .stoppedDatabase()
+                        .map(directory -> "archiving has failed: the database in \"" + directory
+                                + "\" has commits that it could not upload")
+                        .orElse(null);
+    }
+
+    private List<CheckResult> checkDatabase(@Nullable Archiver archiver, boolean isMain) {
+        List<BackupInfo> backups = repository.requireBackups();
+        totalBytes.addAndGet(repository.store.list(BackupRepository.RUNS).values().stream()
                 .mapToLong(Long::longValue)
                 .sum());
         totalBytes.addAndGet(repository.archiveBytesAfter(backups.get(0).point()));
         List<CheckResult> results = new ArrayList<>();
         Set<String> intactRuns = new HashSet<>();
-        String keys = statusOf(repository::checkKeys); // The owner does not need the key file, but a restore does.
+        // The owner does not need the key file, but a restore does.
+        String keys = isMain ? statusOf(repository::checkKeys) : CheckResult.OK;
         List<UUID> owners = new ArrayList<>();
         for (BackupInfo backup : backups) {
             String content = statusOf(() -> {
@@ -386,6 +592,10 @@ final class BackupJob implements AutoCloseable {
         }
         if (results.stream().anyMatch(result -> !result.status().equals(CheckResult.OK))) {
             requireRetained(backups.get(0), "check"); // Retention deletes the oldest descriptor first.
+        }
+        String stopped = stoppedReason(archiver);
+        if (stopped != null) {
+            results.add(new CheckResult(stopped, "archive", 0, "The latest commits cannot be restored."));
         }
         return results;
     }

@@ -9,6 +9,7 @@ import java.util.ServiceLoader;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.DatabaseProperty;
+import org.tarndb.storage.checkpoint.DatabaseFiles;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.env.UserPath;
@@ -30,6 +31,12 @@ public record BackupLocation(String address, @Nullable String objectStore) {
         return address == null
                 ? null
                 : new BackupLocation(address, catalog.property(DatabaseProperty.ARCHIVE_OBJECT_STORE));
+    }
+
+    /** Returns the place within this one for another database of the server. */
+    BackupLocation ofDatabase(String oid) {
+        return new BackupLocation(
+                address + (address.endsWith("/") ? "" : "/") + DatabaseFiles.DATABASES_NAME + "/" + oid, objectStore);
     }
 
     /**

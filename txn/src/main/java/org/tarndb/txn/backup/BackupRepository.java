@@ -2,6 +2,7 @@ package org.tarndb.txn.backup;
 
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,6 +25,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.checkpoint.DatabaseFiles;
 import org.tarndb.storage.checkpoint.KeyFile;
+import org.tarndb.storage.checkpoint.Lineage;
 import org.tarndb.storage.env.Encryption;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.FileSystem;
@@ -39,7 +41,6 @@ import org.tarndb.storage.format.SectionType;
 import org.tarndb.storage.type.DateTimes;
 import org.tarndb.txn.access.ExternalAccess;
 import org.tarndb.txn.commit.LogPosition;
-import org.tarndb.txn.snapshot.RetentionPolicy;
 
 /** The layout, the lock and the retention of a repository of backups and archive files. Not thread-safe. */
 final class BackupRepository implements AutoCloseable {
@@ -49,6 +50,8 @@ final class BackupRepository implements AutoCloseable {
     private static final String OWNER = "owner";
     private static final String BACKUPS = "backups";
     private static final String NODES = "nodes";
+    private static final String STAMPS = "stamps";
+    private static final String UNGUARDED = "unguarded";
     private static final String EPOCHS = "epochs";
     private static final String ARCHIVED = "archived";
     private static final String LOCKS = "locks";
@@ -74,6 +77,9 @@ final class BackupRepository implements AutoCloseable {
     final Env env;
     final String address;
     final BackupStore store;
+    private final BackupLocation location;
+    private final ExternalAccess access;
+    private final Cancellation cancellation;
     /** The keys of the backups and archive files, or null. Those of the database, until {@link #unlock}. */
     private @Nullable Encryption encryption;
 
@@ -88,6 +94,35 @@ final class BackupRepository implements AutoCloseable {
         this.address = authorized.address();
         this.store = authorized.open(access, env.plain(), cancellation); // Files are copied as they are stored.
         this.encryption = env.files().encryption();
+        this.location = authorized;
+        this.access = access;
+        this.cancellation = cancellation;
+    }
+
+    /** Returns whether a location denotes this repository, even if another policy does not allow it. */
+    boolean isAt(BackupLocation other) {
+        return canonical(other.address()).equals(canonical(address));
+    }
+
+    private static String canonical(String address) {
+        return UserPath.hasScheme(address)
+                ? address.replaceFirst("/+$", "")
+                : Objects.requireNonNullElse(UserPath.resolveLinks(Path.of(address)), Path.of(address))
+                        .toString();
+    }
+
+    /** Returns the OIDs of the server's other databases that have a repository within this one. */
+    List<String> databases() {
+        return completed(DatabaseFiles.DATABASES_NAME).stream()
+                .filter(name -> name.matches("\\d{1,18}"))
+                .toList();
+    }
+
+    /** Opens the repository of another database of the server, which has the same keys. */
+    BackupRepository openDatabase(String oid) {
+        BackupRepository other = new BackupRepository(env, location.ofDatabase(oid), access, cancellation);
+        other.encryption = encryption;
+        return other;
     }
 
     /**
@@ -145,10 +180,10 @@ final class BackupRepository implements AutoCloseable {
      * Makes a database the owner of an empty location, and records its directory and keys. Throws like {@link
      * #requireAvailable}.
      *
-     * @param node the database's files, or null if it is in memory
+     * @param node the database's archiver, or null if it is in memory
      * @param position the node's position in its cluster, or null for a standalone database
      */
-    void claim(UUID databaseId, @Nullable DatabaseFiles node, @Nullable LogPosition position) {
+    void claim(UUID databaseId, @Nullable Archiver node, @Nullable LogPosition position) {
         String ownerKey = OWNER + "/" + databaseId;
         boolean isNew = isEmpty();
         if (isNew) {
@@ -162,8 +197,20 @@ final class BackupRepository implements AutoCloseable {
             throw inUse(owners);
         }
         fence(position);
-        if (node != null && !checkDirectory(node)) {
-            store.put(NODES + "/" + node.databaseId(), realPath(node).getBytes(StandardCharsets.UTF_8));
+        if (node != null) {
+            boolean isRecorded = checkDirectory(node);
+            if (!isRecorded) {
+                stampsOf(node).stream()
+                        .filter(stamp -> !node.lineage.hasIssued(stamp))
+                        .forEach(stamp -> store.delete(stampKey(node, stamp)));
+                completed(UNGUARDED).forEach(name -> store.delete(UNGUARDED + "/" + name));
+            } else if (!isGuarded()) {
+                lastArchived().ifPresent(last -> store.put(UNGUARDED + "/" + last.name(), new byte[0]));
+            }
+            stamp(node);
+            if (!isRecorded) {
+                store.put(nodeKey(node), realPath(node).getBytes(StandardCharsets.UTF_8));
+            }
         }
         byte[] keys = encryption == null ? null : encryption.wrappedKeys();
         if (keys != null && !Arrays.equals(keys, storedKeys)) {
@@ -173,6 +220,58 @@ final class BackupRepository implements AutoCloseable {
             }
             storedKeys = keys;
         }
+    }
+
+    /** Replaces the node's stamp. If two clones do so at once, at least one sees the other's stamp and withdraws. */
+    private void stamp(Archiver node) {
+        String own = node.lineage.issue();
+        if (own.isEmpty()) {
+            return;
+        }
+        store.put(stampKey(node, own), new byte[0]);
+        List<String> stamps = stampsOf(node);
+        if (!stamps.stream().allMatch(node.lineage::hasIssued)) {
+            store.delete(stampKey(node, own));
+            throw otherCopy(node);
+        }
+        stamps.stream()
+                .filter(stamp -> Lineage.numberOf(stamp) < Lineage.numberOf(own))
+                .forEach(stamp -> store.delete(stampKey(node, stamp)));
+    }
+
+    /** Returns false if only releases without stamps have written here, and no cluster. */
+    private boolean isGuarded() {
+        return !completed(STAMPS).isEmpty() || !completed(EPOCHS).isEmpty();
+    }
+
+    /** Returns the commit after which no copy of the owner can have uploaded records, or null if there is none. */
+    @Nullable
+    CommitPoint guardedSince() {
+        return isGuarded() ? pointsIn(UNGUARDED).max(Comparator.naturalOrder()).orElse(new CommitPoint(0, 0)) : null;
+    }
+
+    private List<String> stampsOf(Archiver node) {
+        String prefix = node.database.databaseId() + ".";
+        return completed(STAMPS).stream()
+                .filter(name -> name.startsWith(prefix))
+                .map(name -> name.substring(prefix.length()))
+                .toList();
+    }
+
+    private static String stampKey(Archiver node, String stamp) {
+        return STAMPS + "/" + node.database.databaseId() + "." + stamp;
+    }
+
+    private static String nodeKey(Archiver node) {
+        return NODES + "/" + node.database.databaseId();
+    }
+
+    private TarnException otherCopy(Archiver node) {
+        return new TarnException(
+                        ErrorCode.BACKUP_TARGET_NOT_EMPTY,
+                        "backup location \"" + address + "\" belongs to another copy of this database")
+                .withHint("Specify a new location. If this copy replaces the original, delete \"" + nodeKey(node)
+                        + "\" in the backup location.");
     }
 
     /**
@@ -199,7 +298,7 @@ final class BackupRepository implements AutoCloseable {
     }
 
     /** Throws BACKUP_TARGET_NOT_EMPTY unless the location is empty or belongs to this database. Writes nothing. */
-    void requireAvailable(UUID databaseId, DatabaseFiles node) {
+    void requireAvailable(UUID databaseId, Archiver node) {
         if (!isEmpty()) {
             Set<String> owners = owners();
             if (!owners.equals(Set.of(databaseId.toString()))) {
@@ -209,7 +308,7 @@ final class BackupRepository implements AutoCloseable {
         }
     }
 
-    private boolean isEmpty() {
+    boolean isEmpty() {
         return owners().isEmpty() && Set.of(OWNER).containsAll(store.list("").keySet());
     }
 
@@ -222,11 +321,11 @@ final class BackupRepository implements AutoCloseable {
     }
 
     /** Rejects a copy of a database's files, which has the same ID. Returns false if no directory is recorded yet. */
-    private boolean checkDirectory(DatabaseFiles node) {
-        if (!completed(NODES).contains(node.databaseId().toString())) {
+    private boolean checkDirectory(Archiver node) {
+        if (!completed(NODES).contains(node.database.databaseId().toString())) {
             return false;
         }
-        String key = NODES + "/" + node.databaseId();
+        String key = nodeKey(node);
         String recorded = new String(readAll(key), StandardCharsets.UTF_8);
         if (!recorded.equals(realPath(node))) {
             throw new TarnException(
@@ -235,12 +334,47 @@ final class BackupRepository implements AutoCloseable {
                     .withDetail("The database in \"" + realPath(node) + "\" was copied or moved from there.")
                     .withHint("If it was moved, delete \"" + key + "\" in the backup location.");
         }
+        if (isGuarded()
+                ? !stampsOf(node).stream().allMatch(node.lineage::hasIssued)
+                : !lastCommit().stream().allMatch(node::mayHave)) {
+            throw otherCopy(node);
+        }
         return true;
     }
 
-    private static String realPath(DatabaseFiles node) {
-        return Objects.requireNonNullElse(UserPath.resolveLinks(node.directory()), node.directory())
+    /** Returns the latest commit in the archive or a backup. */
+    private Optional<CommitPoint> lastCommit() {
+        return Stream.concat(lastArchived().stream(), backups().stream().map(BackupInfo::point))
+                .max(Comparator.naturalOrder());
+    }
+
+    private static String realPath(Archiver node) {
+        Path directory = node.database.directory();
+        return Objects.requireNonNullElse(UserPath.resolveLinks(directory), directory)
                 .toString();
+    }
+
+    /**
+     * Returns the directory of a database on this machine that has failed to upload its records to this archive. Such a
+     * database has no way to say so in the repository.
+     */
+    Optional<String> stoppedDatabase() {
+        return lastArchived().isEmpty()
+                ? Optional.empty()
+                : completed(NODES).stream()
+                        .map(node -> new String(readAll(NODES + "/" + node), StandardCharsets.UTF_8))
+                        .filter(this::hasStopped)
+                        .findFirst();
+    }
+
+    private boolean hasStopped(String directory) {
+        try {
+            // A repository must not be able to direct this process to a network share.
+            return directory.matches("(/|[A-Za-z]:\\\\)[^/\\\\].*")
+                    && env.files().exists(Archiver.stoppedMarker(Path.of(directory)));
+        } catch (TarnException | InvalidPathException e) {
+            return false;
+        }
     }
 
     private Set<String> owners() {
@@ -413,21 +547,33 @@ final class BackupRepository implements AutoCloseable {
     /** Records that the archive has reached a commit, so that the loss of its newest files can be detected. */
     void markArchived(CommitPoint last) {
         store.put(ARCHIVED + "/" + last.name(), new byte[0]);
-        archivedPoints()
+        pointsIn(ARCHIVED)
                 .filter(point -> point.compareTo(last) < 0)
                 .forEach(point -> store.delete(ARCHIVED + "/" + point.name()));
     }
 
     /** Returns the latest commit that {@link #markArchived} has recorded. */
     Optional<CommitPoint> lastArchived() {
-        return archivedPoints().max(Comparator.naturalOrder());
+        return pointsIn(ARCHIVED).max(Comparator.naturalOrder());
     }
 
-    private Stream<CommitPoint> archivedPoints() {
-        return store.list(ARCHIVED).keySet().stream()
+    private Stream<CommitPoint> pointsIn(String folder) {
+        return store.list(folder).keySet().stream()
                 .map(POINT_NAME::matcher)
                 .filter(Matcher::matches)
                 .map(name -> CommitPoint.parse(name, 1));
+    }
+
+    /** Returns the highest CSN that the archive or a backup has reached. */
+    long lastCsn() {
+        return Stream.of(
+                        pointsIn(ARCHIVED),
+                        archiveFiles().stream().map(ArchiveFile::last),
+                        backups().stream().map(BackupInfo::point))
+                .flatMap(points -> points)
+                .mapToLong(CommitPoint::csn)
+                .max()
+                .orElse(0);
     }
 
     /** Returns the size of the archive files that end after a commit. */
@@ -443,20 +589,21 @@ final class BackupRepository implements AutoCloseable {
     /**
      * Deletes the backups outside a policy, and the files that no other backup needs. A backup with a damaged descriptor
      * cannot be restored, so it neither counts nor keeps files. Requires the lock.
+     *
+     * @param since the start of the period that must remain recoverable, or null
+     * @return the oldest retained backup
      */
-    void expire(RetentionPolicy policy) {
+    BackupInfo expire(int versions, @Nullable Instant since) {
         List<BackupInfo> all = requireBackups();
         List<BackupInfo> backups = all.stream().filter(this::isIntact).toList();
         if (backups.isEmpty()) {
             throw FileErrors.corrupted("all backups in \"" + address + "\" are damaged");
         }
-        int first = Math.max(0, backups.size() - policy.versions());
-        Duration age = policy.age();
+        int first = Math.max(0, backups.size() - versions);
         // Recovery to the start of the period needs the last backup before it.
-        while (age != null
+        while (since != null
                 && first > 0
-                && DateTimes.toInstant(backups.get(first).createdMicros())
-                        .isAfter(env.clock().now().minus(age))) {
+                && DateTimes.toInstant(backups.get(first).createdMicros()).isAfter(since)) {
             first--;
         }
         // A backup of a lagging node or an outdated copy must not displace one with later commits.
@@ -494,6 +641,26 @@ final class BackupRepository implements AutoCloseable {
                     && point.lookingAt()
                     && isAbandoned.test(CommitPoint.parse(point, 1));
         });
+        deleteIf(STAMPS, name -> name.endsWith(DirectoryStore.TEMPORARY_SUFFIX) && isSuperseded(name));
+        return retained.get(0);
+    }
+
+    /** Returns whether the node that was putting a stamp has put a later one since. */
+    private boolean isSuperseded(String temporaryName) {
+        String[] put = temporaryName.split("\\.", -1);
+        return completed(STAMPS).stream()
+                .map(name -> name.split("\\.", -1))
+                .anyMatch(stamp -> stamp.length > 1
+                        && stamp[0].equals(put[0])
+                        && Lineage.numberOf(stamp[1]) > Lineage.numberOf(put[1]));
+    }
+
+    /** Deletes the repository of a dropped database. The descriptors go first, so that no backup looks damaged. */
+    void deleteAll() {
+        for (String folder :
+                List.of(BACKUPS, RUNS, ARCHIVE, ARCHIVED, ENCRYPTION, STAMPS, UNGUARDED, NODES, LOCKS, OWNER)) {
+            store.list(folder).keySet().forEach(name -> store.delete(folder + "/" + name));
+        }
     }
 
     private boolean isIntact(BackupInfo backup) {

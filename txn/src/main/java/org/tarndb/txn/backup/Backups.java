@@ -1,17 +1,24 @@
 package org.tarndb.txn.backup;
 
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.DatabaseDef;
 import org.tarndb.storage.catalog.DatabaseProperty;
 import org.tarndb.storage.check.CheckResult;
 import org.tarndb.storage.checkpoint.CheckpointStore;
@@ -34,6 +41,7 @@ import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.NamedStore;
 import org.tarndb.txn.access.ExternalAccess;
 import org.tarndb.txn.commit.CommitPipeline;
+import org.tarndb.txn.commit.ConfirmedState;
 import org.tarndb.txn.commit.LogPosition;
 import org.tarndb.txn.index.SortSpace;
 import org.tarndb.txn.recovery.Recovery;
@@ -43,7 +51,7 @@ import org.tarndb.txn.status.TransactionOutcomes;
 /**
  * The backup operations of a database. Each one runs in the calling thread and blocks no writer. All of them throw
  * INSUFFICIENT_PRIVILEGE unless the policy allows the location, the errors of a {@link BackupStore}, or the
- * cancellation error. Thread-safe.
+ * cancellation error. The operations of a server's main database include the other databases. Thread-safe.
  */
 public final class Backups {
     /** The difference in encryption between a repository and its restored copy. */
@@ -61,6 +69,11 @@ public final class Backups {
     private final Set<BackupJob> jobs = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean backingUp = new AtomicBoolean();
 
+    /** Excludes the archiver's first backup of this database from that of the whole server. */
+    private final ReentrantLock addingToServer = new ReentrantLock();
+
+    private volatile Function<DatabaseDef, @Nullable Backups> otherDatabases = database -> null;
+
     /** @param archiver the archiver, or null for an in-memory database */
     public Backups(
             Env env, CommitPipeline pipeline, SortSpace sorts, Supplier<UUID> nodeId, @Nullable Archiver archiver) {
@@ -69,6 +82,23 @@ public final class Backups {
         this.sorts = sorts;
         this.nodeId = nodeId;
         this.archiver = archiver;
+    }
+
+    /**
+     * Makes this the main database of a server.
+     *
+     * @param source returns the operations of another database or null if it has no content, and throws if it is
+     *     unavailable
+     */
+    public void setOtherDatabases(Function<DatabaseDef, @Nullable Backups> source) {
+        otherDatabases = source;
+    }
+
+    private static Map<Long, DatabaseDef> listedIn(DatabaseVersion version) {
+        Map<Long, DatabaseDef> listed =
+                new TreeMap<>(version.catalog().access().shared().databases());
+        listed.remove(DatabaseDef.MAIN.oid());
+        return listed;
     }
 
     /** Returns the ID under which the database owns repositories. All nodes of a cluster have the same. */
@@ -101,7 +131,7 @@ public final class Backups {
             throw e.withDetail("Archiving runs with the properties of the connection that opened the database.");
         }
         try (BackupRepository repository = new BackupRepository(env, location, archiver.access, cancellation)) {
-            repository.requireAvailable(ownerId(), archiver.database);
+            repository.requireAvailable(ownerId(), archiver);
             return repository.address;
         }
     }
@@ -135,15 +165,44 @@ public final class Backups {
         try (BackupJob job = start(location, access, cancellation)) {
             claim(job.repository);
             job.repository.lock(nodeId.get());
-            BackupInfo backup;
-            try (Pin pin = sorts.stores().pin()) {
-                long nowMicros = DateTimes.toMicros(env.clock().now());
-                backup = job.backUp(pipeline.confirmedState(), ownerId(), nowMicros);
+            if (archiver != null) {
+                archiver.onBackup(job.repository, location, access);
+            }
+            Map<Long, BackupInfo> others = new TreeMap<>();
+            TarnException omission = null;
+            BackupInfo backup = null;
+            // The main database comes last, so that it has every role that the others use.
+            for (Set<Long> tried = new HashSet<>(); backup == null; ) {
+                for (DatabaseDef database : listedIn(pipeline.confirmed()).values()) {
+                    try {
+                        Backups other = tried.add(database.oid()) ? otherDatabases.apply(database) : null;
+                        if (other != null) {
+                            BackupLocation part = location.ofDatabase(Long.toString(database.oid()));
+                            others.put(database.oid(), other.addToServer(this, part, access, cancellation));
+                        }
+                    } catch (TarnException e) {
+                        cancellation.throwIfCancelled();
+                        if (listedIn(pipeline.confirmed()).containsKey(database.oid())) {
+                            omission = e.wrap(
+                                    e.code(),
+                                    "could not back up database \"" + database.name() + "\": " + e.primaryMessage());
+                        }
+                    }
+                }
+                try (Pin pin = sorts.stores().pin()) {
+                    long nowMicros = DateTimes.toMicros(env.clock().now());
+                    ConfirmedState state = pipeline.confirmedState();
+                    if (tried.containsAll(listedIn(state.version()).keySet())) {
+                        backup = job.backUp(state, ownerId(), nowMicros, others.values());
+                    }
+                }
+            }
+            if (omission != null) {
+                throw omission; // The rest is saved, and the older backups stay.
             }
             if (retention != null) {
                 try {
-                    claim(job.repository); // A recovered cluster may have taken over during the backup.
-                    job.repository.expire(retention);
+                    expire(job, retention);
                 } catch (TarnException e) {
                     throw e.wrap(
                             e.code(),
@@ -157,9 +216,61 @@ public final class Backups {
         }
     }
 
+    /** Behaves like {@link #addToServer}, unless the location already has a backup. */
+    void joinServer(Backups main, BackupLocation location, ExternalAccess access, Cancellation cancellation) {
+        addingToServer.lock();
+        try (BackupRepository repository = new BackupRepository(env, location, access, cancellation)) {
+            if (repository.backups().isEmpty()) {
+                addToServer(main, location, access, cancellation);
+            }
+        } finally {
+            addingToServer.unlock();
+        }
+    }
+
+    /** Adds a backup of this database to its place in the repository of its server. */
+    private BackupInfo addToServer(
+            Backups main, BackupLocation location, ExternalAccess access, Cancellation cancellation) {
+        addingToServer.lock();
+        try (BackupJob job = start(location, access, cancellation);
+                Pin pin = sorts.stores().pin()) {
+            claim(job.repository);
+            job.repository.lock(main.nodeId.get()); // Retention has the same, so neither waits after a crash.
+            long nowMicros = DateTimes.toMicros(env.clock().now());
+            return job.backUp(pipeline.confirmedState(), ownerId(), nowMicros, List.of());
+        } finally {
+            addingToServer.unlock();
+        }
+    }
+
+    /** Applies a policy to the main database, and keeps of the others what its remaining backups need. */
+    private void expire(BackupJob job, RetentionPolicy retention) {
+        claim(job.repository); // A recovered cluster may have taken over during the backup.
+        Duration age = retention.age();
+        BackupInfo oldest = job.repository.expire(
+                retention.versions(), age == null ? null : env.clock().now().minus(age));
+        Instant since = DateTimes.toInstant(oldest.createdMicros());
+        for (String oid : job.repository.databases()) {
+            try (BackupRepository part = job.repository.openDatabase(oid)) {
+                List<BackupInfo> backups = part.backups();
+                if (backups.isEmpty()) {
+                    continue; // The first backup may be in progress.
+                }
+                if (backups.get(backups.size() - 1).createdMicros() < oldest.createdMicros()
+                        && !listedIn(pipeline.confirmed()).containsKey(Long.parseLong(oid))
+                        && !job.databasesOf(oldest).containsKey(oid)) {
+                    part.deleteAll();
+                } else {
+                    part.lock(nodeId.get());
+                    part.expire(1, since);
+                }
+            }
+        }
+    }
+
     /** Prepares to write to a repository. Throws BACKUP_TARGET_NOT_EMPTY. */
     void claim(BackupRepository repository) {
-        repository.claim(ownerId(), archiver == null ? null : archiver.database, pipeline.position());
+        repository.claim(ownerId(), archiver, pipeline.position());
     }
 
     /** Returns the backups in a repository, oldest first. A backup with a damaged descriptor has no sizes. */
@@ -183,7 +294,17 @@ public final class Backups {
     public List<CheckResult> check(BackupLocation location, ExternalAccess access, Cancellation cancellation) {
         try (BackupJob job = start(location, access, cancellation)) {
             job.repository.unlock(ownerId(), false);
-            return job.check();
+            return job.check(archiver, oid -> archiverOf(Long.parseLong(oid)));
+        }
+    }
+
+    private @Nullable Archiver archiverOf(long oid) {
+        DatabaseDef database = listedIn(pipeline.confirmed()).get(oid);
+        try {
+            Backups other = database == null ? null : otherDatabases.apply(database);
+            return other == null ? null : other.archiver;
+        } catch (TarnException e) {
+            return null; // An unavailable database has no commits to archive.
         }
     }
 
@@ -191,7 +312,7 @@ public final class Backups {
      * Creates a new database from the repository of any database. An incomplete restore cannot be opened.
      *
      * @param directory a directory that is empty or does not exist
-     * @param warnings receives a message for each database of the server that needs a restore of its own
+     * @param warnings receives a message for each database of the server that is missing or may be incomplete
      * @return the last commit in the new database, which is durable
      * @throws TarnException BACKUP_NOT_FOUND, BACKUP_TARGET_NOT_EMPTY, RECOVERY_TARGET_UNREACHABLE,
      *     INVALID_ENCRYPTION_KEY or FILE_CORRUPTED

@@ -43,6 +43,10 @@ final class DirectoryStore implements BackupStore {
         return SortFiles.in(files, root.resolve("tmp"));
     }
 
+    Path pathOf(String key) {
+        return root.resolve(key);
+    }
+
     @Override
     public Map<String, Long> list(String folder) {
         Map<String, Long> sizes = new TreeMap<>();

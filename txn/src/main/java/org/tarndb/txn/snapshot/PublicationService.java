@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.checkpoint.Lineage;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.lsm.StoreManager;
 import org.tarndb.storage.version.DatabaseVersion;
@@ -35,6 +36,7 @@ public interface PublicationService extends AutoCloseable {
             Env env,
             ExternalAccess access,
             @Nullable Path stateFile,
+            Lineage lineage,
             Path temporaryDirectory,
             long recoveredCsn,
             Supplier<DatabaseVersion> confirmed,

@@ -13,6 +13,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tarndb.storage.catalog.PublicationDef;
+import org.tarndb.storage.checkpoint.Lineage;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -33,6 +34,7 @@ class SnapshotsTest {
                 Env.system(),
                 ExternalAccess.NONE,
                 directory.resolve("state"),
+                Lineage.NONE,
                 directory,
                 version.csn(),
                 () -> version,

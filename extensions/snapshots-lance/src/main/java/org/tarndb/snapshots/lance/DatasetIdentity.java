@@ -27,6 +27,7 @@ final class DatasetIdentity {
     Map<String, String> metadata(Map<String, String> published) {
         Map<String, String> metadata =
                 new HashMap<>(owner.properties(export.takeoverId() == null ? published : Map.of()));
+        metadata.putAll(owner.newStamp());
         metadata.putAll(export.authority().properties());
         metadata.put(SnapshotProperties.ROW_KEY, rowKey());
         metadata.put(SnapshotProperties.CSN, String.valueOf(export.version().csn()));
@@ -58,6 +59,7 @@ final class DatasetIdentity {
             return;
         }
         owner.requireOwns(export.target().base(), published);
+        owner.requireContinues(export.target().base(), published);
         if (csnOf(published) > export.version().csn()) {
             throw new TarnException(
                             ErrorCode.PUBLICATION_OUTDATED,

@@ -43,6 +43,7 @@ import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.TableAlterations;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.checkpoint.Lineage;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
@@ -95,7 +96,7 @@ class LanceFormatTest {
                     : new ObjectStoreOnlyLog((target, number, step, cause) -> {});
             return format.publish(new TableExport(
                     new SnapshotCall(env, ExternalAccess.allowing("*"), warning -> {}, cancellation),
-                    new SourceDatabase("db", "", false),
+                    new SourceDatabase("db", "", Lineage.NONE, false),
                     null,
                     new UUID(1, 2),
                     1,

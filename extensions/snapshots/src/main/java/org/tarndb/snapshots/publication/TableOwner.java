@@ -31,6 +31,28 @@ public record TableOwner(SourceDatabase database, Catalog catalog, TableDef tabl
     /** Table property: the directory of the database that created or took over the location. */
     public static final String DIRECTORY = "tarn.database-directory";
 
+    private static final String TAKEOVER_HINT =
+            "Publish the table to another location. To replace the owner, as after a"
+                    + " restore, run PUBLISH TABLE once with takeover = true.";
+
+    /** Snapshot property: the stamp that the database's lineage has issued for the snapshot, if any. */
+    private static final String STAMP = "tarn.stamp";
+
+    /** Returns the properties that a new snapshot needs for {@link #requireContinues}. */
+    public Map<String, String> newStamp() {
+        String stamp = database.lineage().issue();
+        return stamp.isEmpty() ? Map.of() : Map.of(STAMP, stamp);
+    }
+
+    /** Throws OBJECT_NOT_IN_STATE if another copy of the database has published the snapshot with these properties. */
+    public void requireContinues(String location, Map<String, String> snapshot) {
+        if (!database.lineage().hasIssued(snapshot.getOrDefault(STAMP, ""))) {
+            throw notOwned(location)
+                    .withDetail("Another copy of this database has published the latest version.")
+                    .withHint(TAKEOVER_HINT);
+        }
+    }
+
     /** Returns the properties that identify the table. {@code published} is empty for a new owner. */
     public Map<String, String> properties(Map<String, String> published) {
         return Map.of(
@@ -64,10 +86,7 @@ public record TableOwner(SourceDatabase database, Catalog catalog, TableDef tabl
         } else {
             return;
         }
-        throw notOwned(location)
-                .withDetail(detail)
-                .withHint("Publish the table to another location. To replace the owner, as after a restore, run"
-                        + " PUBLISH TABLE once with takeover = true.");
+        throw notOwned(location).withDetail(detail).withHint(TAKEOVER_HINT);
     }
 
     /** Throws OBJECT_NOT_IN_STATE if another program created the table, which rules out a takeover. */

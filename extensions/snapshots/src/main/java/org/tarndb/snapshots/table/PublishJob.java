@@ -5,6 +5,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.snapshots.layout.LayoutOptions;
 import org.tarndb.snapshots.publication.SourceDatabase;
+import org.tarndb.storage.checkpoint.Lineage;
 import org.tarndb.storage.version.DatabaseVersion;
 
 /**
@@ -22,7 +23,7 @@ public record PublishJob(
         @Nullable String takeoverId) {
     /** Creates a job without a takeover for an in-memory database. */
     public PublishJob(UUID id, String databaseId, DatabaseVersion version, List<Target> targets) {
-        this(id, new SourceDatabase(databaseId, "", false), version, targets, null);
+        this(id, new SourceDatabase(databaseId, "", Lineage.NONE, false), version, targets, null);
     }
 
     /**

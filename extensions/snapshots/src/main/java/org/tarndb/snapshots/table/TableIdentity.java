@@ -189,6 +189,15 @@ final class TableIdentity {
     /** Throws OBJECT_NOT_IN_STATE if the metadata belongs to a different source table. */
     void requireSame(TableMetadata base) {
         owner.requireOwns(base.location(), base.properties());
+        Snapshot current = base.currentSnapshot();
+        if (current != null && !isInherited(base)) {
+            owner.requireContinues(base.location(), current.summary());
+        }
+    }
+
+    /** Returns the properties with which a new snapshot excludes the copies of the database. */
+    Map<String, String> newStamp() {
+        return owner.newStamp();
     }
 
     /** Throws PUBLICATION_OUTDATED if a database version newer than {@code csn} is already published. */

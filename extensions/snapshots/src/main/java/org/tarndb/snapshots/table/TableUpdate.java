@@ -217,6 +217,7 @@ final class TableUpdate {
         if (takeoverId != null) {
             delta.set(TableOwner.TAKEOVER, takeoverId);
         }
+        identity.newStamp().forEach(delta::set);
         fileChanges().addTo(delta);
         delta.commit();
         return staged.claim();

@@ -35,6 +35,7 @@ import org.tarndb.snapshots.testkit.SqlClient;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.checkpoint.Lineage;
 import org.tarndb.storage.env.Clock;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.Threads;
@@ -167,7 +168,7 @@ class DefaultSnapshotProviderTest {
         }
         return snapshots.publish(new PublishRequest(
                 call,
-                new SourceDatabase("db", "", false),
+                new SourceDatabase("db", "", Lineage.NONE, false),
                 directory.resolve("tmp"),
                 database.version(),
                 tables,

@@ -104,7 +104,7 @@ class TakeoverSqlTest {
         }
         try (SqlClient first = new SqlClient(restore("first"));
                 SqlClient second = new SqlClient(restore("second"))) {
-            first.run("ALTER TABLE t ADD a int DEFAULT 5", publish);
+            first.run("ALTER TABLE t ADD a int DEFAULT 5", publish + TAKEOVER);
             second.run("ALTER TABLE t ADD b text DEFAULT 'x'", "UPDATE t SET b = 'y'");
             SQLException error = assertThrows(SQLException.class, () -> second.run(publish));
             assertEquals("55000", error.getSQLState(), error.getMessage());
@@ -160,6 +160,38 @@ class TakeoverSqlTest {
                     "ALTER PUBLICATION p PAUSE",
                     "ALTER PUBLICATION p RESUME");
             copy.awaitPublished(2);
+        }
+        assertEquals(List.of("1", "2"), published(""));
+    }
+
+    @Test
+    void copyAtSamePathRequiresTakeover() throws Exception {
+        Path home = directory.resolve("backup");
+        try (SqlClient original = new SqlClient("jdbc:tarn:" + home)) {
+            original.run(
+                    "CREATE TABLE t AS SELECT 1 AS id",
+                    "CREATE PUBLICATION p FOR TABLE t TO " + location + " RETAIN 1 VERSIONS");
+            original.awaitPublished(1);
+        }
+        copy("backup", "copy");
+        Files.move(home, directory.resolve("original"));
+        Files.move(directory.resolve("copy"), home);
+        try (SqlClient copy = new SqlClient("jdbc:tarn:" + home)) {
+            copy.run("DELETE FROM t");
+            copy.await(
+                    "the error",
+                    () -> copy.query("SELECT error FROM information_schema.tarn_publications")
+                            .toString()
+                            .contains("does not belong"));
+            assertEquals(
+                    "55000",
+                    assertThrows(SQLException.class, () -> copy.run(publish)).getSQLState());
+        }
+        assertEquals(List.of("1"), published(""));
+        Files.move(home, directory.resolve("copy"));
+        Files.move(directory.resolve("original"), home);
+        try (SqlClient original = new SqlClient("jdbc:tarn:" + home)) {
+            original.run("INSERT INTO t VALUES (2)", publish);
         }
         assertEquals(List.of("1", "2"), published(""));
     }

@@ -26,6 +26,7 @@ import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.PublicationDef;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.checkpoint.Lineage;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.env.Signal;
@@ -71,6 +72,7 @@ class PublicationSchedulerTest {
                     env,
                     ExternalAccess.NONE,
                     null,
+                    Lineage.NONE,
                     Path.of("tmp"),
                     0,
                     () -> version,
