@@ -44,6 +44,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
+import org.tarndb.storage.type.Utf8;
 
 /** A JDBC prepared statement. Every setter converts its argument to the engine's representation immediately. */
 class TarnPreparedStatement extends TarnStatement implements PreparedStatement {
@@ -97,6 +98,11 @@ class TarnPreparedStatement extends TarnStatement implements PreparedStatement {
 
     private void set(int index, SqlType type, @Nullable Object value) throws SQLException {
         int input = inputIndex(index);
+        try {
+            Utf8.requireValid(value);
+        } catch (TarnException e) {
+            throw SqlErrors.of(e);
+        }
         writableParameters().set(input, type, value);
     }
 

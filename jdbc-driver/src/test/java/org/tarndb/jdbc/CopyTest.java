@@ -14,6 +14,8 @@ import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
+import java.util.Map;
 import java.util.Properties;
 import java.util.Random;
 import java.util.stream.Collectors;
@@ -165,6 +167,47 @@ class CopyTest {
         assertEquals("1,\"none\"\n2,\"\"\n3,\n", export("COPY t TO STDOUT CSV FORCE QUOTE s"));
         Sql.assertState("22P04", () -> load("COPY t FROM STDIN (HEADER match)", "s\tid\n"));
         Sql.assertState("22P02", () -> load("COPY t (id) FROM STDIN (ON_ERROR ignore, REJECT_LIMIT 1)", "x\ny\n"));
+    }
+
+    @Test
+    void convertsFieldsBeforeItMissesOne() throws SQLException {
+        assertEquals(2, load("COPY t FROM STDIN (FORMAT csv, ON_ERROR ignore)", "1,tea\n2,salt\n2 rows exported\n"));
+        assertEquals(1, load("COPY t FROM STDIN (ON_ERROR ignore)", "3\tjam\n\n(1 row)\n"));
+        Sql.assertState("22P02", () -> load("COPY t FROM STDIN CSV", "total\n"));
+        Sql.assertState("22P04", () -> load("COPY t FROM STDIN (FORMAT csv, ON_ERROR ignore)", "4\n"));
+        Sql.assertState("22P04", () -> load("COPY t FROM STDIN (FORMAT csv, ON_ERROR ignore)", "x,y,z\n"));
+    }
+
+    @Test
+    void storesNoStringThatItCouldNotLoad() throws SQLException {
+        statement.execute("CREATE EXTENSION hstore");
+        Connection db = statement.getConnection();
+        for (String bad : List.of("a\0b", "a\uD83D", "\uDE00b")) {
+            for (String sql : List.of(
+                    "INSERT INTO t VALUES (1, '%s')",
+                    "CREATE TABLE \"%s\" ()", "COMMENT ON TABLE t IS $$%s$$", "CREATE TYPE e AS ENUM ('%s')")) {
+                Sql.assertState("22021", () -> statement.execute(sql.formatted(bad)));
+            }
+            for (Object value : List.of(
+                    bad,
+                    new StringReader(bad),
+                    new String[][] {{bad}},
+                    db.createArrayOf("text", new String[] {bad}),
+                    Map.of("key", bad))) {
+                try (PreparedStatement insert = db.prepareStatement("INSERT INTO t VALUES (1, ?::text)")) {
+                    Sql.assertState("22021", () -> {
+                        insert.setObject(1, value);
+                        insert.execute();
+                    });
+                }
+            }
+            Sql.assertState("22021", () -> load("COPY t FROM STDIN CSV", "1," + bad + "\n"));
+        }
+        // A statement that differs only in a literal can share a plan without being parsed.
+        for (int id = 0; id < 8; id++) {
+            statement.execute("INSERT INTO t VALUES (" + id + ", '\uD83D\uDE00')");
+        }
+        Sql.assertState("22021", () -> statement.execute("INSERT INTO t VALUES (9, 'a\0')"));
     }
 
     @Test

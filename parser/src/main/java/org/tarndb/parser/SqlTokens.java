@@ -5,6 +5,7 @@ import java.util.List;
 import org.antlr.v4.runtime.Token;
 import org.antlr.v4.runtime.WritableToken;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.build.SourceText;
 import org.tarndb.parser.error.ParseException;
 import org.tarndb.parser.grammar.Keywords;
@@ -39,6 +40,7 @@ public final class SqlTokens {
         this.text = text;
         this.source = new SourceText(text);
         this.tokens = new ArrayList<>(Math.min(text.length() / 2, EXPECTED_TOKENS));
+        this.error = invalidCharacter(text);
         TarnLexer lexer = Tokenizer.lexer(text);
         for (int i = 0, type = Token.INVALID_TYPE; type != Token.EOF && i <= MAX_TOKENS; i++) {
             type = add(lexer.nextVisibleToken(), type);
@@ -46,6 +48,25 @@ public final class SqlTokens {
         if (tokens.size() > MAX_TOKENS) {
             error = ParseException.tooComplex(source.position(tokens.get(MAX_TOKENS)));
         }
+    }
+
+    /** Returns the error for U+0000 or an unpaired surrogate, which no name, value or definition can hold, or null. */
+    private static @Nullable ParseException invalidCharacter(String text) {
+        int offset = 0;
+        while (offset < text.length()) {
+            int c = text.codePointAt(offset);
+            if (c == 0 || (c >= Character.MIN_SURROGATE && c <= Character.MAX_SURROGATE)) {
+                String before = text.substring(0, offset);
+                int line = 1 + (int) before.chars().filter(next -> next == '\n').count();
+                int column = 1 + before.codePointCount(before.lastIndexOf('\n') + 1, offset);
+                return ParseException.of(
+                        "22021",
+                        new Position(line, column, offset),
+                        String.format("invalid byte sequence for encoding \"UTF8\": U+%04X", c));
+            }
+            offset += Character.charCount(c);
+        }
+        return null;
     }
 
     /** Adds a token and returns its type. */

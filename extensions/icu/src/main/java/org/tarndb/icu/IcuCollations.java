@@ -77,11 +77,6 @@ public final class IcuCollations implements CollationProvider {
         }
 
         @Override
-        public int compare(String a, String b) {
-            return a.equals(b) ? 0 : template.cloneAsThawed().compare(a, b);
-        }
-
-        @Override
         public byte[] key(String text) {
             RawCollationKey key = template.cloneAsThawed().getRawCollationKey(text, null);
             return Arrays.copyOf(key.bytes, key.size);

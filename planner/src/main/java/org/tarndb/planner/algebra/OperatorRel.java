@@ -34,6 +34,7 @@ public final class OperatorRel extends AbstractRelNode {
     private @Nullable Numbering numbering;
     private boolean repeatable = true;
     private boolean barrier;
+    private boolean groupsRows;
 
     /** The order in which rows are numbered. With ties, a row may have the number of its first peer. */
     public record Numbering(List<SortKey> order, boolean withTies) {}
@@ -107,6 +108,17 @@ public final class OperatorRel extends AbstractRelNode {
         OperatorRel copy = copy(getTraitSet(), inputs);
         copy.partition = columns;
         return copy;
+    }
+
+    /** Like {@link #withPartition}, for an operator in which the rows with equal values do affect each other. */
+    public OperatorRel withGroups(ImmutableBitSet columns) {
+        OperatorRel copy = withPartition(columns);
+        copy.groupsRows = true;
+        return copy;
+    }
+
+    public boolean groupsRows() {
+        return groupsRows;
     }
 
     /**
@@ -197,6 +209,7 @@ public final class OperatorRel extends AbstractRelNode {
         copy.numbering = numbering;
         copy.repeatable = repeatable;
         copy.barrier = barrier;
+        copy.groupsRows = groupsRows;
         return copy;
     }
 

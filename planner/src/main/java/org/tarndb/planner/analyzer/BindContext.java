@@ -175,8 +175,8 @@ public final class BindContext {
     }
 
     /** Creates the context for a stored expression that can name only the types of some columns, and extensions. */
-    public static BindContext ofTypes(List<ColumnDef> columns, TableDef table) {
-        BindContext context = new BindContext(NameResolver.ofTypes(columns, table), null, Cancellation.never());
+    public static BindContext ofTypes(List<ColumnDef> columns, TableDef table, String sql) {
+        BindContext context = new BindContext(NameResolver.ofTypes(columns, table, sql), null, Cancellation.never());
         context.isPartial = true;
         return context;
     }

@@ -47,8 +47,8 @@ public record NameResolver(Catalog catalog, SearchPath path) {
     /**
      * Returns a resolver that knows only the types of some columns, for expressions that are bound without a catalog.
      */
-    public static NameResolver ofTypes(List<ColumnDef> columns, TableDef table) {
-        List<SchemaObject> types = new ArrayList<>();
+    public static NameResolver ofTypes(List<ColumnDef> columns, TableDef table, String sql) {
+        List<SchemaObject> types = new ArrayList<>(StoredSql.collations(sql, name -> parse(name).texts()));
         for (ColumnDef column : columns) {
             if (column.type().baseType().kind() != TypeKind.ROW
                     && column.embeddedTypeIds().isEmpty()
@@ -191,7 +191,7 @@ public record NameResolver(Catalog catalog, SearchPath path) {
 
     public Collation requireCollation(QualifiedName name) {
         Collation found = findCollation(name);
-        if (found == null && name.last().text().matches("[a-z]{2,3}_[A-Z]{2}(\\.utf8)?|C\\.utf8|pg_unicode_fast")) {
+        if (found == null && name.last().text().matches("[a-z]{2,3}_[A-Z]{2}(\\.utf8)?|pg_unicode_fast")) {
             throw StatementErrors.unsupported("collation \"" + name + "\"", name)
                     .withHint(
                             "Use an ICU collation such as \"en-US-x-icu\", whose order differs slightly from that of the C library.");

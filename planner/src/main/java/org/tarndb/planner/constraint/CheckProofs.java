@@ -2,7 +2,6 @@ package org.tarndb.planner.constraint;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.tarndb.planner.analyzer.SyntaxCache;
 import org.tarndb.planner.catalog.PgPartitions;
 import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.expr.ColumnRef;
@@ -57,7 +56,7 @@ public final class CheckProofs {
     }
 
     private static Expr bind(TableDef table, String sql) {
-        return new RowExpressionBinder(table, "check constraint", SyntaxCache.expression(sql)).bindCheck();
+        return new RowExpressionBinder(table, "check constraint", sql).bindCheck();
     }
 
     private static Expr isNull(TableDef table, int ordinal) {

@@ -34,8 +34,13 @@ public final class RowExpressionBinder {
      * Creates a binder without a catalog, so the only user-defined types are those of the columns that the expression
      * reads. {@code description} is the role of the expression in errors, such as "check constraint".
      */
-    public RowExpressionBinder(TableDef table, String description, Expression node) {
-        this(table, description, node, contextOf(table, node));
+    public RowExpressionBinder(TableDef table, String description, String sql) {
+        this(table, description, SyntaxCache.expression(sql), sql);
+    }
+
+    /** Creates such a binder for the written form of stored SQL, so that errors have the user's positions. */
+    public RowExpressionBinder(TableDef table, String description, Expression node, String sql) {
+        this(table, description, node, contextOf(table, node, sql));
     }
 
     public RowExpressionBinder(TableDef table, String description, Expression node, BindContext context) {
@@ -45,9 +50,9 @@ public final class RowExpressionBinder {
         this.context = context;
     }
 
-    private static BindContext contextOf(TableDef table, Expression node) {
+    private static BindContext contextOf(TableDef table, Expression node, String sql) {
         List<String> used = SyntaxCache.columnNames(node);
-        return BindContext.ofTypes(Lists.filter(table.columns(), column -> used.contains(column.name())), table);
+        return BindContext.ofTypes(Lists.filter(table.columns(), column -> used.contains(column.name())), table, sql);
     }
 
     private Expr bindWith(BiFunction<ExpressionBinder, Expression, Expr> method) {
@@ -56,7 +61,7 @@ public final class RowExpressionBinder {
         } catch (TarnException e) {
             throw e.code() == ErrorCode.UNDEFINED_OBJECT
                     ? StatementErrors.unsupported(
-                            "naming a domain, a user-defined collation, or a type that no column in the expression has, in a table's "
+                            "naming a domain, or a type that no column in the expression has, in a table's "
                                     + description,
                             node)
                     : e;

@@ -114,7 +114,7 @@ public final class RowExpressionService implements RowExpressionCompiler {
         EvaluationContext context = contextOf(environment, SessionServices.NONE);
         Expression node = SyntaxCache.expression(sql);
         if (assignedTo == null) {
-            Expr condition = new RowExpressionBinder(table, "check constraint", node).bindCheck();
+            Expr condition = new RowExpressionBinder(table, "check constraint", sql).bindCheck();
             // Writers would compare their rows with the time at which the job started.
             requireReproducible(Exprs.input(condition) == Input.TIME_ZONE, sql);
             ColumnDef result = new ColumnDef("condition", SqlType.BOOLEAN, true, null);
@@ -207,7 +207,7 @@ public final class RowExpressionService implements RowExpressionCompiler {
 
     private static CompiledRowExpression bind(TableDef table, String sql, boolean isCheck) {
         RowExpressionBinder binder = new RowExpressionBinder(
-                table, isCheck ? "check constraint" : "index expression", SyntaxCache.expression(sql));
+                table, isCheck ? "check constraint" : "index expression", sql);
         return CompiledRowExpression.of(isCheck ? binder.bindCheck() : binder.bind());
     }
 

@@ -259,6 +259,11 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
 
     /** Prints a key of ON CONFLICT. */
     void indexKey(Expression node) {
+        if (node instanceof Collate collate) {
+            indexKey(collate.operand());
+            out.add(" COLLATE " + names.print(context.names().requireCollation(collate.collation())));
+            return;
+        }
         boolean bare = node instanceof ColumnReference || (node instanceof FunctionCall call && call.syntax() == null);
         out.parenthesizeIf(!bare, term(node).printer);
     }

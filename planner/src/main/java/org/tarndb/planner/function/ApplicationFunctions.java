@@ -19,6 +19,7 @@ import org.tarndb.storage.type.NonFinite;
 import org.tarndb.storage.type.Numbers;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
+import org.tarndb.storage.type.Utf8;
 
 /**
  * The functions that applications and extensions provide through {@link ServiceLoader}. Their exceptions are translated
@@ -109,6 +110,7 @@ record ApplicationFunctions(Supplier<Iterable<FunctionLibrary>> libraries) imple
         if (value == null) {
             return null;
         }
+        Utf8.requireValid(value);
         return switch (type.kind()) {
             case SMALLINT, INTEGER, BIGINT ->
                 Numbers.checkRange(value instanceof Integer small ? small.longValue() : (Long) value, type);

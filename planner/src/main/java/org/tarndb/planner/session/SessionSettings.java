@@ -56,6 +56,7 @@ import org.tarndb.storage.type.TextStyle;
 import org.tarndb.storage.type.TextStyle.DateFormat;
 import org.tarndb.storage.type.TextStyle.DateOrder;
 import org.tarndb.storage.type.TimeZones;
+import org.tarndb.storage.type.Utf8;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.schema.OnlineDdl;
 
@@ -556,6 +557,7 @@ final class SessionSettings {
     }
 
     private void assign(String name, @Nullable String value) {
+        Utf8.requireValid(value);
         hidden.remove(name);
         if (value == null) {
             if (name.equals("role") && defaultRole != null) {

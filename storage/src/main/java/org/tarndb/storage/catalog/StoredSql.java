@@ -1,9 +1,12 @@
 package org.tarndb.storage.catalog;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -14,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.format.Stored;
 import org.tarndb.storage.format.StoredAs;
 import org.tarndb.storage.pattern.LazyPattern;
+import org.tarndb.storage.type.Collation;
 
 /**
  * An expression or query in the catalog: SQL text with a {@link SqlReference} in place of each name that can change.
@@ -25,7 +29,11 @@ public final class StoredSql {
     public static final String PLACEHOLDER = "\0";
 
     /** Matches quoted text, or else a comment that users do not see. Captures the ID in a {@link SqlReference.Name#mark}. */
-    private static final LazyPattern CALL = new LazyPattern("'[^']*'|\"[^\"]*\"|/\\* tarn:(?:added|id (\\d+)) \\*/ ");
+    private static final LazyPattern CALL = new LazyPattern("'[^']*'|\"[^\"]*\"|/\\* tarn:(?:added|id (\\d+)|collation [\\w:]+) \\*/ ");
+
+    /** Matches quoted text, or else captures the fields of a {@link #mark} and the qualified name after it. */
+    private static final LazyPattern COLLATION = new LazyPattern(
+            "'[^']*'|\"[^\"]*\"|/\\* tarn:collation ([\\w:]+) \\*/ ((?:\"[^\"]*\"|[\\w$.\\P{ASCII}])++)");
 
     record Template(
             @Stored(1) String text,
@@ -83,6 +91,50 @@ public final class StoredSql {
                 .results()
                 .flatMap(match -> Stream.ofNullable(match.group(1)))
                 .map(Long::valueOf);
+    }
+
+    /**
+     * Returns the comment that defines a user's collation before its name, so that an expression of a table can be
+     * compiled without a catalog. Only the name of a collation can change.
+     */
+    public static String mark(Collation collation) {
+        return "/* tarn:collation " + collation.oid() + ":" + collation.provider() + ":" + collation.nondeterministic()
+                + ":" + toHex(collation.locale()) + ":" + toHex(collation.rules()) + " */ ";
+    }
+
+    /** Returns the collations that stored text {@linkplain #mark defines}, given a parser of qualified names. */
+    public static List<CollationDef> collations(String text, Function<String, List<String>> parseName) {
+        if (!text.contains("tarn:collation")) {
+            return List.of();
+        }
+        return COLLATION
+                .matcher(text)
+                .results()
+                .filter(match -> match.group(1) != null)
+                .map(match -> collationOf(match.group(1).split(":", -1), parseName.apply(match.group(2))))
+                .distinct()
+                .toList();
+    }
+
+    private static CollationDef collationOf(String[] mark, List<String> name) {
+        return new CollationDef(new Collation(
+                Long.parseLong(mark[0]),
+                name.get(0),
+                name.get(1),
+                mark[1],
+                fromHex(mark[3]),
+                fromHex(mark[4]),
+                Boolean.parseBoolean(mark[2]),
+                "",
+                false));
+    }
+
+    private static String toHex(String text) {
+        return HexFormat.of().formatHex(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static String fromHex(String hex) {
+        return new String(HexFormat.of().parseHex(hex), StandardCharsets.UTF_8);
     }
 
     /**

@@ -39,6 +39,9 @@ public record Collation(
     /** Code point order with the case conversion and character classes of ASCII. */
     public static final Collation C = builtIn(950, "C", "c", "C");
 
+    /** The C library's name for the rules of {@code pg_c_utf8}. */
+    private static final Collation C_UTF8 = builtIn((1 << 30) - 1, "C.utf8", "c", "C.utf8");
+
     private static final Collation UNICODE = builtIn(963, "unicode", ICU, "und");
 
     /** The result of combining different collations of columns. Whatever needs a collation then fails. */
@@ -73,6 +76,7 @@ public record Collation(
     public static List<Collation> builtIns() {
         List<Collation> all = new ArrayList<>(STANDARD);
         all.removeIf(Collation::explicit);
+        all.add(C_UTF8);
         if (ProviderHolder.PROVIDER != null) {
             all.add(UNICODE);
             ProviderHolder.PROVIDER.locales().forEach(locale -> all.add(predefined(locale)));
@@ -87,7 +91,9 @@ public record Collation(
                 return standard;
             }
         }
-        if (name.equals(UNICODE.name)) {
+        if (name.equals(C_UTF8.name)) {
+            return C_UTF8;
+        } else if (name.equals(UNICODE.name)) {
             return UNICODE.current();
         }
         String locale = name.endsWith(ICU_SUFFIX) ? name.substring(0, name.length() - ICU_SUFFIX.length()) : null;

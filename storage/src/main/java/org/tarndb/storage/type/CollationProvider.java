@@ -1,5 +1,6 @@
 package org.tarndb.storage.type;
 
+import java.util.Arrays;
 import java.util.Set;
 
 /** The source of ICU collations. {@code tarn-icu} registers it for {@link java.util.ServiceLoader}. Thread-safe. */
@@ -17,9 +18,12 @@ public interface CollationProvider {
         /** Returns a text that changes whenever the keys may. */
         String version();
 
-        int compare(String a, String b);
+        /** Compares the keys, which alone define the order. ICU's own comparison disagrees with them for some words. */
+        default int compare(String a, String b) {
+            return a.equals(b) ? 0 : Arrays.compareUnsigned(key(a), key(b));
+        }
 
-        /** Returns bytes whose unsigned order agrees with {@link #compare}, and of which only the last is 0. */
+        /** Returns bytes whose unsigned order is that of the texts, and of which only the last is 0. */
         byte[] key(String text);
 
         String convert(String text, Case target);

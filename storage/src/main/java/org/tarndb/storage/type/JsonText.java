@@ -68,7 +68,7 @@ public final class JsonText {
             for (String key = parser.nextFieldName(); key != null; key = parser.nextFieldName()) {
                 parser.nextToken();
                 size.add(2 * NODE_BYTES);
-                members.add(Map.entry(key, sourceOfValue(parser, objectText)));
+                members.add(Map.entry(checkString(key), sourceOfValue(parser, objectText)));
             }
             return members;
         });

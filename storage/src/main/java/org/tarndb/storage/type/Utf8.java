@@ -3,6 +3,9 @@ package org.tarndb.storage.type;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.format.ByteSearch;
@@ -37,6 +40,29 @@ public final class Utf8 {
             throw new TarnException(
                     ErrorCode.CHARACTER_NOT_IN_REPERTOIRE, "invalid byte sequence for encoding \"UTF8\"", e);
         }
+    }
+
+    /**
+     * Checks a string that enters the engine, or the strings in an array, a row or a map. No text value or definition may have
+     * U+0000 or an unpaired surrogate, because COPY and therefore a dump could not load it.
+     *
+     * @throws TarnException CHARACTER_NOT_IN_REPERTOIRE
+     */
+    public static void requireValid(@Nullable Object value) {
+        if (value instanceof String text && !isValid(text)) {
+            throw new TarnException(ErrorCode.CHARACTER_NOT_IN_REPERTOIRE, "invalid byte sequence for encoding \"UTF8\"")
+                    .withDetail("A string cannot contain U+0000 or an unpaired surrogate.");
+        } else if (value instanceof List<?> elements) {
+            elements.forEach(Utf8::requireValid);
+        } else if (value instanceof Map<?, ?> members) {
+            members.keySet().forEach(Utf8::requireValid);
+            members.values().forEach(Utf8::requireValid);
+        }
+    }
+
+    /** Returns whether a string has neither U+0000 nor an unpaired surrogate. */
+    public static boolean isValid(String text) {
+        return text.indexOf(0) < 0 && indexOfLoneSurrogate(text) < 0;
     }
 
     private static void rejectLoneSurrogates(String text) {

@@ -3,6 +3,7 @@ package org.tarndb.planner.analyzer.dml;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -11,6 +12,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
+import org.tarndb.parser.ast.expression.Collate;
+import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.statement.Insert.ConflictClause;
 import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.ExpressionBinder;
@@ -20,21 +23,27 @@ import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.expr.NormalForm;
 import org.tarndb.planner.expr.ParameterRef;
 import org.tarndb.planner.optimizer.predicate.ImplicationProver;
 import org.tarndb.planner.optimizer.predicate.TableTerms;
 import org.tarndb.storage.catalog.ForeignKeyDef;
+import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.type.Collation;
 import org.tarndb.txn.Upsert;
 
 /** The choice of the unique keys that an ON CONFLICT clause refers to. */
 final class ArbiterInference {
+    /** The normal form of a key part, and the OID of its collation. */
+    private record CollatedKey(Expr value, long collation) {}
+
     private final TableDef table;
     private final BindContext context;
 
@@ -62,12 +71,24 @@ final class ArbiterInference {
             return null;
         }
         ExpressionBinder binder = new ExpressionBinder(context, scope, "index expressions");
-        Set<Expr> keys = normalize(clause.keys().stream().map(binder::bind));
+        Set<Expr> keys = new HashSet<>();
+        Set<CollatedKey> collated = new HashSet<>();
+        for (Expression node : clause.keys()) {
+            Expr key = binder.bind(node);
+            if (node instanceof Collate collate) {
+                long collation = Collation.of(key.type()).oid();
+                key = binder.bind(collate.operand());
+                collated.add(new CollatedKey(NormalForm.of(key), collation));
+            }
+            keys.add(NormalForm.of(key));
+        }
         List<Expr> conditions =
                 clause.predicate() == null ? List.of() : Exprs.conjuncts(binder.bindCondition(clause.predicate()));
         Upsert.Arbiters arbiters = arbiters(
-                keys.equals(normalize(table.primaryKey().stream().map(this::column))),
-                index -> matches(index, keys, conditions));
+                matches(Lists.map(table.primaryKey(), ordinal -> keyOf(column(ordinal), null)), keys, collated),
+                index -> index.shape().isKey()
+                        && matches(Lists.map(index.columns(), this::keyOf), keys, collated)
+                        && covers(index, conditions));
         if (isEmpty(arbiters)
                 && !context.isInRoutine()
                 && Stream.concat(keys.stream(), conditions.stream())
@@ -132,14 +153,24 @@ final class ArbiterInference {
         return !arbiters.primaryKey() && arbiters.indexIds().isEmpty();
     }
 
-    private boolean matches(IndexDef index, Set<Expr> keys, List<Expr> conditions) {
+    /** Returns whether an index has exactly some keys. A key without a COLLATE clause matches any collation. */
+    private static boolean matches(List<CollatedKey> parts, Set<Expr> keys, Set<CollatedKey> collated) {
+        return keys.equals(new HashSet<>(Lists.map(parts, CollatedKey::value))) && parts.containsAll(collated);
+    }
+
+    private boolean covers(IndexDef index, List<Expr> conditions) {
         StoredSql predicate = index.shape().condition();
-        return index.shape().isKey()
-                && keys.equals(normalize(index.columns().stream()
-                        .map(part -> part.sql() == null ? column(part.ordinal()) : bind(part.sql()))))
-                && (predicate == null
-                        || new ImplicationProver(TableTerms.ofColumns(table))
-                                .implies(conditions, Exprs.conjuncts(bind(predicate))));
+        return predicate == null
+                || new ImplicationProver(TableTerms.ofColumns(table))
+                        .implies(conditions, Exprs.conjuncts(bind(predicate)));
+    }
+
+    private CollatedKey keyOf(IndexColumn part) {
+        return keyOf(part.sql() == null ? column(part.ordinal()) : bind(part.sql()), part.collation());
+    }
+
+    private static CollatedKey keyOf(Expr value, @Nullable Collation own) {
+        return new CollatedKey(NormalForm.of(value), (own == null ? Collation.of(value.type()) : own).oid());
     }
 
     private Expr column(int ordinal) {
@@ -148,9 +179,5 @@ final class ArbiterInference {
 
     private Expr bind(StoredSql sql) {
         return IndexTerms.bind(table, sql, context);
-    }
-
-    private static Set<Expr> normalize(Stream<Expr> keys) {
-        return keys.map(NormalForm::of).collect(Collectors.toSet());
     }
 }

@@ -125,7 +125,7 @@ final class ResultClauses {
         List<Integer> columns =
                 keys.subList(0, distinctOn.size()).stream().map(SortKey::column).toList();
         return OperatorRel.streaming(sorted, plan -> new DistinctOn(plan, columns))
-                .withPartition(ImmutableBitSet.of(columns))
+                .withGroups(ImmutableBitSet.of(columns))
                 .withReadColumns(ImmutableBitSet.of(columns));
     }
 

@@ -144,7 +144,7 @@ final class SelectPipeline {
                         List.of(),
                         input -> new Aggregate(
                                 input, keys, sets, aggregates, Math.max(sets.size(), input.estimatedRows())))
-                .withPartition(grouping.sets().stream()
+                .withGroups(grouping.sets().stream()
                         .reduce(ImmutableBitSet::intersect)
                         .orElseThrow());
     }
@@ -226,7 +226,7 @@ final class SelectPipeline {
                         plan -> sortKeys.size() == keys.size()
                                 ? new Window(plan, partition, order, windowCalls)
                                 : new Window(new Sort(plan, sortKeys), partition, order, windowCalls, true))
-                .withPartition(ImmutableBitSet.of(partition))
+                .withGroups(ImmutableBitSet.of(partition))
                 .withReadColumns(read.build())
                 .withNumbering(numbersRows ? new OperatorRel.Numbering(numbered, ranks) : null);
     }

@@ -15,6 +15,7 @@ import org.tarndb.storage.env.FileHandle;
 import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.Utf8;
 
 /** Character streams over the files that the session's external-access policy allows. */
 final class CopyFiles {
@@ -30,9 +31,7 @@ final class CopyFiles {
 
     /** Rejects a field that contains bytes that {@link #open} could not decode. */
     static void requireDecoded(String field, Charset encoding) {
-        if (field.indexOf(0) >= 0
-                || (field.indexOf(CopyFormat.MALFORMED) >= 0
-                        && field.codePoints().anyMatch(c -> c == CopyFormat.MALFORMED))) {
+        if (!Utf8.isValid(field)) {
             throw new TarnException(
                             ErrorCode.CHARACTER_NOT_IN_REPERTOIRE,
                             "invalid byte sequence for encoding \"" + encoding + "\"")

@@ -125,8 +125,9 @@ record CopyFromPlan(
         /** Fills a row from the current record. Returns false if the record is skipped. */
         private boolean convert(@Nullable Object[] row) {
             for (int i = 0; i < ordinals.size(); i++) {
+                Object field = records.field(i);
                 column = options.columns.get(i);
-                boolean valid = convertField(i, ordinals.get(i), row);
+                boolean valid = convertField(field, i, ordinals.get(i), row);
                 column = null;
                 if (!valid) {
                     return false;
@@ -138,8 +139,7 @@ record CopyFromPlan(
             return true;
         }
 
-        private boolean convertField(int index, int ordinal, @Nullable Object[] row) {
-            Object field = records.field(index);
+        private boolean convertField(@Nullable Object field, int index, int ordinal, @Nullable Object[] row) {
             if (records.isDefault(index)) {
                 if (target.table().columns().get(ordinal).effectiveDefault() == null) {
                     throw RecordReader.badFormat("unexpected default marker for a column without a default");

@@ -81,6 +81,12 @@ record CopyToPlan(StatementPlan source, @Nullable String file, CopyOptions optio
                 line.append(options.delimiter);
             }
             String field = fields[i];
+            if (field != null && field.indexOf(0) >= 0) {
+                throw new TarnException(
+                                ErrorCode.CHARACTER_NOT_IN_REPERTOIRE,
+                                "column \"" + options.columns.get(i) + "\" contains U+0000, which COPY cannot load")
+                        .withHint("Remove it with regexp_replace(value, '\\x00', '', 'g').");
+            }
             if (field == null) {
                 line.append(options.nullText);
             } else if (!options.csv) {

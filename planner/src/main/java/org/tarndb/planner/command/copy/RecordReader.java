@@ -11,7 +11,7 @@ import org.tarndb.storage.type.SqlType;
 abstract class RecordReader {
     private static final long MAX_RECORD_CHARS = Runtime.getRuntime().maxMemory() / 8;
     /** Bounds the memory that a missing quote or line break can consume. */
-    static final int MAX_FIELD_CHARS = (int) Math.min(64 << 20, MAX_RECORD_CHARS);
+    static final int MAX_FIELD_CHARS = (int) Math.min(1 << 29, MAX_RECORD_CHARS);
 
     final CopyOptions options;
     private final @Nullable Object[] fields;
@@ -44,15 +44,12 @@ abstract class RecordReader {
         }
     }
 
-    /** Advances to the next record, which must have one field per column. */
+    /** Advances to the next record, which must not have more fields than columns. */
     final boolean next() throws IOException {
         count = 0;
         chars = 0;
         if (!read()) {
             return false;
-        }
-        if (count < fields.length) {
-            throw badFormat("missing data for column \"" + options.columns.get(count) + "\"");
         }
         // An empty line has one field, even if there are no columns.
         if (count > Math.max(1, fields.length)) {
@@ -73,7 +70,11 @@ abstract class RecordReader {
         count++;
     }
 
+    /** Returns a field. As in PostgreSQL, a missing one is an error only once the earlier ones have been converted. */
     final @Nullable Object field(int index) {
+        if (index >= count) {
+            throw badFormat("missing data for column \"" + options.columns.get(index) + "\"");
+        }
         return fields[index];
     }
 

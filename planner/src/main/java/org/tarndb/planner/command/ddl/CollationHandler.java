@@ -32,6 +32,9 @@ public final class CollationHandler extends ObjectHandler<CollationDef> {
 
     private static final Map<String, String> PROVIDERS = Map.of("icu", Collation.ICU, "libc", "c", "builtin", "b");
 
+    /** The supported pairs of LC_COLLATE and LC_CTYPE. */
+    private static final String LIBRARY_LOCALES = "(C|POSIX) (C|POSIX)|C\\.(?i:utf-?8) C\\.(?i:utf-?8)";
+
     CollationHandler() {
         super(ObjectKind.COLLATION, CollationDef.class);
     }
@@ -104,7 +107,7 @@ public final class CollationHandler extends ObjectHandler<CollationDef> {
                     "ICU rules cannot be specified unless locale provider is ICU");
         } else if (!icu
                 && !(locale + " " + characters)
-                        .matches(providerName.equals("libc") ? "(C|POSIX) (C|POSIX)" : "(C|C\\.UTF-?8) .*")) {
+                        .matches(providerName.equals("libc") ? LIBRARY_LOCALES : "(C|C\\.UTF-?8) .*")) {
             throw StatementErrors.unsupported("locale \"" + locale + "\" of provider " + providerName, node)
                     .withHint("Use provider = icu, whose order differs slightly from that of the C library.");
         }

@@ -151,7 +151,7 @@ final class ConstraintSpecs {
                 new ExpressionBinder(context, RowScope.of(table), "check constraint").bindCondition(node.condition());
         StoredSql sql = ddl.store(node.condition(), table.name(), table, context);
         if (!sql.callsRoutines()) { // Rejects what TableChecks.compile could not bind later.
-            new RowExpressionBinder(table, "check constraint", node.condition()).bindCheck();
+            new RowExpressionBinder(table, "check constraint", node.condition(), sql.text()).bindCheck();
             DomainBinder.checkConstants(bound, ddl.session().context());
         }
         if (ObjectReferences.hasWholeRow(sql, table, context.tree())) { // Schema changes track only columns.

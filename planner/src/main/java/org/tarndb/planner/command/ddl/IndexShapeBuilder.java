@@ -83,6 +83,9 @@ final class IndexShapeBuilder {
     private final Set<Collation> collations = new LinkedHashSet<>();
     private boolean inverted;
 
+    /** Whether the keys decide which rows a table accepts. */
+    private boolean restrictsRows;
+
     IndexShapeBuilder(TableDef table, Catalog catalog, EvaluationContext statement) {
         this.catalog = catalog;
         this.table = table;
@@ -100,6 +103,7 @@ final class IndexShapeBuilder {
             throw errorAt(node, ErrorCode.FEATURE_NOT_SUPPORTED, "NULLS NOT DISTINCT requires a unique index")
                     .withHint("Use CREATE UNIQUE INDEX or remove the clause.");
         }
+        restrictsRows |= node.unique();
         IndexMethod method = method(node);
         List<Option> parameters = new ArrayList<>(node.options());
         parameters.removeAll(IndexOptions.buildOptions(parameters));
@@ -115,13 +119,16 @@ final class IndexShapeBuilder {
 
     /** Validates a partition key and returns it as a B-tree's key. The method selects the operator classes. */
     IndexShape shape(List<CreateIndex.Key> keys, IndexMethod method) {
+        restrictsRows = true;
         return new IndexShape(Lists.map(keys, key -> column(key, method)), false)
                 .withUses(uses)
+                .withParts(part -> part.withCollations(part.collation(), List.copyOf(collations)))
                 .withFill(routines.isEmpty() ? null : new IndexFill(0, values, buildSettings(), false));
     }
 
     /** Validates an exclusion constraint and returns the shape of its index. */
     IndexShape shape(TableConstraint.Exclusion node) {
+        restrictsRows = true;
         List<CreateIndex.Key> keys = new ArrayList<>(node.keys());
         if (node.operators().contains(IndexShape.OVERLAPS)) {
             keys.add(keys.remove(node.operators().indexOf(IndexShape.OVERLAPS)));
@@ -288,6 +295,9 @@ final class IndexShapeBuilder {
         }
         OperatorClass found = operatorClass(method, name, type.get(0));
         found.check(type.get(0));
+        if (restrictsRows) {
+            OperatorClasses.requireOwn(found, type.get(0));
+        }
         if (found.name().endsWith("_pattern_ops")
                 && Collation.of(column.keyType(type.get(0))).nondeterministic()) {
             throw errorAt(
@@ -338,7 +348,7 @@ final class IndexShapeBuilder {
             if (sql.callsRoutines()) {
                 checkCalls(description, sql, stored, check);
             } else {
-                check.accept(new RowExpressionBinder(table, description, stored));
+                check.accept(new RowExpressionBinder(table, description, sql.text()));
             }
         } catch (TarnException e) {
             throw e.withPosition(node.position().line(), node.position().column()); // Instead of one in the stored text

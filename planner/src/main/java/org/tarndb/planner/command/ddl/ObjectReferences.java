@@ -121,10 +121,6 @@ class ObjectReferences extends SqlPrinter {
     }
 
     StoredSql store(Node root) {
-        if (print(root).contains(StoredSql.PLACEHOLDER)) {
-            throw new TarnException(
-                    ErrorCode.CHARACTER_NOT_IN_REPERTOIRE, "a definition cannot contain the character U+0000");
-        }
         node(root);
         return result();
     }
@@ -202,7 +198,8 @@ class ObjectReferences extends SqlPrinter {
                 ? this
                 : add(" COLLATE "
                         + (collation.isUserDefined()
-                                ? use(new CollationDef(collation), collation.name(), false)
+                                ? (container == null ? "" : StoredSql.mark(collation))
+                                        + use(new CollationDef(collation), collation.name(), false)
                                 : Identifiers.quote(collation.name())));
     }
 

@@ -102,6 +102,9 @@ final class StoredExpressions {
                 OperatorClass found = OperatorClasses.find(
                         OperatorClasses.of(shape.uses()), shape.method(), part.operatorClass(), type);
                 found.check(type);
+                if (shape.unique()) {
+                    OperatorClasses.requireOwn(found, type);
+                }
                 inverted |= !OperatorClasses.isOrdered(found);
             }
             if (shape.isExclusion()) {
@@ -133,11 +136,11 @@ final class StoredExpressions {
             for (String sql : index.shape().expressions()) {
                 Expression node = SyntaxCache.expression(sql);
                 if (sql.equals(index.shape().predicate())) {
-                    new RowExpressionBinder(changed, "index predicate", node).bindCondition();
+                    new RowExpressionBinder(changed, "index predicate", sql).bindCondition();
                 }
                 new RowExpressionService().compile(changed, sql);
                 rejectStyledCasts(
-                        new RowExpressionBinder(changed, "index expression", node).bind(), "index expression", node);
+                        new RowExpressionBinder(changed, "index expression", sql).bind(), "index expression", node);
             }
         } catch (TarnException e) {
             throw e.wrap(

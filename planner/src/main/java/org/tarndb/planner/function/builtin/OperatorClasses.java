@@ -27,6 +27,7 @@ import org.tarndb.storage.index.IndexMethod;
 import org.tarndb.storage.index.KeyQuery;
 import org.tarndb.storage.index.OperatorClass;
 import org.tarndb.storage.tree.KeyRange;
+import org.tarndb.storage.type.ExtensionType;
 import org.tarndb.storage.type.RangeType;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
@@ -99,7 +100,7 @@ public final class OperatorClasses {
         for (OperatorClass candidate : classes) {
             if (candidate.methods().contains(method)
                     && (name == null ? candidate.isDefault() : candidate.name().equals(name))) {
-                if (candidate.accepts(type) || (type.kind() == TypeKind.VARCHAR && candidate.accepts(SqlType.TEXT))) {
+                if (isOwn(candidate, type) || (name != null && isBorrowed(candidate, type))) {
                     return candidate;
                 }
                 if (name != null) {
@@ -124,6 +125,31 @@ public final class OperatorClasses {
                                 ErrorCode.UNDEFINED_OBJECT,
                                 "data type " + type.unconstrained() + " has no default operator class" + suffix)
                         .withHint("Specify an operator class, or create the extension that provides one.");
+    }
+
+    private static boolean isOwn(OperatorClass candidate, SqlType type) {
+        return candidate.accepts(type) || (type.kind() == TypeKind.VARCHAR && candidate.accepts(SqlType.TEXT));
+    }
+
+    /** Returns whether a class is for another type, to which PostgreSQL converts a string without changing it. */
+    private static boolean isBorrowed(OperatorClass candidate, SqlType type) {
+        return !isOwn(candidate, type)
+                && (ExtensionType.isString(type)
+                        ? candidate.accepts(SqlType.TEXT)
+                        : family(type).equals("text") && candidate.accepts(SqlType.BPCHAR));
+    }
+
+    /**
+     * Rejects the class of another type in a constraint or a partition key. Keys always follow the equality of their
+     * own type, which makes no difference only to an ordinary index.
+     */
+    public static void requireOwn(OperatorClass found, SqlType type) {
+        if (isBorrowed(found, type)) {
+            throw new TarnException(
+                    ErrorCode.FEATURE_NOT_SUPPORTED,
+                    "operator class \"" + found.name() + "\" for type " + type.unconstrained()
+                            + " is not supported in a unique index, an exclusion constraint or a partition key");
+        }
     }
 
     /** Returns whether a class has no keys of its own. An index that has only such classes is a B-tree. */

@@ -6,7 +6,6 @@ import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Correlate;
 import org.apache.calcite.rel.core.Join;
-import org.apache.calcite.rel.core.Minus;
 import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.core.SetOp;
 import org.apache.calcite.rel.core.Sort;
@@ -38,8 +37,8 @@ import org.tarndb.planner.function.FunctionDefinition;
 import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.type.Collation;
-import org.tarndb.storage.type.ExtensionType;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
 
 /**
  * Heuristic rewrites that push filters down and merge projections. They are applied directly to the tree, because
@@ -170,29 +169,10 @@ public final class LogicalRules implements Rels.Rewrite {
             return sort.offset != null || sort.fetch != null
                     ? null
                     : Rels.mapInputs(sort, rows -> Rels.filter(rows, conjuncts));
-        } else if (input instanceof Minus) {
-            // A row that a condition rejects must still remove the equal rows that it accepts, as with 1.0 and 1.00.
-            List<RexNode> shared = Lists.filter(conjuncts, conjunct -> respectsEquality(Rexes.toExpr(conjunct)));
-            return input.copy(
-                    input.getTraitSet(),
-                    Lists.map(
-                            Lists.range(input.getInputs().size()),
-                            i -> Rels.filter(input.getInput(i), i == 0 ? conjuncts : shared)));
         } else if (input instanceof SetOp) {
             return Rels.mapInputs(input, rows -> Rels.filter(rows, conjuncts));
         }
         return input instanceof Correlate correlate ? JoinFilters.push(conjuncts, correlate) : null;
-    }
-
-    /** Returns true if an expression certainly has the same value for rows that compare equal. */
-    private static boolean respectsEquality(Expr expr) {
-        if (expr instanceof ColumnRef) {
-            return expr.type().hasLosslessKey();
-        }
-        boolean compares = expr instanceof InSet
-                || (expr instanceof Call call && call.function() instanceof Intrinsic operator && operator.isTest());
-        return Lists.allMatch(
-                Exprs.children(expr), child -> (compares && child instanceof ColumnRef) || respectsEquality(child));
     }
 
     /** Moves the conditions on the grouping columns below an aggregation. */
@@ -211,31 +191,48 @@ public final class LogicalRules implements Rels.Rewrite {
         return below.isEmpty() ? null : Rels.filter(Rels.mapInputs(aggregate, rows -> Rels.filter(rows, below)), above);
     }
 
+    /** Returns whether a node treats rows with equal values as one group, although the values may differ. */
     private static boolean groupsRows(RelNode rel) {
         return rel instanceof AggregateRel
                 || (rel instanceof SetOp setOp && !(setOp instanceof Union && setOp.all))
-                || (rel instanceof OperatorRel operator && operator.isRepeatable() && !operator.isBarrier());
+                || (rel instanceof OperatorRel operator && operator.groupsRows());
     }
 
-    /** Returns whether a condition overrides the equality of {@code citext} or of a nondeterministic collation. */
+    /** Returns whether a condition may accept only one of two equal values, such as 1.0 and 1.00, or 'a' and 'A'. */
     private static boolean splitsEqualValues(RexNode condition) {
-        return splitsEqualValues(Rexes.toExpr(condition), false);
+        return !respectsEquality(Rexes.toExpr(condition));
     }
 
-    private static boolean splitsEqualValues(Expr expr, boolean ignoresCase) {
-        if (expr instanceof CastExpr cast) {
-            SqlType from = cast.operand().type();
-            if (ExtensionType.isString(from.baseType())
-                    ? !ignoresCase
-                    : Collation.of(from).nondeterministic() && !Collation.haveSameOrder(from, cast.type())) {
-                return true;
-            }
+    /** Returns true if an expression certainly has the same value for rows that compare equal. */
+    private static boolean respectsEquality(Expr expr) {
+        if (expr instanceof ColumnRef) {
+            return expr.type().hasLosslessKey();
         }
-        boolean lower = expr instanceof Call call
+        if (expr instanceof Call call
                 && call.function() instanceof FunctionDefinition function
                 && function.routine() == null
-                && function.sqlName().equals("lower");
-        return Lists.anyMatch(Exprs.children(expr), child -> splitsEqualValues(child, lower));
+                && function.sqlName().equals("lower")
+                && call.arguments().get(0) instanceof CastExpr cast
+                && cast.operand() instanceof ColumnRef column
+                && column.type().shortName().equals("citext")
+                && cast.type().equals(SqlType.TEXT)) {
+            return true; // This is how the type defines equality.
+        }
+        boolean compares = expr instanceof InSet
+                || (expr instanceof AnyElement any && any.isEquality())
+                || (expr instanceof Call call && call.function() instanceof Intrinsic operator && operator.isTest());
+        return Lists.allMatch(Exprs.children(expr), child -> (compares && isColumn(child)) || respectsEquality(child));
+    }
+
+    /** Returns whether an operand is a column, possibly with another type that has the same equality. */
+    private static boolean isColumn(Expr operand) {
+        return operand instanceof CastExpr cast
+                ? cast.preservesValues()
+                        && cast.type().kind().isCharacter()
+                        && cast.operand().type().kind() == TypeKind.VARCHAR
+                        && Collation.haveSameOrder(cast.operand().type(), cast.type())
+                        && isColumn(cast.operand())
+                : operand instanceof ColumnRef;
     }
 
     /** Moves the conditions that use no volatile value below a projection, so that it skips rows as in PostgreSQL. */
