@@ -1,6 +1,8 @@
 package org.tarndb.snapshots.dynamodb;
 
 import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.snapshots.objectstore.NotWrittenException;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.dynamodb.model.TransactionInProgressException;
@@ -20,7 +22,14 @@ final class DynamoDbFailures {
     }
 
     static IOException ofWrite(String operation, String table, SdkException e) {
-        return of(operation, table, changedNothing(e) ? " (nothing was changed)" : " (outcome unknown)", e);
+        return changedNothing(e)
+                ? notWritten(operation, table, String.valueOf(e.getMessage()), e)
+                : of(operation, table, " (outcome unknown)", e);
+    }
+
+    static NotWrittenException notWritten(String operation, String table, String reason, @Nullable Throwable cause) {
+        return new NotWrittenException(
+                "could not " + operation + " in DynamoDB table " + table + " (nothing was changed): " + reason, cause);
     }
 
     static IOException of(String operation, String table, String outcome, SdkException e) {

@@ -24,11 +24,12 @@ final class DynamoDbManifestStore implements ExternalManifestStore {
     private final WriteItemFactory writes;
     private final TransactionRunner transactions;
 
-    private DynamoDbManifestStore(DynamoDbClient client, String table, Env env) {
+    private DynamoDbManifestStore(DynamoDbClient client, DynamoDbOptions options, Env env) {
+        String table = options.table();
         this.client = client;
         this.reads = new ManifestReader(client, table);
         this.writes = new WriteItemFactory(table);
-        this.transactions = new TransactionRunner(client, table, env);
+        this.transactions = new TransactionRunner(client, table, options.inProgressDelay(), env);
     }
 
     /**
@@ -40,7 +41,7 @@ final class DynamoDbManifestStore implements ExternalManifestStore {
         DynamoDbClient client = DynamoDbClients.open(options);
         try {
             new TableInitializer(client, options, env).run();
-            return new DynamoDbManifestStore(client, options.table(), env);
+            return new DynamoDbManifestStore(client, options, env);
         } catch (IOException | RuntimeException e) {
             client.close();
             throw e;

@@ -55,6 +55,11 @@ record DynamoDbOptions(
                 RETRY_DELAY);
     }
 
+    /** Returns the delay before a transaction that is still in progress is sent again. AWS asks for five seconds. */
+    Duration inProgressDelay() {
+        return retryDelay.multipliedBy(100);
+    }
+
     DynamoDbOptions withRetryDelay(Duration delay) {
         return new DynamoDbOptions(table, endpoint, region, accessKey, create, delay);
     }

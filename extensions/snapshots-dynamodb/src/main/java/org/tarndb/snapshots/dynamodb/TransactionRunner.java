@@ -1,11 +1,14 @@
 package org.tarndb.snapshots.dynamodb;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.snapshots.objectstore.NotWrittenException;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.Signal;
 import software.amazon.awssdk.core.exception.SdkException;
@@ -14,6 +17,7 @@ import software.amazon.awssdk.services.dynamodb.model.CancellationReason;
 import software.amazon.awssdk.services.dynamodb.model.TransactWriteItem;
 import software.amazon.awssdk.services.dynamodb.model.TransactWriteItemsRequest;
 import software.amazon.awssdk.services.dynamodb.model.TransactionCanceledException;
+import software.amazon.awssdk.services.dynamodb.model.TransactionInProgressException;
 
 /**
  * Executes DynamoDB write transactions. Thread-safe. Retries happen at two levels:
@@ -38,7 +42,11 @@ final class TransactionRunner {
     private final String table;
     private final Env env;
 
-    TransactionRunner(DynamoDbClient client, String table, Env env) {
+    /** The time after which DynamoDB has decided a transaction that it reported as in progress. */
+    private final Duration inProgressDelay;
+
+    TransactionRunner(DynamoDbClient client, String table, Duration inProgressDelay, Env env) {
+        this.inProgressDelay = inProgressDelay;
         this.client = client;
         this.table = table;
         this.env = env;
@@ -65,15 +73,23 @@ final class TransactionRunner {
      */
     boolean write(String operation, Plan plan) throws IOException {
         for (int attempt = 1; attempt <= ATTEMPTS; attempt++) {
-            Optional<Actions> actions = plan.build();
+            Optional<Actions> actions = build(plan);
             Outcome outcome = actions.isEmpty() ? Outcome.REJECTED : send(operation, actions.get());
             if (outcome != Outcome.RETRY) {
                 return outcome == Outcome.APPLIED;
             }
             backOff(attempt);
         }
-        throw new IOException("could not " + operation + " in DynamoDB table " + table + " (nothing was changed): all "
-                + ATTEMPTS + " attempts conflicted with other writers");
+        throw DynamoDbFailures.notWritten(
+                operation, table, "all " + ATTEMPTS + " attempts conflicted with other writers", null);
+    }
+
+    private static Optional<Actions> build(Plan plan) throws NotWrittenException {
+        try {
+            return plan.build();
+        } catch (IOException e) {
+            throw new NotWrittenException(String.valueOf(e.getMessage()), e);
+        }
     }
 
     private Outcome send(String operation, Actions actions) throws IOException {
@@ -81,24 +97,33 @@ final class TransactionRunner {
                 .transactItems(actions.all())
                 .clientRequestToken(env.entropy().nextUuid().toString())
                 .build();
-        try {
-            client.transactWriteItems(request);
-            return Outcome.APPLIED;
-        } catch (TransactionCanceledException e) {
-            return classifyCancellation(operation, actions, e);
-        } catch (SdkException e) {
-            throw DynamoDbFailures.ofWrite(operation, table, e);
+        for (boolean resent = false; ; resent = true) {
+            try {
+                client.transactWriteItems(request);
+                return Outcome.APPLIED;
+            } catch (SdkException e) {
+                Outcome outcome =
+                        e instanceof TransactionCanceledException canceled ? classify(actions, canceled) : null;
+                if (outcome != null) {
+                    return outcome;
+                } else if (resent) {
+                    throw DynamoDbFailures.of(operation, table, " (outcome unknown)", e);
+                } else if (!(e instanceof TransactionInProgressException)) {
+                    throw DynamoDbFailures.ofWrite(operation, table, e);
+                }
+                sleep(inProgressDelay.toNanos());
+            }
         }
     }
 
-    private Outcome classifyCancellation(String operation, Actions actions, TransactionCanceledException e)
-            throws IOException {
+    /** Returns null for a reason that is neither a failed condition nor transient. */
+    private static @Nullable Outcome classify(Actions actions, TransactionCanceledException e) {
         List<String> reasons =
                 e.cancellationReasons().stream().map(CancellationReason::code).toList();
         boolean known = reasons.size() == actions.all().size()
                 && reasons.stream().allMatch(reason -> reason.equals(NO_REASON) || RETRYABLE_REASONS.contains(reason));
         if (!known) {
-            throw DynamoDbFailures.of(operation, table, " (nothing was changed)", e);
+            return null;
         }
         boolean rejected = reasons.subList(0, actions.writes().size()).contains(CONDITION_FAILED);
         return rejected ? Outcome.REJECTED : Outcome.RETRY;
@@ -106,7 +131,10 @@ final class TransactionRunner {
 
     private void backOff(int attempt) {
         long maxNanos = FIRST_DELAY_NANOS << Math.min(attempt - 1, MAX_DOUBLINGS);
-        long nanos = Math.floorMod(env.entropy().nextLong(), maxNanos);
+        sleep(Math.floorMod(env.entropy().nextLong(), maxNanos));
+    }
+
+    private void sleep(long nanos) {
         env.waits().awaitUninterruptibly(new Signal(), env.clock().deadlineAfter(nanos));
     }
 

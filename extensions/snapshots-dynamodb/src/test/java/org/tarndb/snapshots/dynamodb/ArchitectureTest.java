@@ -23,6 +23,7 @@ class ArchitectureTest extends ArchitectureSuite {
                         "org.tarndb.snapshots.dynamodb..",
                         "org.tarndb.snapshots.manifest..",
                         "org.tarndb.snapshots.manifeststore..",
+                        "org.tarndb.snapshots.objectstore..",
                         "org.tarndb.snapshots.option..",
                         "org.tarndb.storage.env..",
                         "org.tarndb.storage.error..")

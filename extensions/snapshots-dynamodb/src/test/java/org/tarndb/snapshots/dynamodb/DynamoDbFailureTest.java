@@ -27,10 +27,12 @@ import org.tarndb.snapshots.manifest.ManifestLog;
 import org.tarndb.snapshots.manifest.ManifestNaming;
 import org.tarndb.snapshots.manifest.ManifestRow;
 import org.tarndb.snapshots.manifest.ManifestTable;
+import org.tarndb.snapshots.objectstore.NotWrittenException;
 import org.tarndb.snapshots.objectstore.ObjectStore;
 import org.tarndb.snapshots.testkit.MemoryObjectStore;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.error.TarnException;
 
 /** Tests retries and error reporting for lost responses, server errors, throttling and conflicts. */
 @Tag("slow")
@@ -112,9 +114,32 @@ class DynamoDbFailureTest {
     @Test
     void persistentConflictChangesNothing() throws IOException {
         server.injectFault(WRITE, ALWAYS, Fault.CONFLICT);
-        IOException error = assertThrows(IOException.class, () -> store.putIfNotExists(BOTH));
+        IOException error = assertThrows(NotWrittenException.class, () -> store.putIfNotExists(BOTH));
         assertTrue(String.valueOf(error.getMessage()).contains("nothing was changed"), text(error));
         assertEquals(List.of(), store.list(A.base()));
+    }
+
+    @Test
+    void deniedCommitFailsAndLeavesNoObject() throws IOException {
+        ObjectStore objects = new MemoryObjectStore(Env.system().clock());
+        ManifestTable table = new ManifestTable(A.base(), objects, "a/", ManifestNaming.ICEBERG_PATHS);
+        ManifestLog log =
+                new ExternalManifestLog(store, Env.system().entropy(), (location, version, step, cause) -> {});
+        CommitLoop loop = new CommitLoop(log, Env.system(), CommitLoop.Limits.DEFAULT);
+        server.rejectWrites(ALWAYS, "AccessDeniedException");
+        TarnException error = assertThrows(
+                TarnException.class,
+                () -> loop.commit(List.of(table), latest -> List.of("{}".getBytes(UTF_8)), new Cancellation()));
+        assertEquals("58030", error.code().sqlState(), text(error));
+        assertEquals(List.of(), objects.list(""));
+    }
+
+    @Test
+    void resendsTransactionThatOutlastsRetriesOfSdk() throws IOException {
+        server.rejectWrites(5, "TransactionInProgressException");
+        assertTrue(store.putIfNotExists(BOTH));
+        server.rejectWrites(ALWAYS, "TransactionInProgressException");
+        assertUnknown(assertThrows(IOException.class, () -> store.putIfExists(FINALIZED, "staging")));
     }
 
     /** Tokens expire after ten minutes, and some compatible services ignore them. */
@@ -167,7 +192,7 @@ class DynamoDbFailureTest {
         for (String part : List.of(A.base(), "version 17", "manifests-")) {
             assertTrue(String.valueOf(error.getMessage()).contains(part), text(error));
         }
-        assertThrows(IOException.class, () -> store.putIfNotExists(BOTH));
+        assertThrows(NotWrittenException.class, () -> store.putIfNotExists(BOTH));
         server.injectFault("Query", ALWAYS, fault);
         assertThrows(IOException.class, () -> store.getLatestVersion(A.base()));
         assertThrows(IOException.class, () -> store.list(A.base()));

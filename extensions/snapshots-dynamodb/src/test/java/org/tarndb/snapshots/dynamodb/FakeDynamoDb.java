@@ -71,6 +71,9 @@ final class FakeDynamoDb implements AutoCloseable {
     private int faults;
 
     @GuardedBy("this")
+    private String rejection = "";
+
+    @GuardedBy("this")
     private boolean ignoreTokens;
 
     FakeDynamoDb() {
@@ -113,7 +116,14 @@ final class FakeDynamoDb implements AutoCloseable {
         faultyOperation = operation;
         faults = count;
         fault = next;
+        rejection = "ProvisionedThroughputExceededException";
         requests.clear();
+    }
+
+    /** Makes the next {@code count} write transactions fail with an error of status 400. */
+    synchronized void rejectWrites(int count, String error) {
+        injectFault("TransactWriteItems", count, Fault.THROTTLED);
+        rejection = error;
     }
 
     /** Ignores idempotency tokens from now on, as DynamoDB does for tokens older than ten minutes. */
@@ -238,7 +248,7 @@ final class FakeDynamoDb implements AutoCloseable {
         faults--;
         switch (fault) {
             case THROTTLED:
-                throw FakeDynamoDbException.badRequest("ProvisionedThroughputExceededException", "injected failure");
+                throw FakeDynamoDbException.badRequest(rejection, "injected failure");
             case CONFLICT:
                 int actions = request.path("TransactItems").size();
                 List<String> reasons = new ArrayList<>(Collections.nCopies(actions, "None"));

@@ -17,8 +17,8 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
  * <ul>
  *   <li>412: another writer created the object.
  *   <li>409: the request is retried. ConditionalRequestConflict also guarantees that nothing was written.
- *   <li>503 (SlowDown): the request is retried. If the last attempt also gets this response, the outcome is unknown,
- *       because some S3-compatible servers send it after a partial write.
+ *   <li>500 to 599: the request is retried. It may have written the object, so a caller must compare the content after
+ *       a 412, and any other failure of a later attempt leaves the outcome unknown.
  *   <li>Any other error, or no response: the request is not retried, and {@link WriteOutcomes} classifies it.
  * </ul>
  */
@@ -68,7 +68,7 @@ final class ConditionalPut {
     }
 
     private static boolean isRetryable(S3Exception e) {
-        return e.statusCode() == S3Failures.CONFLICT || S3Failures.code(e).equals("SlowDown");
+        return e.statusCode() == S3Failures.CONFLICT || e.statusCode() >= S3Failures.FIRST_SERVER_ERROR;
     }
 
     private void backOff(int attempt) {

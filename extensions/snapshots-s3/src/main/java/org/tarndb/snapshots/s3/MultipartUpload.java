@@ -25,6 +25,9 @@ final class MultipartUpload {
     /** S3's limit on the number of parts in an upload. */
     private static final int MAX_PARTS = 10_000;
 
+    /** S3 can take several minutes to join the parts. It sends white space meanwhile, so silence still times out. */
+    private static final Duration COMPLETION_TIME = Duration.ofMinutes(30);
+
     private final S3Client client;
     private final CancellableCalls calls;
     private final WriteOutcomes writes;
@@ -60,6 +63,8 @@ final class MultipartUpload {
                     () -> client.completeMultipartUpload(complete -> complete.bucket(bucket)
                             .key(key)
                             .uploadId(uploadId)
+                            .overrideConfiguration(config -> config.apiCallAttemptTimeout(
+                                    options.requestTimeout().plus(COMPLETION_TIME)))
                             .multipartUpload(upload -> upload.parts(parts))));
         } catch (SdkException e) {
             IOException failure = S3Failures.wrap("upload a part of", object, e);

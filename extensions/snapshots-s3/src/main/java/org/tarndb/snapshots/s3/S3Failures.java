@@ -11,6 +11,7 @@ final class S3Failures {
     static final int CONFLICT = 409;
     static final int PRECONDITION_FAILED = 412;
     static final int RANGE_NOT_SATISFIABLE = 416;
+    static final int FIRST_SERVER_ERROR = 500;
 
     private S3Failures() {}
 

@@ -16,11 +16,15 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import org.gaul.s3proxy.S3Proxy;
 import org.gaul.s3proxy.auth.AuthenticationType;
 import org.gaul.s3proxy.nio2blob.TransientNio2BlobStore;
@@ -28,6 +32,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -156,11 +161,40 @@ class S3FailureTest {
 
     @ParameterizedTest
     @CsvSource({"500, InternalError", "502, BadGateway", "504, GatewayTimeout", "503, ServiceUnavailable"})
-    void serverErrorHasUnknownOutcome(int status, String code) throws IOException {
+    void retriesPutAfterServerError(int status, String code) throws IOException {
         proxy.failRequests(1, "PUT", status, code);
-        IOException unknown = assertThrows(IOException.class, () -> store.putIfAbsent("k", CONTENT));
-        assertTrue(String.valueOf(unknown.getMessage()).contains("outcome unknown"), unknown::toString);
-        assertEquals(1, proxy.requests("PUT"));
+        assertTrue(store.putIfAbsent("k", CONTENT).isPresent());
+        assertEquals(2, proxy.requests("PUT"));
+    }
+
+    /** The server completes the upload after twice the request timeout, and sends white space meanwhile. */
+    @Test
+    void waitsForSlowCompletionOfUpload(@TempDir Path directory) throws IOException {
+        Path file = Files.write(directory.resolve("large"), new byte[(5 << 20) + 1]);
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext("/", exchange -> {
+            exchange.getRequestBody().readAllBytes();
+            boolean completes = exchange.getRequestMethod().equals("POST")
+                    && exchange.getRequestURI().getQuery().contains("uploadId");
+            exchange.getResponseHeaders().add("ETag", "\"part\"");
+            exchange.sendResponseHeaders(200, 0);
+            try (OutputStream body = exchange.getResponseBody()) {
+                for (int i = 0; completes && i < 40; i++) {
+                    body.write(' ');
+                    body.flush();
+                    LockSupport.parkNanos(Duration.ofMillis(100).toNanos());
+                }
+                body.write("<Result><UploadId>1</UploadId><ETag>whole</ETag></Result>".getBytes(UTF_8));
+            }
+        });
+        server.start();
+        Map<String, String> options = S3Server.optionsAt(server.getAddress().getPort());
+        options.putAll(Map.of("request_timeout", "2", "part_size", String.valueOf(5 << 20)));
+        try (ObjectStore slow = new S3ObjectStoreProvider().open(store.location(), options, Env.system())) {
+            assertEquals("whole", slow.putFile("k", file).eTag());
+        } finally {
+            server.stop(0);
+        }
     }
 
     @ParameterizedTest
