@@ -84,6 +84,14 @@ public final class TarnCatalog extends BaseMetastoreCatalog implements SupportsN
                     ErrorCode.INVALID_PARAMETER_VALUE,
                     "catalog \"" + catalogName + "\" requires property \"warehouse\"");
         }
+        // Spark adds its application ID. Its cache wraps this catalog, and expires only tables that no query reads.
+        if (properties.containsKey(CatalogProperties.APP_ID)
+                && !properties.containsKey(CatalogProperties.CACHE_ENABLED)) {
+            throw new TarnException(
+                            ErrorCode.INVALID_PARAMETER_VALUE,
+                            "catalog \"" + catalogName + "\" requires property \"cache-enabled\"")
+                    .withHint("Set it to false. Otherwise Spark keeps reading the version that it loaded first.");
+        }
         Map<String, String> options = new HashMap<>();
         properties.forEach((key, value) -> {
             if (key.startsWith(OBJECT_STORE_PREFIX)) {

@@ -104,9 +104,14 @@ public final class ProtocolMetadataLog implements MetadataLog {
 
     @Override
     public void repairHint(Version latest) {
-        if (hint != null && checkedHints.add(latest.key())) {
-            hint.repair(manifests(latest.table()), latest.version());
+        if (checkedHints.contains(latest.key())) {
+            return;
         }
+        ManifestTable table = manifests(latest.table());
+        if (!VersionHint.verify(table, latest.version()) && hint != null) {
+            hint.repair(table, latest.version());
+        }
+        checkedHints.add(latest.key());
     }
 
     @Override

@@ -17,6 +17,12 @@ import org.tarndb.storage.error.TarnException;
 
 /** The resolver and validator of the columns named in layout options. */
 final class LayoutBinder {
+    /**
+     * The transform that in practice gives each UUID its own partition. Manifest lists record the range of the
+     * partition values, and Iceberg's implementations disagree on the order of UUIDs.
+     */
+    private static final String UUID_IDENTITY = "bucket[" + Integer.MAX_VALUE + "]";
+
     private final TableDef table;
     private final FileSchema schema;
 
@@ -53,7 +59,8 @@ final class LayoutBinder {
                     describe(LayoutOptions.PARTITION_BY, term.column()) + "is of type " + column.sqlType()
                             + ", which does not support transform " + term.transform());
         }
-        return new PartitionColumn(column, term.transform());
+        boolean byUuid = column.fileType() == FileType.UUID && term.transform().equals("identity");
+        return new PartitionColumn(column, byUuid ? UUID_IDENTITY : term.transform());
     }
 
     List<SortColumn> sorts(List<SortTerm> terms) {

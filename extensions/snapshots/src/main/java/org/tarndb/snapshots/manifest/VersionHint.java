@@ -30,6 +30,27 @@ public final class VersionHint {
     }
 
     /**
+     * Returns whether the hint names {@code latest}. A hint is written after its manifest, so one that is ahead of all
+     * manifests proves that a version was lost.
+     *
+     * @throws TarnException SNAPSHOT_CORRUPTED in that case
+     */
+    public static boolean verify(ManifestTable table, long latest) {
+        String path = table.naming().hintPath().orElseThrow();
+        long hinted;
+        try {
+            hinted = Long.parseLong(new String(ManifestObjects.get(table, path).orElse(new byte[0]), US_ASCII));
+        } catch (TarnException | NumberFormatException e) {
+            return false;
+        }
+        if (hinted > latest && ManifestObjects.versions(table).tailSet(hinted).isEmpty()) {
+            throw ProtocolErrors.corrupted(table, hinted, table.naming().finalPath(hinted), "the file is missing")
+                    .withHint("Restore the file, or delete \"" + path + "\" to continue with the previous version.");
+        }
+        return hinted == latest;
+    }
+
+    /**
      * Corrects the hint unless it names {@code latest}. The put is unconditional and may overwrite a newer hint, so the
      * manifests are listed again after each put.
      */

@@ -220,6 +220,10 @@ public final class ParquetTableWriter implements AutoCloseable {
 
         Builder configure(ParquetOptions options, Runnable yieldPoint) {
             options.constants().forEach(column -> withStatisticsEnabled(column, false));
+            // Parquet orders UUIDs as unsigned numbers, but Iceberg Java compares with these bounds as signed ones.
+            columns.stream()
+                    .filter(column -> column.fileType() == FileType.UUID)
+                    .forEach(column -> withStatisticsEnabled(column.name(), false));
             return withConf(new PlainParquetConfiguration())
                     .withCodecFactory(new ZstdCodec(yieldPoint))
                     .withCompressionCodec(CompressionCodecName.ZSTD)

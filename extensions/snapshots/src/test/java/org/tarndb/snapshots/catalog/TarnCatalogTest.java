@@ -39,6 +39,15 @@ class TarnCatalogTest {
     Path directory;
 
     @Test
+    void rejectsDefaultCacheOfSpark() throws Exception {
+        Map<String, String> spark = Map.of("warehouse", directory.toString(), "app-id", "local-1");
+        try (TarnCatalog catalog = new TarnCatalog()) {
+            TarnException e = assertThrows(TarnException.class, () -> catalog.initialize("lake", spark));
+            assertTrue(e.primaryMessage().contains("cache-enabled"), e::toString);
+        }
+    }
+
+    @Test
     void listsAndRefreshesTablesButRejectsChanges() throws Exception {
         try (SqlClient sql = new SqlClient();
                 TarnCatalog catalog = new TarnCatalog()) {

@@ -197,6 +197,28 @@ class PublishedTablesSqlTest {
     }
 
     @Test
+    void detectsLossOfLatestMetadata() throws Exception {
+        publish(at("t"));
+        sql.run("INSERT INTO t (id) VALUES (4)");
+        publish(at("t"));
+        Files.delete(directory.resolve("t/metadata/v2.metadata.json"));
+        String count = "SELECT COUNT(*) FROM snapshot(" + at("t") + ")";
+        for (boolean readOnly : List.of(true, false)) {
+            sql.connection().setReadOnly(readOnly);
+            assertEquals(
+                    "XX001",
+                    assertThrows(SQLException.class, () -> sql.query(count)).getSQLState());
+        }
+        assertEquals(
+                "XX001",
+                assertThrows(SQLException.class, () -> publish(at("t"))).getSQLState());
+        Files.delete(directory.resolve("t/metadata/version-hint.text"));
+        assertEquals(List.of("3"), sql.query(count));
+        publish(at("t"));
+        assertEquals(List.of("4"), sql.query(count));
+    }
+
+    @Test
     void reportsHintFailureAsWarning() throws Exception {
         publish(at("t"));
         assertNull(sql.warnings());
