@@ -140,7 +140,8 @@ class DynamoDbManifestStoreTest {
     /** Claims a version, running an action between the claim's reads and its transaction. */
     private boolean claimWithRace(ManifestClaim claim, Interleavings.Action between) throws IOException {
         try (DynamoDbClient client = DynamoDbClients.open(options)) {
-            TransactionRunner transactions = new TransactionRunner(client, options.table(), Env.system());
+            TransactionRunner transactions =
+                    new TransactionRunner(client, options.table(), options.inProgressDelay(), Env.system());
             ClaimPlan plan = new ClaimPlan(
                     new ManifestReader(client, options.table()), new WriteItemFactory(options.table()), List.of(claim));
             List<Optional<Actions>> stalePlan = new ArrayList<>(List.of(plan.build()));
@@ -203,7 +204,8 @@ class DynamoDbManifestStoreTest {
     void dropRemovesConcurrentlyClaimedVersion() throws Exception {
         claimVersions(1, 2);
         try (DynamoDbClient client = DynamoDbClients.open(options)) {
-            TransactionRunner transactions = new TransactionRunner(client, options.table(), Env.system());
+            TransactionRunner transactions =
+                    new TransactionRunner(client, options.table(), options.inProgressDelay(), Env.system());
             DropPlan plan = new DropPlan(
                     new ManifestReader(client, options.table()), new WriteItemFactory(options.table()), BASE);
             List<Optional<Actions>> stalePlan = new ArrayList<>(List.of(plan.build()));

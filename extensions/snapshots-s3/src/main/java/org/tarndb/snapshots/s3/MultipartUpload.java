@@ -5,6 +5,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.tarndb.storage.env.FileHandle;
@@ -28,6 +29,11 @@ final class MultipartUpload {
     /** S3 can take several minutes to join the parts. It sends white space meanwhile, so silence still times out. */
     private static final Duration COMPLETION_TIME = Duration.ofMinutes(30);
 
+    /** The age at which an unfinished upload is taken for the leftover of a crash. */
+    private static final Duration ABANDONED_AGE = Duration.ofDays(3);
+
+    private static final System.Logger LOGGER = System.getLogger(MultipartUpload.class.getName());
+
     private final S3Client client;
     private final CancellableCalls calls;
     private final WriteOutcomes writes;
@@ -42,6 +48,29 @@ final class MultipartUpload {
         this.bucket = bucket;
         this.key = key;
         this.object = object;
+    }
+
+    /**
+     * Aborts the uploads that crashed processes left in the object's directory, which no listing of objects shows. A
+     * failure is only logged, because the principal may lack the permission.
+     */
+    void abortAbandoned(Instant now) {
+        String directory = key.substring(0, key.lastIndexOf('/') + 1);
+        try {
+            for (var upload : client.listMultipartUploadsPaginator(
+                            list -> list.bucket(bucket).prefix(directory))
+                    .uploads()) {
+                if (upload.initiated() != null
+                        && upload.initiated().isBefore(now.minus(ABANDONED_AGE))
+                        && upload.key().indexOf('/', directory.length()) < 0) {
+                    client.abortMultipartUpload(
+                            abort -> abort.bucket(bucket).key(upload.key()).uploadId(upload.uploadId()));
+                }
+            }
+        } catch (SdkException e) {
+            LOGGER.log(
+                    System.Logger.Level.WARNING, S3Failures.message("abort abandoned uploads beside", object, "", e));
+        }
     }
 
     /** Uploads the file, increasing the configured part size if necessary to stay within {@link #MAX_PARTS}. */

@@ -11,6 +11,8 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.snapshots.objectstore.ObjectInfo;
 import org.tarndb.snapshots.objectstore.ObjectNotFoundException;
@@ -54,6 +56,9 @@ final class S3ObjectStore implements ObjectStore {
     private final ConditionalPut conditionalPut;
     private final S3Options options;
     private final Env env;
+
+    /** The directories that were searched for abandoned uploads. */
+    private final Set<String> sweptDirectories = ConcurrentHashMap.newKeySet();
 
     /** Creates a store that takes ownership of the clients. */
     S3ObjectStore(S3Location location, S3Clients clients, S3Options options, Env env) {
@@ -107,9 +112,11 @@ final class S3ObjectStore implements ObjectStore {
                 }
                 return put(key, content);
             }
-            CompleteMultipartUploadResponse response = new MultipartUpload(
-                            clients, location.bucket(), fullKey, uriOf(key))
-                    .put(handle, sizeBytes, options);
+            MultipartUpload upload = new MultipartUpload(clients, location.bucket(), fullKey, uriOf(key));
+            if (sweptDirectories.add(key.substring(0, key.lastIndexOf('/') + 1))) {
+                upload.abortAbandoned(env.clock().now());
+            }
+            CompleteMultipartUploadResponse response = upload.put(handle, sizeBytes, options);
             return new ObjectInfo(key, sizeBytes, dateOf(response.sdkHttpResponse()), response.eTag());
         } catch (TarnException e) {
             throw new IOException("could not read " + file + " for upload to " + uriOf(key), e);

@@ -23,6 +23,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import org.gaul.s3proxy.S3Proxy;
@@ -165,6 +166,40 @@ class S3FailureTest {
         proxy.failRequests(1, "PUT", status, code);
         assertTrue(store.putIfAbsent("k", CONTENT).isPresent());
         assertEquals(2, proxy.requests("PUT"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void abortsUploadsThatCrashesLeftBehind(boolean mayList, @TempDir Path directory) throws IOException {
+        Path file = Files.write(directory.resolve("large"), new byte[(5 << 20) + 1]);
+        String upload = "<Upload><Key>t/data/%s</Key><UploadId>7</UploadId><Initiated>%s</Initiated></Upload>";
+        String uploads = upload.formatted("old", Instant.EPOCH)
+                + upload.formatted("running", Instant.now().minus(1, ChronoUnit.DAYS))
+                + upload.formatted("other/table", Instant.EPOCH);
+        List<String> aborted = new CopyOnWriteArrayList<>();
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext("/", exchange -> {
+            exchange.getRequestBody().readAllBytes();
+            boolean lists = exchange.getRequestMethod().equals("GET");
+            if (exchange.getRequestMethod().equals("DELETE")) {
+                aborted.add(exchange.getRequestURI().getPath());
+            }
+            exchange.getResponseHeaders().add("ETag", "\"part\"");
+            exchange.sendResponseHeaders(lists && !mayList ? 403 : 200, 0);
+            try (OutputStream body = exchange.getResponseBody()) {
+                String content = lists ? uploads : "<UploadId>1</UploadId><ETag>whole</ETag>";
+                body.write(("<Result>" + content + "</Result>").getBytes(UTF_8));
+            }
+        });
+        server.start();
+        Map<String, String> options = S3Server.optionsAt(server.getAddress().getPort());
+        options.put("part_size", String.valueOf(5 << 20));
+        try (ObjectStore mock = new S3ObjectStoreProvider().open(URI.create("s3://bucket/t/"), options, Env.system())) {
+            assertEquals("whole", mock.putFile("data/new", file).eTag());
+            assertEquals(mayList ? List.of("/bucket/t/data/old") : List.of(), aborted);
+        } finally {
+            server.stop(0);
+        }
     }
 
     /** The server completes the upload after twice the request timeout, and sends white space meanwhile. */
