@@ -1,5 +1,8 @@
 package org.tarndb.storage.run;
 
+import net.jpountz.lz4.LZ4Compressor;
+import net.jpountz.lz4.LZ4Factory;
+
 /**
  * LZ4 compression of pages, using neither native code nor {@code Unsafe}. A stored page ends with its uncompressed
  * length, or with 0 if it is not compressed. Not thread-safe.
@@ -13,7 +16,8 @@ final class PageCompressor {
     /** After this many incompressible pages in a row, as in most indexes, only one in this many is tried. */
     private static final int MAX_FAILURES = 16;
 
-    private final Lz4 lz4 = new Lz4();
+    private static final LZ4Compressor COMPRESSOR = LZ4Factory.safeInstance().fastCompressor();
+
     private byte[] buffer = new byte[0];
     private int failures;
 
@@ -30,8 +34,8 @@ final class PageCompressor {
         if (++failures > MAX_FAILURES && failures % MAX_FAILURES != 0 && length < 2 * RunFileWriter.BLOCK_BYTES) {
             return 0;
         }
-        buffer = BlockBuilder.reserve(buffer, Lz4.maxCompressedLength(length) + SUFFIX_BYTES);
-        int compressed = lz4.compress(page, length, buffer);
+        buffer = BlockBuilder.reserve(buffer, COMPRESSOR.maxCompressedLength(length) + SUFFIX_BYTES);
+        int compressed = COMPRESSOR.compress(page, 0, length, buffer, 0);
         if (compressed > length - length / 8) {
             return 0;
         }

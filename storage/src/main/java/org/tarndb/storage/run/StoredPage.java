@@ -1,12 +1,17 @@
 package org.tarndb.storage.run;
 
 import java.util.Arrays;
+import net.jpountz.lz4.LZ4Factory;
+import net.jpountz.lz4.LZ4SafeDecompressor;
 import org.tarndb.storage.format.BigEndian;
 import org.tarndb.storage.format.Crc32c;
 
 /** A part of an array that holds a page as {@link PageCompressor} describes it. */
 @SuppressWarnings("ArrayRecordComponent") // equals() is not used.
 record StoredPage(byte[] bytes, int start, int length) {
+    private static final LZ4SafeDecompressor DECOMPRESSOR =
+            LZ4Factory.safeInstance().safeDecompressor();
+
     StoredPage(byte[] bytes) {
         this(bytes, 0, bytes.length);
     }
@@ -30,7 +35,7 @@ record StoredPage(byte[] bytes, int start, int length) {
         if (BigEndian.getInt(bytes, end()) == 0) {
             System.arraycopy(bytes, start, target, 0, end() - start);
         } else {
-            Lz4.decompress(bytes, start, end(), target);
+            DECOMPRESSOR.decompress(bytes, start, end() - start, target, 0);
         }
         return target;
     }
