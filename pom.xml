@@ -702,26 +702,11 @@
           </configuration>
         </plugin>
         <plugin>
-          <!-- This plugin rewrites the compiled classes, so that a new JVM runs them sooner. -->
+          <!-- This plugin generates the code of lambdas and records, which a new JVM would otherwise generate. -->
           <groupId>org.tarndb</groupId>
           <artifactId>tarn-desugar</artifactId>
           <version>${project.version}</version>
-          <configuration>
-            <!-- Applications see these classes, so their fields must not become public. See PublicApiTest. -->
-            <api>
-              org/tarndb/( jdbc/ | planner/api/(Job|Notification) | storage/error/ | storage/type/(DataType|Interval|Json)
-                | storage/index/(KeyQuery|OperatorClass|DistanceClass)
-                | planner/function/(Arguments|Declarations|Extension|ScalarFunction|SetReturningFunction) ).*
-            </api>
-          </configuration>
           <executions>
-            <execution>
-              <id>invalidate</id>
-              <phase>process-sources</phase>
-              <goals>
-                <goal>invalidate</goal>
-              </goals>
-            </execution>
             <execution>
               <phase>compile</phase>
               <goals>
@@ -734,8 +719,8 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.5.4</version>
           <configuration>
-            <!-- Verifying the bytecode of the libraries takes a tenth of a short run. The sizes avoid early collections. -->
-            <argLine>-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Xms512m -Xmx2g -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC ${test.huge.pages} -XX:TieredStopAtLevel=${test.jit.level} ${test.jvm.args}</argLine>
+            <!-- The sizes avoid early collections. -->
+            <argLine>-Xms512m -Xmx2g -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC ${test.huge.pages} -XX:TieredStopAtLevel=${test.jit.level} ${test.jvm.args}</argLine>
             <forkCount>${test.forks}</forkCount>
             <groups>${test.groups}</groups>
             <excludedGroups>${test.excluded.groups}</excludedGroups>

@@ -85,18 +85,6 @@
             <id>notices</id>
             <phase>none</phase>
           </execution>
-          <!-- StartupTest also runs with the version of SLF4J that HikariCP 5 selects. -->
-          <execution>
-            <id>slf4j-1</id>
-            <phase>generate-test-resources</phase>
-            <goals>
-              <goal>copy</goal>
-            </goals>
-            <configuration>
-              <artifact>org.slf4j:slf4j-api:1.7.36</artifact>
-              <outputDirectory>${project.build.directory}/slf4j-1</outputDirectory>
-            </configuration>
-          </execution>
         </executions>
       </plugin>
       <plugin>

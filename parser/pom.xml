@@ -27,15 +27,6 @@
       <plugin>
         <groupId>org.tarndb</groupId>
         <artifactId>tarn-desugar</artifactId>
-        <executions>
-          <execution>
-            <id>trim-parser</id>
-            <phase>process-sources</phase>
-            <goals>
-              <goal>trim-parser</goal>
-            </goals>
-          </execution>
-        </executions>
       </plugin>
       <plugin>
         <groupId>org.antlr</groupId>

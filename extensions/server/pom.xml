@@ -16,7 +16,6 @@
     <module.name>org.tarndb.server</module.name>
   </properties>
   <dependencies>
-    <!-- DriverManager must find Tarn's driver before Calcite's, which would make SLF4J print a warning. -->
     <dependency>
       <groupId>org.tarndb</groupId>
       <artifactId>tarn-jdbc</artifactId>

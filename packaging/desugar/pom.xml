@@ -14,7 +14,6 @@
 
   <properties>
     <module.name>org.tarndb.desugar</module.name>
-    <test.jvm.args>-XX:+BytecodeVerificationRemote</test.jvm.args>
   </properties>
   <dependencies>
     <dependency>

@@ -37,8 +37,6 @@ public final class TerminalSession implements AutoCloseable {
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "--enable-native-access=ALL-UNNAMED",
                 "-XX:TieredStopAtLevel=1",
-                "-XX:+UnlockDiagnosticVMOptions",
-                "-XX:-BytecodeVerificationRemote",
                 "-XX:+UseSerialGC",
                 "-Duser.home=" + directory,
                 "-cp",

@@ -71,8 +71,6 @@ class ExamplesTest {
         Process process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-XX:TieredStopAtLevel=1",
-                        "-XX:+UnlockDiagnosticVMOptions",
-                        "-XX:-BytecodeVerificationRemote",
                         "-XX:+UseSerialGC",
                         "-Djava.io.tmpdir=" + directory,
                         "-cp",

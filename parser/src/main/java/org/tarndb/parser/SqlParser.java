@@ -1,12 +1,13 @@
 package org.tarndb.parser;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.antlr.v4.runtime.Parser;
 import org.antlr.v4.runtime.RecognitionException;
 import org.antlr.v4.runtime.Token;
 import org.antlr.v4.runtime.atn.PredictionMode;
+import org.antlr.v4.runtime.misc.ParseCancellationException;
 import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.plpgsql.Program;
@@ -18,6 +19,7 @@ import org.tarndb.parser.build.SourceText;
 import org.tarndb.parser.error.ParseException;
 import org.tarndb.parser.grammar.BoundedTokenStream;
 import org.tarndb.parser.grammar.LookaheadPredictor;
+import org.tarndb.parser.grammar.NestingLimitedParser;
 import org.tarndb.parser.grammar.NestingLimitedParser.NestingException;
 import org.tarndb.parser.grammar.PlParser;
 import org.tarndb.parser.grammar.PlTokens;
@@ -105,11 +107,15 @@ public final class SqlParser {
     }
 
     private static <T> T run(
-            Parser parser, Supplier<T> production, SourceText source, Function<Token, ParseException> syntaxError) {
+            NestingLimitedParser parser,
+            Supplier<T> production,
+            SourceText source,
+            Function<Token, ParseException> syntaxError) {
         try {
             return parseTwoStage(parser, production);
-        } catch (RecognitionException e) {
-            throw syntaxError.apply(e.getOffendingToken());
+        } catch (ParseCancellationException e) {
+            RecognitionException cause = (RecognitionException) Objects.requireNonNull(e.getCause());
+            throw syntaxError.apply(cause.getOffendingToken());
         } catch (NestingException e) {
             throw ParseException.tooComplex(source.position(e.token()));
         } catch (StackOverflowError e) {
@@ -119,13 +125,13 @@ public final class SqlParser {
     }
 
     /** Uses ANTLR's two-stage strategy: fast SLL prediction first, and full LL prediction only if that fails. */
-    private static <T> T parseTwoStage(Parser parser, Supplier<T> production) {
+    private static <T> T parseTwoStage(NestingLimitedParser parser, Supplier<T> production) {
         parser.setInterpreter(new LookaheadPredictor(parser));
         parser.getInterpreter().setPredictionMode(PredictionMode.SLL);
         try {
             return production.get();
-        } catch (RecognitionException e) {
-            parser.reset();
+        } catch (ParseCancellationException e) {
+            parser.rewind();
             parser.getInterpreter().setPredictionMode(PredictionMode.LL);
             return production.get();
         }

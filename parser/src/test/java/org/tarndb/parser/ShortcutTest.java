@@ -11,11 +11,11 @@ import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.antlr.v4.runtime.Parser;
 import org.antlr.v4.runtime.ParserRuleContext;
-import org.antlr.v4.runtime.RecognitionException;
 import org.antlr.v4.runtime.Token;
 import org.antlr.v4.runtime.atn.ParserATNSimulator;
 import org.antlr.v4.runtime.atn.PredictionMode;
 import org.antlr.v4.runtime.dfa.DFA;
+import org.antlr.v4.runtime.misc.ParseCancellationException;
 import org.antlr.v4.runtime.tree.ParseTree;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -29,14 +29,8 @@ import org.tarndb.parser.grammar.TarnParser;
 import org.tarndb.parser.grammar.Tokenizer;
 import org.tarndb.parser.testkit.Samples;
 
-/** Compares the shortcuts of the lexer and the parser with ANTLR's own algorithms. */
+/** Compares the first stage of parsing with ANTLR's full LL prediction. */
 class ShortcutTest {
-
-    private static final String[] FRAGMENTS = String.join(
-                    "|",
-                    "select|FROM|a|b|e|n|x|u|U&|uescape|_1|0|12|0x|1e|.|,|;|(|)|[|]|'|''|\"|$|$$|$1",
-                    "?|??|@|=|<|>|!|+|-|--|*|/|/*|*/|:|&|~| | | |\n|\r\n|\t|\u00a0|\u00e9|\\")
-            .split("\\|");
 
     private static final String PROGRAM = """
             <<outer>> DECLARE n int := 0 ; r record ; a int [ ] ; BEGIN \
@@ -46,29 +40,6 @@ class ShortcutTest {
             IF n > 0 THEN RETURN NEXT n ; ELSIF n < 0 THEN RAISE NOTICE 'n' , n USING HINT = 'h' ; END IF ; \
             CASE n WHEN 1 , 2 THEN RETURN QUERY SELECT 1 ; ELSE EXECUTE 'q' INTO n USING n ; END CASE ; \
             EXCEPTION WHEN others THEN RETURN ; END""";
-
-    @Test
-    void cachedTransitionsProduceTheSameTokens() {
-        Random random = new Random(1);
-        List<String> texts = new ArrayList<>(Samples.statements());
-        for (int i = 0; i < 20_000; i++) {
-            StringBuilder text = new StringBuilder();
-            for (int parts = random.nextInt(12); parts > 0; parts--) {
-                text.append(FRAGMENTS[random.nextInt(FRAGMENTS.length)]);
-            }
-            texts.add(text.toString());
-        }
-        for (String text : texts) {
-            List<String> expected = Tokenizer.tokens(text).getTokens().stream()
-                    .filter(token -> token.getChannel() == Token.DEFAULT_CHANNEL)
-                    .map(ShortcutTest::describe)
-                    .toList();
-            assertEquals(
-                    expected,
-                    visibleTokens(text).stream().map(ShortcutTest::describe).toList(),
-                    text);
-        }
-    }
 
     @Test
     void firstStageParsesAlmostAllStatements() {
@@ -146,7 +117,7 @@ class ShortcutTest {
         parser.getInterpreter().setPredictionMode(mode);
         try {
             return print(rule.get(), new StringBuilder()).toString();
-        } catch (RecognitionException e) {
+        } catch (ParseCancellationException e) {
             return null;
         }
     }
@@ -169,16 +140,5 @@ class ShortcutTest {
             tokens.add(lexer.nextVisibleToken());
         } while (tokens.get(tokens.size() - 1).getType() != Token.EOF);
         return tokens;
-    }
-
-    private static String describe(Token token) {
-        return "%d %s %d-%d %d:%d"
-                .formatted(
-                        token.getType(),
-                        token.getText(),
-                        token.getStartIndex(),
-                        token.getStopIndex(),
-                        token.getLine(),
-                        token.getCharPositionInLine());
     }
 }

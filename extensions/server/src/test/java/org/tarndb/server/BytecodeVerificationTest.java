@@ -10,15 +10,14 @@ import org.junit.jupiter.api.Test;
 import org.tarndb.storage.testkit.ChildJvm;
 
 /**
- * Verifies the classes that the build rewrites, all of which are on this module's class path. The other tests run
- * without the JVM's verifier, so they accept classes that an application cannot load.
+ * Verifies the classes that the build rewrites, all of which are on this module's class path. The other tests verify
+ * only the classes that they load.
  */
 class BytecodeVerificationTest {
     @Test
     void everyClassPassesVerification() throws Exception {
-        Process child = ChildJvm.of("-XX:+BytecodeVerificationRemote", Linker.class.getName())
-                .redirectErrorStream(true)
-                .start();
+        Process child =
+                ChildJvm.of(Linker.class.getName()).redirectErrorStream(true).start();
         String output = new String(child.getInputStream().readAllBytes(), UTF_8);
         assertEquals(0, child.waitFor(), output);
         assertTrue(output.matches("(?s).*\\b\\d{4,} classes\\s*"), output);

@@ -103,7 +103,7 @@ class ArchiveIT {
         builder.environment()
                 .put(
                         "TARN_JAVA_OPTS",
-                        "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote"
+                        "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC"
                                 + " --limit-modules=java.se,jdk.management,jdk.unsupported");
         Process process =
                 builder.directory(home().toFile()).redirectErrorStream(true).start();

@@ -1,8 +1,6 @@
 package org.tarndb.desugar;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -14,9 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.Type;
@@ -28,8 +24,7 @@ import org.objectweb.asm.tree.MethodNode;
 /**
  * A rewriter that replaces the {@code invokedynamic} instructions of lambdas, and of the {@code equals} and {@code
  * hashCode} methods of records, with ordinary bytecode. Lambdas that need bridge methods or further interfaces,
- * such as {@code Serializable}, are not rewritten. It also applies the {@link AccessorInliner} and the {@link
- * InliningLimit}.
+ * such as {@code Serializable}, are not rewritten.
  */
 final class Desugarer {
     private static final String LAMBDA = "$$Lambda";
@@ -39,25 +34,16 @@ final class Desugarer {
     private static final int LAMBDAS_PER_CLASS = 8;
 
     private final Path root;
-    private final ClassLoader dependencies;
-    private final Predicate<String> isApi;
     private final Map<String, ClassNode> classes = new HashMap<>();
     private final Set<ClassNode> changed = new LinkedHashSet<>();
 
-    private Desugarer(Path root, ClassLoader dependencies, Predicate<String> isApi) {
+    private Desugarer(Path root) {
         this.root = root;
-        this.dependencies = dependencies;
-        this.isApi = isApi;
     }
 
-    /**
-     * Rewrites the classes in a directory. A second run changes nothing.
-     *
-     * @param dependencies supplies the class files of the other modules
-     * @param isApi selects, by internal name, the classes whose fields must not become public
-     */
-    static void run(Path root, ClassLoader dependencies, Predicate<String> isApi) throws IOException {
-        new Desugarer(root, dependencies, isApi).run();
+    /** Rewrites the classes in a directory. A second run changes nothing. */
+    static void run(Path root) throws IOException {
+        new Desugarer(root).run();
     }
 
     private void run() throws IOException {
@@ -80,20 +66,7 @@ final class Desugarer {
             }
         }
         nodes.removeIf(node -> node.name.contains(LAMBDA));
-        for (ClassNode node : nodes) {
-            if (AccessorInliner.openFields(node, nodes, isApi.test(node.name))) {
-                changed.add(node);
-            }
-        }
-        for (ClassNode node : nodes) {
-            rewrite(node);
-            if (AccessorInliner.inline(node, this::find)) {
-                changed.add(node);
-            }
-            if (InliningLimit.apply(node)) {
-                changed.add(node);
-            }
-        }
+        nodes.forEach(this::rewrite);
         // In this order, no class refers to a missing one, so the next run completes an interrupted run.
         List<ClassNode> ordered = new ArrayList<>(changed);
         ordered.sort(
@@ -103,19 +76,6 @@ final class Desugarer {
             node.accept(writer);
             Path temporary = Files.write(root.resolve(node.name + ".tmp"), writer.toByteArray());
             Files.move(temporary, root.resolve(node.name + SUFFIX), StandardCopyOption.ATOMIC_MOVE);
-        }
-    }
-
-    /** Returns a class of Tarn, or null for a library's class, which can have another version at run time. */
-    private @Nullable ClassNode find(String name) {
-        return name.startsWith("org/tarndb/") ? classes.computeIfAbsent(name, this::readDependency) : null;
-    }
-
-    private @Nullable ClassNode readDependency(String name) {
-        try (InputStream file = dependencies.getResourceAsStream(name + SUFFIX)) {
-            return file == null ? null : parse(file.readAllBytes());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
     }
 

@@ -1,7 +1,6 @@
 /**
  * A Maven plugin that generates the code of lambdas and records during the build. The JVM would generate it in every
- * run. The plugin also trims the generated parsers, inlines accessors, and limits inlining by the JIT compiler. See
- * docs/internals/benchmarks.md.
+ * run. See docs/internals/benchmarks.md.
  *
  * <p>The classes behave the same without the plugin, unless class initialization has a cycle. The initializer of an
  * interface with default methods must not ask another class for a lambda that implements the interface.

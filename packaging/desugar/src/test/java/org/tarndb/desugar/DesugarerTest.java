@@ -38,7 +38,7 @@ class DesugarerTest {
     }
 
     private void rewrite() throws IOException {
-        Desugarer.run(root, ClassLoader.getPlatformClassLoader(), name -> false);
+        Desugarer.run(root);
     }
 
     private Map<String, String> classFiles() throws IOException {

@@ -6,7 +6,6 @@ parser grammar PlParser;
 
 options {
     superClass = NestingLimitedParser;
-    contextSuperClass = CompactContext;
 }
 
 tokens {

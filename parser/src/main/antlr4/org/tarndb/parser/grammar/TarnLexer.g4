@@ -53,7 +53,7 @@ tokens {
 }
 
 // Operators and punctuation. SqlLexer extends an operator over any further operator characters.
-// It relies on the order of the types from LPAREN to OTHER_OPERATOR.
+// It relies on the order of the types from EQUAL to OTHER_OPERATOR.
 LPAREN: '(';
 RPAREN: ')';
 LBRACKET: '[';

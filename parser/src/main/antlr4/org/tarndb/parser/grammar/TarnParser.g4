@@ -10,7 +10,6 @@ import Names, Expressions, SqlJson, Queries, Dml, Ddl, Routines, Users, Session,
 options {
     tokenVocab = TarnLexer;
     superClass = NestingLimitedParser;
-    contextSuperClass = CompactContext;
 }
 
 singleStatement

@@ -697,7 +697,7 @@ final class DdlBuilder extends TarnParserBaseVisitor<Statement> {
     public Statement visitLockTables(TarnParser.LockTablesContext context) {
         LockTables.Mode mode = context.tableLockMode() == null
                 ? LockTables.Mode.ACCESS_EXCLUSIVE
-                : LockTables.Mode.valueOf(context.tableLockMode().children().stream()
+                : LockTables.Mode.valueOf(context.tableLockMode().children.stream()
                         .map(word -> word.getText().toUpperCase(Locale.ROOT))
                         .collect(Collectors.joining("_")));
         return new LockTables(

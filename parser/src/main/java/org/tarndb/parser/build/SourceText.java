@@ -5,7 +5,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.antlr.v4.runtime.ParserRuleContext;
 import org.antlr.v4.runtime.Token;
-import org.antlr.v4.runtime.tree.RuleNode;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Position;
@@ -76,9 +75,8 @@ public final class SourceText {
         return latest;
     }
 
-    /** The parameter is an interface, so that the bytecode verifier does not load the context class of each caller. */
-    Position position(RuleNode context) {
-        return position(((ParserRuleContext) context).getStart());
+    Position position(ParserRuleContext context) {
+        return position(context.getStart());
     }
 
     /** Returns whether some text, such as a comment, directly precedes a position. */
@@ -106,12 +104,12 @@ public final class SourceText {
         return text.substring(position(first).offset(), position(next).offset());
     }
 
-    ParseException unsupported(RuleNode context, String feature) {
+    ParseException unsupported(ParserRuleContext context, String feature) {
         return ParseException.unsupported(position(context), feature);
     }
 
-    ParseException error(RuleNode context, String message, @Nullable String hint) {
-        return error(((ParserRuleContext) context).getStart(), message, hint);
+    ParseException error(ParserRuleContext context, String message, @Nullable String hint) {
+        return error(context.getStart(), message, hint);
     }
 
     /** Creates an error at a token. */

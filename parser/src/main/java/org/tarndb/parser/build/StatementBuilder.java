@@ -332,7 +332,7 @@ final class StatementBuilder extends TarnParserBaseVisitor<Statement> {
 
     @Override
     public Statement visitShowCatalog(TarnParser.ShowCatalogContext context) {
-        String keywords = context.children().stream()
+        String keywords = context.children.stream()
                 .filter(TerminalNode.class::isInstance)
                 .map(keyword -> keyword.getText().toUpperCase(Locale.ROOT))
                 .collect(Collectors.joining("_"));

@@ -109,10 +109,4 @@ public final class BoundedTokenStream implements TokenStream {
         }
         return text.toString();
     }
-
-    /** Consumes a token other than EOF, and returns the next one. */
-    Token advance() {
-        consume();
-        return tokens[index];
-    }
 }

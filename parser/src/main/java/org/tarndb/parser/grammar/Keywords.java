@@ -1,6 +1,7 @@
 package org.tarndb.parser.grammar;
 
-import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.antlr.v4.runtime.misc.IntervalSet;
@@ -15,28 +16,13 @@ public final class Keywords {
     /** The text of each keyword, by token type. The grammar declares the keywords consecutively. */
     private static final String[] TEXTS = new String[TarnLexer.LPAREN];
 
-    private static final byte[][] BYTES = new byte[TEXTS.length][];
-
-    /** The token types of the keywords, in a hash table with linear probing. */
-    private static final int[] TYPES = new int[2048];
-
-    /** The upper case of each ASCII character that an unquoted identifier can contain, and otherwise 0. */
-    private static final byte[] UPPER_CASE = new byte[256];
+    private static final Map<String, Integer> TYPES = new HashMap<>();
 
     static {
-        for (byte c : "ABCDEFGHIJKLMNOPQRSTUVWXYZ_0123456789$".getBytes(StandardCharsets.ISO_8859_1)) {
-            UPPER_CASE[c] = c;
-            UPPER_CASE[c >= 'A' && c <= 'Z' ? c - 'A' + 'a' : c] = c;
-        }
         for (int type = TarnLexer.ALL; type < TEXTS.length; type++) {
             String name = TarnLexer.VOCABULARY.getSymbolicName(type);
             TEXTS[type] = name.endsWith("_") ? name.substring(0, name.length() - 1) : name;
-            BYTES[type] = TEXTS[type].getBytes(StandardCharsets.ISO_8859_1);
-            int hash = TEXTS[type].hashCode();
-            while (TYPES[hash & (TYPES.length - 1)] != 0) {
-                hash++;
-            }
-            TYPES[hash & (TYPES.length - 1)] = type;
+            TYPES.put(TEXTS[type], type);
         }
     }
 
@@ -88,37 +74,14 @@ public final class Keywords {
 
     /** Returns the token type of a word in any case, which is IDENTIFIER unless the word is a keyword. */
     public static int type(String word) {
-        byte[] latin1 = word.getBytes(StandardCharsets.ISO_8859_1);
-        return type(latin1, 0, latin1.length);
-    }
-
-    /** Returns the end of the longest unquoted ASCII identifier at a position, or that position if there is none. */
-    static int endOfWord(byte[] text, int start) {
-        int end = start;
-        if (UPPER_CASE[text[start] & 0xFF] >= 'A') {
-            while (end < text.length && UPPER_CASE[text[end] & 0xFF] != 0) {
-                end++;
+        // Only ASCII letters are folded. String.toUpperCase would also turn a dotless i into I.
+        char[] letters = word.toCharArray();
+        for (int i = 0; i < letters.length; i++) {
+            if (letters[i] >= 'a' && letters[i] <= 'z') {
+                letters[i] = Character.toUpperCase(letters[i]);
             }
         }
-        return end;
-    }
-
-    /** Returns the token type of a word in a Latin-1 text. The end is exclusive. */
-    static int type(byte[] text, int start, int end) {
-        int hash = 0;
-        for (int i = start; i < end; i++) {
-            hash = 31 * hash + UPPER_CASE[text[i] & 0xFF];
-        }
-        for (int type; (type = TYPES[hash & (TYPES.length - 1)]) != 0; hash++) {
-            byte[] keyword = BYTES[type];
-            int i = keyword.length == end - start ? start : end;
-            while (i < end && keyword[i - start] == UPPER_CASE[text[i] & 0xFF]) {
-                if (++i == end) {
-                    return type;
-                }
-            }
-        }
-        return TarnLexer.IDENTIFIER;
+        return TYPES.getOrDefault(new String(letters), TarnLexer.IDENTIFIER);
     }
 
     private static SortedSet<String> words(boolean reserved) {

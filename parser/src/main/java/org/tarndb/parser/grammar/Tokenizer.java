@@ -1,6 +1,5 @@
 package org.tarndb.parser.grammar;
 
-import java.nio.charset.StandardCharsets;
 import org.antlr.v4.runtime.CharStreams;
 import org.antlr.v4.runtime.CommonTokenStream;
 
@@ -18,14 +17,7 @@ public final class Tokenizer {
 
     /** Returns a lexer that produces the tokens of a text on demand. */
     public static TarnLexer lexer(String text) {
-        byte[] bytes = text.getBytes(StandardCharsets.ISO_8859_1);
-        TarnLexer lexer;
-        if (text.equals(new String(bytes, StandardCharsets.ISO_8859_1))) {
-            lexer = new TarnLexer(new StringCharStream(text));
-            lexer.setLatin1(bytes);
-        } else {
-            lexer = new TarnLexer(CharStreams.fromString(text));
-        }
+        TarnLexer lexer = new TarnLexer(CharStreams.fromString(text));
         lexer.removeErrorListeners();
         return lexer;
     }

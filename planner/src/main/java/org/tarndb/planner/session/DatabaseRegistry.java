@@ -44,11 +44,6 @@ public final class DatabaseRegistry implements SessionFactory {
     /** Keyed by the address of an in-memory database or the real path of a directory. */
     private static final ConcurrentMap<String, SharedDatabase> DATABASES = new ConcurrentHashMap<>();
 
-    static {
-        // DriverManager loads Calcite's own JDBC drivers right after Tarn's, and they create loggers.
-        QuietLogging.initialize();
-    }
-
     /** A function that opens a database with the options of its first session. */
     @FunctionalInterface
     public interface Opener {

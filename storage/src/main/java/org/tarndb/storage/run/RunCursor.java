@@ -223,7 +223,6 @@ public final class RunCursor implements Cursor<byte[]> {
      * Moves to a run, or to a partition or block of the current run, and descends to the block for a target or to the
      * first one.
      */
-    // Not split up: the JIT compiler would otherwise compile the reading of pages again for each caller.
     private void enter(Level level, int child, byte @Nullable [] target) {
         int number = child;
         if (level == Level.RUN) {

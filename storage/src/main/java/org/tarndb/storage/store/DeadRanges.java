@@ -107,7 +107,6 @@ public final class DeadRanges<S> {
     private volatile byte @Nullable [] latestStart;
 
     /** Moves a scan from a dead entry to the next live one. Returns false if there is none. */
-    // Not split up: the JIT compiler would otherwise compile the jumps again for each scan.
     public boolean skip(Scan<S> scan, boolean descending) {
         assert scan.isDead();
         byte[] first = scan.key();

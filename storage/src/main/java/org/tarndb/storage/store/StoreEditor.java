@@ -79,7 +79,6 @@ public final class StoreEditor {
      *
      * @param known the previous value, null if the key is absent, or {@link #UNKNOWN}
      */
-    // Not split up: the JIT compiler would otherwise compile the updates of trees again for each caller.
     public byte @Nullable [] replace(byte[] key, byte @Nullable [] known, byte @Nullable [] value) {
         assert value != UNKNOWN;
         // A tombstone is written only for a key that exists.

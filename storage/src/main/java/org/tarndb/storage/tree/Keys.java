@@ -15,7 +15,6 @@ public final class Keys {
     }
 
     /** Compares {@code a[aStart, aEnd)} with {@code b[bStart, bEnd)}. */
-    // Not split up: the JIT compiler would otherwise optimize these loops again for each of a hundred calls.
     public static int compare(byte[] a, int aStart, int aEnd, byte[] b, int bStart, int bEnd) {
         assert aStart <= aEnd && bStart <= bEnd;
         int common = Math.min(aEnd - aStart, bEnd - bStart);

@@ -124,7 +124,6 @@ abstract class SortedKeys {
     }
 
     /** Returns the index of the key, or {@code ~insertionPoint} if it is absent. */
-    // Not split up: the JIT compiler would otherwise compile these loops again for each caller.
     final int find(byte[] key) {
         if (skip > 0) {
             // The first packed key is at the start of the array.

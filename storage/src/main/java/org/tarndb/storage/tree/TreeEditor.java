@@ -63,7 +63,6 @@ public final class TreeEditor<V> {
         return putAnywhere(key, value);
     }
 
-    // Not split up: the JIT compiler would otherwise compile the parts again for each caller, which takes seconds.
     @SuppressWarnings("unchecked")
     private @Nullable V putAnywhere(byte[] key, V value) {
         LeafNode target = appending ? path.leaf() : path.descend(root, key);

@@ -41,20 +41,6 @@ class PublicApiTest {
         assertEquals(documented("Internal types in experimental signatures"), exposedBy(publicTypes()));
     }
 
-    /** The build makes the fields of internal types public. See the configuration of {@code tarn-desugar}. */
-    @Test
-    void documentedTypesHaveNoPublicInstanceFields() throws Exception {
-        List<String> signatures = new ArrayList<>();
-        for (String name : publicTypes()) {
-            addSignatures(Class.forName(name, false, getClass().getClassLoader()), signatures);
-        }
-        assertEquals(
-                List.of(),
-                signatures.stream()
-                        .filter(text -> text.matches("public (?!static )[^(]*"))
-                        .toList());
-    }
-
     private static Set<String> publicTypes() throws IOException {
         Set<String> types = documented("Stable types");
         types.addAll(documented("Experimental types"));

@@ -65,7 +65,6 @@ final class RowChangeApplier {
     }
 
     /** Returns the table version with the changes applied. Throws UNIQUE_VIOLATION. */
-    // Not split up: the JIT compiler would otherwise compile this loop again for each caller.
     TableVersion apply() {
         // The first load of a table can adopt the tree of the write set.
         boolean adopts = changes.size() > 1 && before.rows().isEmpty();
@@ -102,7 +101,6 @@ final class RowChangeApplier {
         return after;
     }
 
-    // Not split up: the JIT compiler would otherwise compile the updates of indexes into the loop over the rows.
     private void applyToIndexes(byte[] key, byte @Nullable [] oldRow, byte @Nullable [] newRow) {
         List<IndexEntries> all = table.entries();
         for (int i = 0; i < all.size(); i++) {

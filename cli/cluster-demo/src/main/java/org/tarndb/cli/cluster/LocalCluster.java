@@ -24,8 +24,8 @@ import org.tarndb.cli.support.Commands;
 /** Server processes on loopback. As an endpoint, the cluster connects to its leader. Only connecting is thread-safe. */
 public final class LocalCluster implements Endpoint, AutoCloseable {
     /** JVM options that favor start-up time over throughput. */
-    static final List<String> QUICK_START = List.of(
-            "-Xmx512m", "-Xmn32m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:-UsePerfData", "-Xverify:none");
+    static final List<String> QUICK_START =
+            List.of("-Xmx512m", "-Xmn32m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:-UsePerfData");
 
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final long POLL_MILLIS = 100;

@@ -220,7 +220,6 @@ public final class TableWriter {
     }
 
     /** Performs actions for one source row. */
-    // Not split up: the JIT compiler would otherwise compile the whole path of a row again for each caller.
     void process(@Nullable Object[] source, List<Action> actions) {
         current.source = source;
         current.oldRow = plan.operation() == Operation.INSERT ? null : (byte[]) source[ROW];

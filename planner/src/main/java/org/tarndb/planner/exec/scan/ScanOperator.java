@@ -145,7 +145,6 @@ final class ScanOperator implements Operator {
     }
 
     /** Reads the next block, advancing to the next range if necessary. Returns the row count, or 0 at the end. */
-    // Not split up: the JIT compiler would otherwise compile the cursors again for each operator above the scan.
     private int read() {
         context.cancellation().throwIfCancelled();
         if (cursor == null && !ranges.hasNext()) {

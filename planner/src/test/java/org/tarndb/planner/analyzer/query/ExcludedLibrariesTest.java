@@ -10,10 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tarndb.storage.testkit.ChildJvm;
 
-/**
- * Runs queries in a child JVM and checks that they need none of the Calcite dependencies that the POM excludes. The JVM
- * verifies bytecode, as an application's does, because verification loads further classes.
- */
+/** Runs queries in a child JVM and checks that they need none of the Calcite dependencies that the POM excludes. */
 @Tag("slow")
 class ExcludedLibrariesTest {
     private static final List<String> QUERIES = List.of(
@@ -51,8 +48,7 @@ class ExcludedLibrariesTest {
 
     @Test
     void queriesLoadNoExcludedLibrary() throws Exception {
-        Process process = ChildJvm.of(
-                        "-XX:+BytecodeVerificationRemote", "-Xlog:class+load", ExcludedLibrariesTest.class.getName())
+        Process process = ChildJvm.of("-Xlog:class+load", ExcludedLibrariesTest.class.getName())
                 .redirectErrorStream(true)
                 .start();
         List<String> lines;
