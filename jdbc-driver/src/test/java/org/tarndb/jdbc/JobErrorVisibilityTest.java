@@ -9,8 +9,10 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class JobErrorVisibilityTest {
     @ParameterizedTest
@@ -43,6 +45,26 @@ class JobErrorVisibilityTest {
                     assertThrows(SQLException.class, () -> statement.execute("ALTER JOB \"" + name + "\" WAIT"));
             assertEquals(original.getSQLState(), awaited.getSQLState(), awaited::getMessage);
             assertEquals(visible, awaited.getMessage().contains("TOPSECRET"), awaited::getMessage);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"m", "CONCURRENTLY m", "m ONLINE"})
+    void onlyOwnerSeesTheValuesInTheErrorOfRefresh(String view) throws SQLException {
+        String sql = "REFRESH MATERIALIZED VIEW " + view;
+        try (Connection connection = DriverManager.getConnection("jdbc:tarn:mem:");
+                Statement statement = connection.createStatement()) {
+            statement.execute("""
+                    CREATE USER owner; CREATE USER operator; CREATE TABLE secrets (v text);
+                    CREATE MATERIALIZED VIEW m AS SELECT v::int FROM secrets; CREATE UNIQUE INDEX ON m (v);
+                    GRANT SELECT ON secrets TO owner; ALTER MATERIALIZED VIEW m OWNER TO owner;
+                    GRANT SELECT, MAINTAIN ON m TO operator; INSERT INTO secrets VALUES ('TOPSECRET')""");
+            for (String user : List.of("owner", "operator")) {
+                statement.execute("SET ROLE " + user);
+                SQLException error = assertThrows(SQLException.class, () -> statement.execute(sql));
+                assertEquals("22P02", error.getSQLState(), error::getMessage);
+                assertEquals(user.equals("owner"), error.getMessage().contains("TOPSECRET"), error::getMessage);
+            }
         }
     }
 }

@@ -8,14 +8,17 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.statement.AlterTable;
 import org.tarndb.parser.ast.statement.CreateIndex;
+import org.tarndb.parser.ast.statement.Refresh;
 import org.tarndb.parser.ast.statement.Reindex;
 import org.tarndb.parser.ast.statement.ReindexAll;
 import org.tarndb.parser.ast.statement.Statement;
+import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.RequiredPrivileges;
 import org.tarndb.planner.analyzer.RequiredPrivileges.Requirement;
 import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ForeignKeyDef;
+import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.ReferentialAction;
@@ -41,7 +44,11 @@ public final class ErrorRedaction {
      * @param statement the failed statement, or null for a commit
      */
     public static TarnException forUser(
-            TarnException error, Authorizer user, @Nullable Statement statement, RequiredPrivileges privileges) {
+            TarnException error,
+            Authorizer user,
+            @Nullable Statement statement,
+            RequiredPrivileges privileges,
+            NameResolver names) {
         String state = error.code().sqlState();
         String message = error.primaryMessage();
         boolean showsDetail = true;
@@ -51,6 +58,7 @@ public final class ErrorRedaction {
         } else if (DATA_ERROR.matcher(state).matches()
                 && (statement instanceof Reindex
                         || statement instanceof ReindexAll
+                        || (statement instanceof Refresh refresh && !owns(names.find(refresh.name()), user))
                         || changesHiddenRows(user, privileges)
                         || (privileges.requirements().isEmpty() && !ownsSubject(error, user)))) {
             return error.withoutMessage();
@@ -66,6 +74,10 @@ public final class ErrorRedaction {
         return error.wrap(error.code(), message)
                 .withDetail(showsDetail ? error.detail() : null)
                 .withoutCause();
+    }
+
+    private static boolean owns(@Nullable SchemaObject object, Authorizer user) {
+        return object != null && user.owns(ObjectAddress.of(object));
     }
 
     /** Returns false if an error of DDL or of a commit concerns a table that the user cannot read. */

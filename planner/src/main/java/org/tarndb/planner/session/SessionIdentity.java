@@ -320,8 +320,9 @@ final class SessionIdentity {
         if (isAdministrator()) {
             return error;
         }
+        NameResolver names = new NameResolver(catalog(), session.searchPath());
         return failed == null
-                ? ErrorRedaction.forUser(error, authorizer(), null, RequiredPrivileges.NONE)
-                : ErrorRedaction.forUser(error, authorizer(), failed.parsed().statement(), failed.privileges());
+                ? ErrorRedaction.forUser(error, authorizer(), null, RequiredPrivileges.NONE, names)
+                : ErrorRedaction.forUser(error, authorizer(), failed.parsed().statement(), failed.privileges(), names);
     }
 }
