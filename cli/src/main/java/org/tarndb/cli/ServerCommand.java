@@ -7,6 +7,7 @@ import java.sql.SQLWarning;
 import java.sql.Statement;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -70,6 +71,12 @@ final class ServerCommand extends BaseCommand {
     @Override
     public Integer call() throws SQLException, InterruptedException {
         require(port >= 0 && port <= 0xFFFF, "--port must be between 0 and 65535");
+        for (String property : List.of("read_only", "isolation", "schema", "user")) {
+            require(
+                    !url().has(property),
+                    "property \"" + property
+                            + "\" does not apply to clients; use privileges or ALTER DATABASE ... SET");
+        }
         CountDownLatch stop;
         try (Connection connection = url().connect();
                 Statement statement = connection.createStatement()) {
