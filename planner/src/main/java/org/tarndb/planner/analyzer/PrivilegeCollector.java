@@ -60,6 +60,16 @@ public final class PrivilegeCollector {
      */
     public void add(
             SchemaObject object, Privilege privilege, List<ResultColumn> columns, @Nullable RowPolicies applied) {
+        add(object, privilege, columns, applied, null);
+    }
+
+    /** Records a requirement on the version of a table in an earlier catalog, or on the current one for null. */
+    public void add(
+            SchemaObject object,
+            Privilege privilege,
+            List<ResultColumn> columns,
+            @Nullable RowPolicies applied,
+            @Nullable Catalog earlier) {
         if (applied == null && object instanceof TableDef table && policiesOf(table) != null) {
             throw new TarnException(
                             ErrorCode.FEATURE_NOT_SUPPORTED, "this statement is not supported with row-level security")
@@ -69,12 +79,13 @@ public final class PrivilegeCollector {
             if (known.object() == object
                     && known.privilege() == privilege
                     && known.view() == view
+                    && known.earlier() == earlier
                     && known.columns() == columns) {
                 return;
             }
         }
         requirements.add(new Requirement(
-                object, privilege, view, depth == 0, columns, applied == null ? null : applied.definitions()));
+                object, privilege, view, depth == 0, columns, applied == null ? null : applied.definitions(), earlier));
     }
 
     /**
@@ -118,7 +129,7 @@ public final class PrivilegeCollector {
 
     /** Records the call of a routine. Even in a view, it is the current user who needs the privilege. */
     void addCall(RoutineDef routine) {
-        Requirement required = new Requirement(routine, Privilege.EXECUTE, null, false, List.of(), null);
+        Requirement required = new Requirement(routine, Privilege.EXECUTE, null, false, List.of(), null, null);
         if (requirements.stream().noneMatch(known -> known.object() == routine)) {
             requirements.add(required);
         }

@@ -42,6 +42,7 @@ public record RequiredPrivileges(
      * @param columns the columns that the SQL reads or assigns, on which the privilege may be held instead. Those of
      *     other relations do not count.
      * @param policies the policies that the plan applies, or null
+     * @param earlier the catalog of the version that AS OF reads, or null
      */
     public record Requirement(
             SchemaObject object,
@@ -49,7 +50,8 @@ public record RequiredPrivileges(
             @Nullable SchemaObject view,
             boolean isNamed,
             List<ResultColumn> columns,
-            @Nullable List<PolicyDef> policies) {
+            @Nullable List<PolicyDef> policies,
+            @Nullable Catalog earlier) {
 
         /** Returns the object and the columns that the SQL uses, except for system columns. */
         public Stream<ObjectAddress> addresses() {
@@ -59,6 +61,20 @@ public record RequiredPrivileges(
                             .map(object::ordinalOf)
                             .filter(ordinal -> ordinal >= 0)
                             .map(ordinal -> ObjectAddress.column(object, ordinal)));
+        }
+
+        private boolean isHeldBy(Authorizer user) {
+            return user.has(object, privilege) || user.has(object, privilege, columnNames());
+        }
+
+        /** Returns whether AS OF shows no rows or columns that were removed before the user could read them. */
+        private boolean wasHeldBy(Authorizer user) {
+            if (earlier == null || user.owns(ObjectAddress.of(object))) {
+                return true;
+            }
+            Authorizer then = new Authorizer(earlier, user.userId());
+            List<PolicyDef> policiesThen = then.policiesOf((TableDef) object);
+            return isHeldBy(then) && (policiesThen == null || policiesThen.equals(policies));
         }
 
         private List<String> columnNames() {
@@ -90,9 +106,12 @@ public record RequiredPrivileges(
                 if (suppliedNames && required.isNamed) {
                     user.requireUsage(required.object);
                 }
-                if (!holder.has(required.object, required.privilege)
-                        && !holder.has(required.object, required.privilege, required.columnNames())) {
+                if (!required.isHeldBy(holder)) {
                     throw Authorizer.denied(required.object);
+                }
+                if (!required.wasHeldBy(holder)) {
+                    throw Authorizer.denied(required.object)
+                            .withDetail("The privileges or policies were different at the point that AS OF names.");
                 }
             }
         }

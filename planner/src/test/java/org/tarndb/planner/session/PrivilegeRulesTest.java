@@ -298,6 +298,32 @@ class PrivilegeRulesTest {
     }
 
     @Test
+    void timeTravelShowsNothingFromBeforeTheUserCouldReadIt() {
+        run(admin, "SET DATABASE retention '1 hour'; CREATE TABLE h AS SELECT 1 AS id, 'x' AS hidden");
+        String csn = "SELECT confirmed_csn FROM information_schema.tarn_database";
+        String ungranted = " FROM h AS OF CSN " + run(admin, csn).get(0);
+        run(admin, "GRANT SELECT (id) ON h TO eve");
+        String oneColumn = " FROM h AS OF CSN " + run(admin, csn).get(0);
+        run(admin, "ALTER TABLE h DROP hidden; GRANT SELECT ON h TO eve; ALTER TABLE h ENABLE ROW LEVEL SECURITY");
+        run(admin, "CREATE POLICY p ON h USING (id > 1)");
+        String restricted = " FROM h AS OF CSN " + run(admin, csn).get(0);
+        run(admin, "DELETE FROM h");
+        assertEquals(List.of(), run(eve, "SELECT id" + restricted));
+        for (String change : List.of("ALTER POLICY p ON h USING (true)", "ALTER TABLE h DISABLE ROW LEVEL SECURITY")) {
+            run(admin, change);
+            assertDenied("SELECT id" + restricted);
+        }
+        assertEquals(List.of("1"), run(eve, "SELECT id" + oneColumn));
+        assertDenied("SELECT hidden" + oneColumn);
+        assertDenied("SELECT id" + ungranted);
+        run(eve, "CREATE TEMP VIEW earlier AS SELECT id" + oneColumn);
+        assertEquals(List.of("1"), run(eve, "TABLE earlier"));
+        assertDenied("SELECT 1 FROM h WHERE EXISTS (SELECT" + ungranted + ")");
+        run(admin, "ALTER TABLE h OWNER TO eve");
+        assertEquals(List.of("x"), run(eve, "SELECT hidden" + ungranted));
+    }
+
+    @Test
     void asOfSubqueryIsCheckedBeforePlanningEvaluatesIt() {
         String query = "SELECT 1 FROM pg_class AS OF CSN (SELECT secret FROM t)";
         for (String prefix :

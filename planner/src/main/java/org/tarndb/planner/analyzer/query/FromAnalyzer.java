@@ -265,7 +265,13 @@ record FromAnalyzer(Environment environment, Environment lateral, Environment ou
     private FromItem scan(TableDef table, @Nullable AsOfVersion version, RowScope row) {
         BindContext context = environment.context();
         RowPolicies policies = context.policiesOf(table, environment.compilation());
-        context.privileges().add(table, Privilege.SELECT, context.tree().reads(), policies);
+        context.privileges()
+                .add(
+                        table,
+                        Privilege.SELECT,
+                        context.tree().reads(),
+                        policies,
+                        version == null ? null : version.catalog());
         boolean locked = locks.lockTable(row, context, policies);
         RelNode rows =
                 rowsOf(table, version, row.relations().get(0).source() instanceof NamedTable named && named.only());
