@@ -313,6 +313,7 @@ final class DatabaseRuntime {
                 DatabaseVersion.empty(),
                 TransactionId.FOLLOWER_EPOCH,
                 null);
+        runtime.history.useCommitTimes();
         try {
             log.start(Objects.requireNonNull(runtime.replica));
         } catch (RuntimeException | Error e) {

@@ -164,6 +164,29 @@ class ClusterAccessTest {
     }
 
     @Test
+    void laggingFollowerHasTheLeadersHistoryAndMetadata() throws Exception {
+        String leader = cluster.startAll("abc", ";limbo_timeout=2s");
+        String follower = cluster.followers().get(0);
+        cluster.write("SET DATABASE retention '1 hour'");
+        cluster.write("CREATE TABLE t (id int)");
+        cluster.assertReads("0", follower, "SELECT count(*) FROM t");
+        try (Connection connection = DriverManager.getConnection(cluster.url(follower))) {
+            String time;
+            try (TestDisk.Hang hang = TestDisk.hang(directory.resolve(follower))) {
+                cluster.run(leader, "CREATE TABLE u (id int)");
+                hang.reached().join();
+                cluster.run(leader, "INSERT INTO t VALUES (1)");
+                time = cluster.run(leader, "SELECT clock_timestamp()::text");
+                cluster.run(leader, "INSERT INTO t VALUES (2)");
+                assertFails("57P03", "quorum", () -> connection.getMetaData().getTables(null, null, "u", null));
+            }
+            cluster.assertReads(
+                    "1", follower, "SELECT sum(id) FROM t FOR SYSTEM_TIME AS OF '" + time + "'::timestamptz");
+            assertTrue(connection.getMetaData().getTables(null, null, "u", null).next());
+        }
+    }
+
+    @Test
     void reportFromBeforeSuspendConfirmsNoLease() throws Exception {
         cluster.startAll("a", "");
         AtomicLong wallSeconds = new AtomicLong();

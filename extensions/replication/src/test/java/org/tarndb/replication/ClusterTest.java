@@ -867,6 +867,7 @@ class ClusterTest {
         cluster.run(leader, "SELECT nextval('other')"); // A new leader discards stale positions.
         cluster.stop(leader);
         cluster.start(leader, "abc", PATIENT);
+        cluster.awaitLocal(leader, "role IN ('LEADER', 'FOLLOWER')");
         lead(leader);
         cluster.run(leader, "ALTER SEQUENCE s RESTART WITH 1001");
         lead(follower);

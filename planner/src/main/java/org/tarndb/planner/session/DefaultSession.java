@@ -653,7 +653,7 @@ public final class DefaultSession implements Session {
 
     @Override
     public List<String> schemas() {
-        Set<String> names = new TreeSet<>(catalog().schemas());
+        Set<String> names = new TreeSet<>(currentView().catalog().schemas());
         names.removeIf(name -> !searchPath().canAccess(name));
         names.add(TableInfo.SYSTEM_SCHEMA);
         return List.copyOf(names);
@@ -661,7 +661,7 @@ public final class DefaultSession implements Session {
 
     @Override
     public List<TableInfo> tables(TableInfo.Filter filter) {
-        ReadView view = view();
+        ReadView view = currentView();
         return describe(view, TableDescriptions.find(view.catalog(), filter));
     }
 
@@ -679,16 +679,25 @@ public final class DefaultSession implements Session {
 
     @Override
     public List<TableInfo> tablesReferencing(TableInfo.Filter filter) {
-        ReadView view = view();
+        ReadView view = currentView();
         return describe(view, TableDescriptions.findReferencing(view.catalog(), filter));
     }
 
     @Override
     public List<TableInfo> tableNames(TableInfo.Filter filter) {
-        Catalog catalog = view().catalog();
+        Catalog catalog = currentView().catalog();
         return accessible(TableDescriptions.find(catalog, filter))
                 .map(table -> TableDescriptions.withoutParts(catalog, table))
                 .toList();
+    }
+
+    /** Returns the {@link #view} once a cluster node has caught up as it does for a query. */
+    private ReadView currentView() {
+        requireOpen();
+        if (engine.database().isReplicated()) {
+            transaction.awaitCurrent(newCancellation());
+        }
+        return transaction.view();
     }
 
     private Stream<SchemaObject> accessible(Stream<SchemaObject> tables) {
@@ -703,7 +712,7 @@ public final class DefaultSession implements Session {
 
     @Override
     public List<FunctionInfo> functions() {
-        Catalog catalog = catalog();
+        Catalog catalog = currentView().catalog();
         Stream<FunctionInfo> stored = catalog.objects(RoutineDef.class).stream()
                 .filter(routine -> searchPath().canAccess(routine.name().schema()))
                 .map(routine -> FunctionInfo.of(routine, catalog));
@@ -718,7 +727,7 @@ public final class DefaultSession implements Session {
 
     @Override
     public List<FunctionInfo> routines(String name) {
-        Catalog catalog = catalog();
+        Catalog catalog = currentView().catalog();
         List<String> parts = Identifiers.split(name, '.');
         return parts == null || parts.isEmpty()
                 ? List.of()

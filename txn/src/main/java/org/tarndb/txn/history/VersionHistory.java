@@ -63,6 +63,9 @@ public final class VersionHistory implements Evictable {
     @GuardedBy("this")
     private long bytes;
 
+    @GuardedBy("this")
+    private boolean usesCommitTimes;
+
     /** Written under the lock. */
     private volatile long retentionMicros;
 
@@ -106,7 +109,7 @@ public final class VersionHistory implements Evictable {
             newest.version = version;
             return;
         }
-        lastMicros = Math.max(now(), lastMicros + 1);
+        lastMicros = Math.max(usesCommitTimes ? Math.min(now(), version.commitMicros()) : now(), lastMicros + 1);
         HistoryEntry entry = new HistoryEntry(version, lastMicros);
         entries.put(version.csn(), entry);
         HistoryEntry before = newest;
@@ -117,6 +120,11 @@ public final class VersionHistory implements Evictable {
             }
         }
         newest = entry;
+    }
+
+    /** Dates later versions by the time of their commit, because a cluster node can confirm them much later. */
+    public synchronized void useCommitTimes() {
+        usesCommitTimes = true;
     }
 
     /** Starts over from a version whose predecessors this node has not seen. Called under the commit latch. */
