@@ -56,6 +56,17 @@ public interface SnapshotProvider {
     SnapshotTable open(SnapshotCall call, SnapshotLocation location, VersionSelector version);
 
     /**
+     * Opens a version for a statement that has opened other tables with the same selector. Tables that are published
+     * together are read from the same run.
+     *
+     * @throws org.tarndb.storage.error.TarnException also PUBLICATION_CONFLICT if the table lacks that run
+     */
+    default SnapshotTable open(
+            SnapshotCall call, SnapshotLocation location, VersionSelector version, List<SnapshotTable> others) {
+        return open(call, location, version);
+    }
+
+    /**
      * Creates or moves a tag. A tagged version does not expire.
      *
      * @throws org.tarndb.storage.error.TarnException SNAPSHOT_NOT_FOUND if the version does not exist

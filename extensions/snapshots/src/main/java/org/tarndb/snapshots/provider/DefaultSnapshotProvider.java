@@ -230,14 +230,20 @@ public final class DefaultSnapshotProvider implements SnapshotProvider, Publicat
 
     @Override
     public SnapshotTable open(SnapshotCall call, SnapshotLocation location, VersionSelector version) {
-        return translate(location, () -> openTable(call, location, version));
+        return open(call, location, version, List.of());
     }
 
-    private SnapshotTable openTable(SnapshotCall call, SnapshotLocation location, VersionSelector version) {
+    @Override
+    public SnapshotTable open(
+            SnapshotCall call, SnapshotLocation location, VersionSelector version, List<SnapshotTable> others) {
+        return translate(location, () -> openTable(call, location, version, others));
+    }
+
+    private SnapshotTable openTable(
+            SnapshotCall call, SnapshotLocation location, VersionSelector version, List<SnapshotTable> others) {
         TableHandle target = TableHandle.openForRead(call, resolveIceberg(call.access(), location), stores(call));
         try {
-            TableHistory history = TableHistory.read(target);
-            return new IcebergSnapshotTable(target, history, history.choose(version), call.cancellation());
+            return IcebergSnapshotTable.open(call, target, version, others);
         } catch (RuntimeException e) {
             target.close();
             throw e;

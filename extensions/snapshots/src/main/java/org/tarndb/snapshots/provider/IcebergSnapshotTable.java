@@ -2,23 +2,33 @@ package org.tarndb.snapshots.provider;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.snapshots.iceberg.IcebergErrors;
 import org.tarndb.snapshots.schema.ColumnPredicate;
 import org.tarndb.snapshots.schema.FileColumn;
 import org.tarndb.snapshots.table.IcebergScan;
 import org.tarndb.snapshots.table.IcebergSnapshot;
+import org.tarndb.snapshots.table.SnapshotProperties;
 import org.tarndb.snapshots.table.TableSnapshotReader;
+import org.tarndb.storage.env.Signal;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.snapshot.ColumnRange;
+import org.tarndb.txn.snapshot.SnapshotCall;
 import org.tarndb.txn.snapshot.SnapshotColumn;
 import org.tarndb.txn.snapshot.SnapshotScan;
 import org.tarndb.txn.snapshot.SnapshotTable;
+import org.tarndb.txn.snapshot.VersionSelector;
 
 /** An open version of an Iceberg table. */
 final class IcebergSnapshotTable implements SnapshotTable {
+    /** Limits the wait for a publisher that commits its tables one after the other to about three seconds. */
+    private static final int MAX_WAITS = 8;
+
+    private static final long FIRST_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(12);
+
     private final TableHandle handle;
     private final TableHistory.Entry entry;
     private final TableSnapshotReader reader;
@@ -26,8 +36,49 @@ final class IcebergSnapshotTable implements SnapshotTable {
     private final List<FileColumn> columns;
     private final Cancellation cancellation;
 
-    /** Opens a version and takes ownership of {@code handle}. */
-    IcebergSnapshotTable(
+    /**
+     * Opens a version, and takes ownership of {@code handle} if it succeeds. The latest version and the one at a time
+     * give way to that of the run from which one of {@code others} with the same group is read.
+     */
+    static IcebergSnapshotTable open(
+            SnapshotCall call, TableHandle handle, VersionSelector version, List<SnapshotTable> others) {
+        boolean isExact = version instanceof VersionSelector.Number || version instanceof VersionSelector.Tag;
+        for (int waits = 0; ; waits++) {
+            TableHistory history = TableHistory.read(handle);
+            TableHistory.Entry chosen = history.choose(version);
+            IcebergSnapshotTable first = isExact ? null : inGroup(chosen, others);
+            if (first == null) {
+                return new IcebergSnapshotTable(handle, history, chosen, call.cancellation());
+            }
+            for (TableHistory.Entry entry : history.entries()) {
+                if (entry.shares(SnapshotProperties.PUBLICATION, first.entry)) {
+                    return new IcebergSnapshotTable(handle, history, entry, call.cancellation());
+                }
+            }
+            if (waits == MAX_WAITS) {
+                throw new TarnException(
+                                ErrorCode.PUBLICATION_CONFLICT,
+                                "table at \"" + handle.uri() + "\" has no version that was published with version "
+                                        + first.version() + " of \"" + first.uri() + "\"")
+                        .withHint("If a publication was interrupted, repeat it or name its manifest store.");
+            }
+            call.env()
+                    .waits()
+                    .awaitUninterruptibly(new Signal(), call.env().clock().deadlineAfter(FIRST_WAIT_NANOS << waits));
+            call.cancellation().throwIfCancelled();
+        }
+    }
+
+    private static @Nullable IcebergSnapshotTable inGroup(TableHistory.Entry entry, List<SnapshotTable> tables) {
+        for (SnapshotTable table : tables) {
+            if (table instanceof IcebergSnapshotTable other && entry.shares(SnapshotProperties.GROUP, other.entry)) {
+                return other;
+            }
+        }
+        return null;
+    }
+
+    private IcebergSnapshotTable(
             TableHandle handle, TableHistory history, TableHistory.Entry entry, Cancellation cancellation) {
         this.handle = handle;
         this.entry = entry;

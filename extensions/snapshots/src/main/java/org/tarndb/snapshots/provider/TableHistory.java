@@ -26,7 +26,13 @@ import org.tarndb.txn.snapshot.VersionSelector;
  */
 final class TableHistory {
     /** A snapshot and the metadata version that added it. */
-    record Entry(long version, Snapshot snapshot) {}
+    record Entry(long version, Snapshot snapshot) {
+        /** Returns whether both snapshots have a summary property, with the same value. */
+        boolean shares(String property, Entry other) {
+            String value = snapshot.summary().get(property);
+            return value != null && value.equals(other.snapshot.summary().get(property));
+        }
+    }
 
     private static final long NO_VERSION = -1;
 

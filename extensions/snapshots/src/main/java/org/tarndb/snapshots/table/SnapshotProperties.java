@@ -10,6 +10,9 @@ public final class SnapshotProperties {
     public static final String PUBLICATION = "tarn.publication-id";
     /** Snapshot property: the number of tables that were published together. */
     public static final String TABLES = "tarn.publication-tables";
+    /** Snapshot property: a digest of the locations that were published together, if there are several. */
+    public static final String GROUP = "tarn.publication-group";
+
     /** Snapshot property: the metadata version that added the snapshot. */
     public static final String VERSION = "tarn.version";
     /** Table property: the metadata version that the latest takeover committed. */
@@ -23,6 +26,9 @@ public final class SnapshotProperties {
 
     /** Table property: the enum labels and other type details that determine values published as text. */
     static final String TEXT_FORMS = "tarn.text-forms";
+
+    /** Table property: present if no Parquet file has statistics for a UUID column, which mislead some readers. */
+    static final String UUID_BOUNDS = "tarn.uuid-bounds";
 
     private SnapshotProperties() {}
 }

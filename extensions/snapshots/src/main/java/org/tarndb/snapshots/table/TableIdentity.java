@@ -16,6 +16,7 @@ import org.apache.iceberg.TableMetadataParser;
 import org.apache.iceberg.TableProperties;
 import org.apache.iceberg.types.Type;
 import org.apache.iceberg.types.TypeUtil;
+import org.apache.iceberg.types.Types;
 import org.apache.iceberg.types.Types.NestedField;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.snapshots.iceberg.IcebergSchemas;
@@ -59,6 +60,9 @@ final class TableIdentity {
         Map<String, String> properties = new HashMap<>(owner.properties(published));
         properties.put(SnapshotProperties.ROW_KEY, rowKey());
         properties.put(SnapshotProperties.TEXT_FORMS, textForms());
+        if (schema.columns().stream().anyMatch(column -> column.fileType() == FileType.UUID)) {
+            properties.put(SnapshotProperties.UUID_BOUNDS, "none");
+        }
         properties.put(TableProperties.METADATA_PREVIOUS_VERSIONS_MAX, PREVIOUS_VERSIONS);
         properties.put(TableProperties.METADATA_DELETE_AFTER_COMMIT_ENABLED, "false");
         return properties;
@@ -215,6 +219,12 @@ final class TableIdentity {
         }
     }
 
+    private static boolean mayHaveUuidBounds(TableMetadata base) {
+        return !base.properties().containsKey(SnapshotProperties.UUID_BOUNDS)
+                && base.schema().columns().stream()
+                        .anyMatch(field -> field.type().equals(Types.UUIDType.get()));
+    }
+
     static long csnOf(Snapshot snapshot) {
         try {
             return Long.parseLong(snapshot.summary().getOrDefault(SnapshotProperties.CSN, "-1"));
@@ -229,6 +239,7 @@ final class TableIdentity {
      */
     boolean requiresRewrite(TableMetadata base) {
         if (isInherited(base)
+                || mayHaveUuidBounds(base)
                 || !rowKey().equals(base.property(SnapshotProperties.ROW_KEY, ""))
                 || !textForms().equals(base.property(SnapshotProperties.TEXT_FORMS, ""))) {
             return true;

@@ -157,7 +157,7 @@ public final class TableSnapshotWriter {
                 updates.add(TableUpdate.begin(context, target, log));
             }
             updates.forEach(update -> update.write(cache));
-            if (outcome.isEmpty() && updates.stream().noneMatch(TableUpdate::hasChanged)) {
+            if (outcome.isEmpty() && updates.stream().noneMatch(TableUpdate::hasChanged) && !wasInterrupted(updates)) {
                 updates.forEach(outcome::finish);
                 return;
             }
@@ -176,6 +176,11 @@ public final class TableSnapshotWriter {
                 updates.forEach(TableUpdate::discard);
             }
         }
+    }
+
+    /** Returns whether an earlier run has published only some of the tables. A query cannot combine them then. */
+    private static boolean wasInterrupted(List<TableUpdate> updates) {
+        return updates.stream().map(TableUpdate::previousRunOfGroup).distinct().count() > 1;
     }
 
     /** Returns whether a file is missing because a concurrent writer replaced and expired the base version. */

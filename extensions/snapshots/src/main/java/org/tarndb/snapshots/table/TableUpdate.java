@@ -1,8 +1,10 @@
 package org.tarndb.snapshots.table;
 
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
+import java.util.UUID;
 import org.apache.iceberg.RowDelta;
 import org.apache.iceberg.Snapshot;
 import org.apache.iceberg.Table;
@@ -195,6 +197,24 @@ final class TableUpdate {
         return kind != Kind.UNCHANGED;
     }
 
+    /** Returns the ID of the run that wrote the published version, or null unless it had the same tables as this one. */
+    @Nullable
+    String previousRunOfGroup() {
+        Snapshot snapshot = base == null ? null : base.currentSnapshot();
+        return snapshot != null && group().equals(snapshot.summary().get(SnapshotProperties.GROUP))
+                ? snapshot.summary().get(SnapshotProperties.PUBLICATION)
+                : null;
+    }
+
+    private String group() {
+        List<String> locations = job.targets().stream()
+                .map(member -> context.store().location() + member.prefix())
+                .sorted()
+                .toList();
+        return UUID.nameUUIDFromBytes(String.join("\n", locations).getBytes(StandardCharsets.UTF_8))
+                .toString();
+    }
+
     /** Returns whether another writer has committed since this attempt started. */
     boolean isStale() {
         return staged.isStale();
@@ -213,6 +233,9 @@ final class TableUpdate {
                 .set(SnapshotProperties.VERSION, String.valueOf(staged.nextVersion()))
                 .set(SnapshotProperties.PUBLICATION, job.id().toString())
                 .set(SnapshotProperties.TABLES, String.valueOf(job.targets().size()));
+        if (job.targets().size() > 1) {
+            delta.set(SnapshotProperties.GROUP, group());
+        }
         String takeoverId = staged.table().properties().get(TableOwner.TAKEOVER);
         if (takeoverId != null) {
             delta.set(TableOwner.TAKEOVER, takeoverId);

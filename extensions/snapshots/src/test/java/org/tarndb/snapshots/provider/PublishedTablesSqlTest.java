@@ -9,6 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
 import java.util.Arrays;
@@ -194,6 +196,34 @@ class PublishedTablesSqlTest {
         try (Stream<Path> files = Files.walk(directory.resolve("t"))) {
             return files.filter(Files::isRegularFile).toList();
         }
+    }
+
+    @Test
+    void readsTablesOfOnePublicationFromSameRun() throws Exception {
+        sql.run("CREATE TABLE u AS SELECT id FROM t");
+        String publish = "PUBLISH TABLE t, u TO " + at("shop");
+        String counts = "SELECT (SELECT count(*) FROM snapshot(%s)), (SELECT count(*) FROM snapshot(%s))";
+        String behindFirst = counts.formatted(at("shop/u"), at("shop/t"));
+        String aheadFirst = counts.formatted(at("shop/t"), at("shop/u"));
+        sql.run(publish, "INSERT INTO t (id) VALUES (4)", publish);
+        try (PreparedStatement prepared = sql.connection().prepareStatement(aheadFirst)) {
+            // The state after a crash between the two commits
+            Files.delete(directory.resolve("shop/u/metadata/v2.metadata.json"));
+            Files.writeString(directory.resolve("shop/u/metadata/version-hint.text"), "1");
+            assertEquals(List.of("3|3"), sql.query(behindFirst));
+            assertEquals(
+                    "40001",
+                    assertThrows(SQLException.class, prepared::executeQuery).getSQLState());
+            sql.run(publish);
+            try (ResultSet row = prepared.executeQuery()) {
+                assertTrue(row.next());
+                assertEquals(4, row.getInt(1));
+            }
+        }
+        assertEquals(List.of("3|4"), sql.query(behindFirst));
+        sql.run("INSERT INTO t (id) VALUES (5)");
+        publish(at("shop/t"));
+        assertEquals(List.of("3|5"), sql.query(behindFirst));
     }
 
     @Test

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -45,6 +46,7 @@ import org.tarndb.txn.memory.SessionMemory;
 import org.tarndb.txn.snapshot.SnapshotCall;
 import org.tarndb.txn.snapshot.SnapshotTable;
 import org.tarndb.txn.snapshot.Snapshots;
+import org.tarndb.txn.snapshot.VersionSelector;
 import org.tarndb.txn.statement.StackDepth;
 import org.tarndb.txn.view.ReadView;
 import org.tarndb.txn.view.VersionReadView;
@@ -368,14 +370,15 @@ public final class StatementContext implements PooledContext, VersionResolver {
 
     @Override
     public SnapshotTable tableSnapshot(SnapshotSource source) {
-        snapshots = snapshots == null ? new HashMap<>() : snapshots;
+        snapshots = snapshots == null ? new LinkedHashMap<>() : snapshots;
         SnapshotTable table = snapshots.get(source);
         if (table == null) {
-            table = Snapshots.provider()
-                    .open(
-                            snapshotCall(),
-                            source.location(),
-                            source.selector(session().zone()));
+            VersionSelector version = source.selector(session().zone());
+            List<SnapshotTable> others = snapshots.entrySet().stream()
+                    .filter(open -> open.getKey().selector(session().zone()).equals(version))
+                    .map(Map.Entry::getValue)
+                    .toList();
+            table = Snapshots.provider().open(snapshotCall(), source.location(), version, others);
             snapshots.put(source, table);
         }
         return table;

@@ -15,6 +15,7 @@ import org.apache.iceberg.expressions.Expression;
 import org.apache.iceberg.expressions.Expressions;
 import org.apache.iceberg.hadoop.HadoopTables;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -65,6 +66,18 @@ class UuidFiltersTest {
         }
         assertEquals(4, count(table, Expressions.in("id", TENANTS)));
         assertEquals(4 * 99, count(table, Expressions.notNull("tenant")));
+    }
+
+    @Test
+    void rewritesFilesThatMayHaveBoundsOnce() throws Exception {
+        try (SqlClient sql = new SqlClient()) {
+            String publish = "PUBLISH TABLE t TO '" + directory + "'";
+            sql.run("CREATE TABLE t AS SELECT gen_random_uuid() id", publish);
+            Table table = new HadoopTables(new Configuration()).load(directory.toString());
+            table.updateProperties().remove("tarn.uuid-bounds").commit();
+            assertEquals(List.of("1"), sql.column("files", publish));
+            assertEquals(List.of("0"), sql.column("files", publish));
+        }
     }
 
     private static int count(Table table, Expression filter) throws Exception {
