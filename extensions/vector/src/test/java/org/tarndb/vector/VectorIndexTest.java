@@ -506,6 +506,25 @@ class VectorIndexTest {
     }
 
     @Test
+    void pagesContinueWhereTheExactPlanTakesOver() throws SQLException {
+        createIndexed();
+        run(db, "SET hnsw.ef_search = 1");
+        for (int size : List.of(7, 25)) {
+            String query = search("WHERE id + 0 < 300 ORDER BY %s LIMIT " + size + " OFFSET ");
+            assertTrue(usesIndex(db, query + 0));
+            List<Integer> ids = new ArrayList<>();
+            for (int offset = 0; offset < 300; offset += size) {
+                for (String row : run(db, query + offset).split(" ")) {
+                    ids.add(Integer.valueOf(row.replaceFirst("\\D.*", "")));
+                }
+            }
+            assertEquals(
+                    IntStream.range(0, 300).boxed().toList(),
+                    ids.stream().sorted().toList());
+        }
+    }
+
+    @Test
     void searchesThroughJoinsThresholdsAndPolicies() throws SQLException {
         createIndexed();
         run(

@@ -63,18 +63,19 @@ final class NearestPlanner {
                 && function.sqlName().startsWith("<");
     }
 
-    /** Returns the cheaper of the exact plan of a sort with a limit, and one that uses an index. */
-    static Candidate plan(PhysicalPlanner planner, Sort sort, List<SortKey> keys, double needed, Candidate exact) {
+    /** Returns a plan for a sort with a limit that uses an index, or null if the exact plan is cheaper. */
+    static @Nullable Candidate plan(
+            PhysicalPlanner planner, Sort sort, List<SortKey> keys, double needed, Candidate exact) {
         RelNode input = sort.getInput();
         SortKey key = keys.get(0);
         if (key.descending() || key.nullsFirst() || !Rels.isRepeatable(input)) {
-            return exact;
+            return null;
         }
         Candidate nearest = planner.plan(input, new RequiredProperties(List.of(key), needed, true));
         if (!nearest.ordered()
                 || !hasNearestScan(nearest.plan())
                 || nearest.cost() >= exact.cost() + DISTANCE * nearest.rows()) {
-            return exact;
+            return null;
         }
         CompiledExpr offset = sort.offset == null ? null : ExprCompiler.compile(Rexes.toExpr(sort.offset));
         CompiledExpr fetch = ExprCompiler.compile(Rexes.toExpr(Objects.requireNonNull(sort.fetch)));

@@ -65,18 +65,24 @@ final class SortPlanner {
         double cost = input.source.cost();
         if (input.presorted < keys.size()) {
             if (fetchExpr != null) {
-                plan = sortBeforeFetching(
-                        plan,
-                        keys,
-                        (source, by) -> TopN.of(source, by, input.presorted, offsetExpr, fetchExpr, false, rows));
-                Candidate exact = new Candidate(
-                        plan,
+                BiFunction<Plan, List<SortKey>, TopN> top =
+                        (source, by) -> TopN.of(source, by, input.presorted, offsetExpr, fetchExpr, false, rows);
+                if (plan.outputTypes().get(keys.get(0).column()).equals(SqlType.DOUBLE)
+                        && Rels.contains(sort.getInput(), NearestPlanner::isDistance)) {
+                    // All pages must use the same order, so the choice ignores the offset.
+                    Candidate firstPages = new Candidate(
+                            sortBeforeFetching(plan, keys, top.andThen(TopN::keepingSkipped)),
+                            cost + Cost.topN(input.rows, Math.min(input.rows, fetch)),
+                            isPrefix(required, keys));
+                    Candidate nearest = NearestPlanner.plan(planner, sort, keys, fetch, firstPages);
+                    if (nearest != null) {
+                        return nearest;
+                    }
+                }
+                return new Candidate(
+                        sortBeforeFetching(plan, keys, top::apply),
                         cost + Cost.topN(input.rows, Math.min(input.rows, fetch + offset)),
                         isPrefix(required, keys));
-                return plan.outputTypes().get(keys.get(0).column()).equals(SqlType.DOUBLE)
-                                && Rels.contains(sort.getInput(), NearestPlanner::isDistance)
-                        ? NearestPlanner.plan(planner, sort, keys, fetch + offset, exact)
-                        : exact;
             }
             plan = sortBeforeFetching(
                     plan, keys, (source, by) -> new org.tarndb.planner.exec.sort.Sort(source, by, input.presorted));
@@ -220,7 +226,8 @@ final class SortPlanner {
                 .mapToDouble(count -> count == null ? 0 : planner.estimator().count(Rexes.toRex(count.source())))
                 .sum();
         Candidate sorted = planner.plan(input, new RequiredProperties(ties.keys(), rows + 1));
-        Plan plan = new TopN(sorted.plan(), ties.keys(), ties.keys().size(), ties.offset(), ties.fetch(), true, rows);
+        Plan plan = new TopN(
+                sorted.plan(), ties.keys(), ties.keys().size(), ties.offset(), ties.fetch(), true, false, rows);
         return sorted.ordered() ? new Candidate(plan, sorted.cost() + rows, isPrefix(required, ties.keys())) : null;
     }
 

@@ -19,6 +19,7 @@ import org.tarndb.storage.type.SqlType;
  * @param offset see {@link Limit}
  * @param fetch see {@link Limit}
  * @param withTies whether to also return rows that tie with the last row
+ * @param withSkipped whether to also return the rows before the offset
  */
 public record TopN(
         Plan input,
@@ -27,6 +28,7 @@ public record TopN(
         @Nullable CompiledExpr offset,
         CompiledExpr fetch,
         boolean withTies,
+        boolean withSkipped,
         double estimatedRows)
         implements Plan.Unary, Plan.Blocking {
 
@@ -49,7 +51,13 @@ public record TopN(
                 ExprCompiler.compileOptional(offset),
                 ExprCompiler.compile(fetch),
                 withTies,
+                false,
                 estimatedRows);
+    }
+
+    /** Returns a node that leaves it to its parent to apply the offset. */
+    public TopN keepingSkipped() {
+        return new TopN(input, keys, presorted, offset, fetch, withTies, true, estimatedRows);
     }
 
     @Override
@@ -66,7 +74,7 @@ public record TopN(
         Operator sorted = Sort.open(input, keys, presorted, needed, context);
         return withTies
                 ? new TiesOperator(sorted, outputTypes(), keys, skipped, fetched)
-                : new Limit.LimitOperator(sorted, skipped, fetched);
+                : new Limit.LimitOperator(sorted, withSkipped ? 0 : skipped, withSkipped ? needed : fetched);
     }
 
     /** The operator for FETCH ... WITH TIES. Its input must be sorted. */
