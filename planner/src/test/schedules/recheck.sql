@@ -1103,3 +1103,113 @@ b: UPDATE t SET n = 2 WHERE id IN (SELECT k FROM v)
 --> b waits
 a: COMMIT
 --> b: 1
+
+-- A volatile condition also runs again in an uncorrelated NOT IN, under OR, and in a union, full join or policy.
+a: CREATE TABLE t (id int PRIMARY KEY, s text); CREATE TABLE u (k int PRIMARY KEY); CREATE TABLE w (k int)
+a: INSERT INTO t VALUES (1); INSERT INTO u VALUES (1); INSERT INTO w VALUES (1)
+--> a: 1
+a: CREATE FUNCTION taken(int) RETURNS boolean LANGUAGE plpgsql AS $$BEGIN RETURN (SELECT s IS NOT NULL FROM t WHERE id = $1);END$$
+a: CREATE TABLE p AS TABLE u; GRANT ALL ON t TO PUBLIC; ALTER TABLE p ENABLE ROW LEVEL SECURITY
+a: CREATE POLICY f ON p USING (NOT taken(k))
+a: UPDATE t SET s = NULL; BEGIN; UPDATE t SET s = 'a'
+--> a: 1
+b: UPDATE t SET s = 'b' WHERE EXISTS (SELECT FROM w WHERE k = id AND k NOT IN (SELECT k FROM u WHERE taken(k)))
+--> b waits
+a: COMMIT
+--> b: 0
+a: UPDATE t SET s = NULL; BEGIN; UPDATE t SET s = 'a'
+--> a: 1
+b: UPDATE t SET s = 'b' WHERE id NOT IN (SELECT k FROM u WHERE taken(k))
+--> b waits
+a: COMMIT
+--> b: 0
+a: UPDATE t SET s = NULL; BEGIN; UPDATE t SET s = 'a'
+--> a: 1
+b: UPDATE t SET s = 'b' WHERE (id, id) NOT IN (SELECT k, k FROM u WHERE taken(k))
+--> b waits
+a: COMMIT
+--> b: 0
+a: UPDATE t SET s = NULL; BEGIN; UPDATE t SET s = 'a'
+--> a: 1
+b: UPDATE t SET s = 'b' WHERE id = 9 OR id IN (SELECT k FROM u WHERE NOT taken(k))
+--> b waits
+a: COMMIT
+--> b: 0
+a: UPDATE t SET s = NULL; BEGIN; UPDATE t SET s = 'a'
+--> a: 1
+b: UPDATE t SET s = 'b' WHERE id NOT IN (SELECT CASE WHEN taken(k) THEN k ELSE 0 END FROM u)
+--> b waits
+a: COMMIT
+--> b: 0
+a: UPDATE t SET s = NULL; BEGIN; UPDATE t SET s = 'a'
+--> a: 1
+b: UPDATE t SET s = 'b' WHERE 1 NOT IN (SELECT k FROM u WHERE taken(k))
+--> b waits
+a: COMMIT
+--> b: 0
+a: UPDATE t SET s = NULL; BEGIN; UPDATE t SET s = 'a'
+--> a: 1
+b: UPDATE t SET s = 'b' WHERE id = (SELECT k FROM u WHERE NOT taken(k))
+--> b waits
+a: COMMIT
+--> b: 1
+a: UPDATE t SET s = NULL; BEGIN; UPDATE t SET s = 'a'
+--> a: 1
+b: UPDATE t SET s = 'b' WHERE NOT (SELECT taken(1))
+--> b waits
+a: COMMIT
+--> b: 1
+a: UPDATE t SET s = NULL; BEGIN; UPDATE t SET s = 'a'
+--> a: 1
+b: UPDATE t SET s = 'b' WHERE CASE WHEN id IN (SELECT k FROM u WHERE taken(k)) THEN false ELSE true END
+--> b waits
+a: COMMIT
+--> b: 0
+a: UPDATE t SET s = NULL; BEGIN; UPDATE t SET s = 'a'
+--> a: 1
+b: UPDATE t SET s = 'b' FROM (SELECT k FROM u WHERE NOT taken(k) UNION ALL SELECT k + 5 FROM w) x WHERE k = id
+--> b waits
+a: COMMIT
+--> b: 0
+a: UPDATE t SET s = NULL; BEGIN; UPDATE t SET s = 'a'
+--> a: 1
+b: UPDATE t SET s = 'b' FROM (SELECT k FROM u WHERE NOT taken(k) UNION SELECT k + 5 FROM w) x WHERE k = id
+--> b waits
+a: COMMIT
+--> b: 1
+a: UPDATE t SET s = NULL; BEGIN; UPDATE t SET s = 'a'
+--> a: 1
+b: UPDATE t SET s = 'b' FROM u FULL JOIN w ON u.k = w.k AND NOT taken(u.k) WHERE u.k = id AND w.k IS NOT NULL
+--> b waits
+a: COMMIT
+--> b: 0
+a: UPDATE t SET s = NULL; BEGIN; UPDATE t SET s = 'a'
+--> a: 1
+b: UPDATE t SET s = 'b' FROM u FULL JOIN w ON u.k = w.k AND NOT taken(u.k) WHERE coalesce(u.k + w.k, 0) = id + 1
+--> b waits
+a: COMMIT
+--> b: 0
+a: UPDATE t SET s = NULL; BEGIN; UPDATE t SET s = 'a'
+--> a: 1
+b: UPDATE t SET s = (id NOT IN (SELECT k FROM u WHERE taken(k)))::text RETURNING s
+--> b waits
+a: COMMIT
+--> b: [[false]]
+a: UPDATE t SET s = NULL; BEGIN; UPDATE t SET s = 'a'
+--> a: 1
+b: SELECT id FROM t WHERE id NOT IN (SELECT k FROM u WHERE taken(k)) FOR UPDATE
+--> b waits
+a: COMMIT
+--> b: []
+a: UPDATE t SET s = NULL; BEGIN; UPDATE t SET s = 'a'
+--> a: 1
+b: MERGE INTO t USING w ON k = id AND id NOT IN (SELECT k FROM u WHERE taken(k)) WHEN MATCHED THEN UPDATE SET s = 'b'
+--> b waits
+a: COMMIT
+--> b: 0
+a: UPDATE t SET s = NULL; BEGIN; UPDATE t SET s = 'a'
+--> a: 1
+b: SET ROLE pg_read_all_data; UPDATE t SET s = 'b' FROM p WHERE k = id
+--> b waits
+a: COMMIT
+--> b: 0

@@ -611,6 +611,12 @@ public final class RowWriter {
                         : !transaction.mayHaveMoved(row));
     }
 
+    /** Returns the exception that restarts a statement that cannot recheck a changed row, or else fails it. */
+    public RuntimeException restartForChangedRow() {
+        return statement.restartOr(new TarnException(
+                ErrorCode.OBJECT_IN_USE, "could not complete the statement due to a concurrent update"));
+    }
+
     /** Stops the statement if a row has an enum label that was added after planning, which its plan cannot print. */
     void requireKnownLabels(TableDef planned, byte[] row) {
         TableDef current = statement.currentTable(planned);

@@ -68,6 +68,14 @@ public final class JoinTree {
     private final Map<Integer, Definition> definitions = new HashMap<>();
     private final List<Lock> locks = new ArrayList<>();
 
+    /** Whether a FROM item has a volatile condition that PostgreSQL would recheck, and that the tree lacks. */
+    private boolean hasHiddenGuard;
+
+    /** Records a volatile condition in a union, which only a restart of the statement evaluates again. */
+    public void addHiddenGuard() {
+        hasHiddenGuard = true;
+    }
+
     /** Records a condition of WHERE or a join. An outer join lists the sides that it can extend with NULLs. */
     public void addCondition(Expr test, List<Side> nullable) {
         conditions.add(new Condition(test, nullable, false));
@@ -102,7 +110,7 @@ public final class JoinTree {
      * @param shift converts an expression over the side's own row
      */
     void append(JoinTree tree, Side side, boolean nullExtended, UnaryOperator<Expr> shift) {
-        if (tree.conditions.isEmpty() && tree.definitions.isEmpty() && tree.locks.isEmpty()) {
+        if (tree.conditions.isEmpty() && tree.definitions.isEmpty() && tree.locks.isEmpty() && !tree.hasHiddenGuard) {
             return;
         }
         append(tree, side.start, nullExtended ? List.of(side) : List.of(), false, shift);
@@ -121,6 +129,7 @@ public final class JoinTree {
     }
 
     private void append(JoinTree tree, int offset, List<Side> enclosing, boolean merged, UnaryOperator<Expr> shift) {
+        hasHiddenGuard |= tree.hasHiddenGuard;
         for (Condition condition : tree.conditions) {
             Expr test = shift.apply(condition.test);
             conditions.add(
@@ -220,6 +229,7 @@ public final class JoinTree {
     public Recheck recheck(int width, List<Recheck.LockedTable> tables, Projection outputs, boolean isMerge) {
         Predicate<Side> isLocked = side -> Lists.anyMatch(tables, table -> side.contains(table.firstColumn()));
         List<Recheck.Condition> tests = new ArrayList<>();
+        boolean needsRestart = hasHiddenGuard;
         for (int i = 0; i < conditions.size(); i++) {
             Condition condition = conditions.get(i);
             Expr test = expand(condition.test);
@@ -231,9 +241,11 @@ public final class JoinTree {
             // A matched row has passed ON. As in PostgreSQL, a source on the nullable side is not rechecked.
             boolean passed = (isMerge ? part == Part.JOIN : condition.nullable.size() == 1)
                     || Lists.allMatch(condition.nullable, isLocked);
+            needsRestart |= !passed && condition.nullable.size() > 1 && Subquery.isVolatileInRecheck(test);
             tests.add(new Recheck.Condition(test, part, side.start, side.end, passed));
         }
-        return new Recheck(width, tables, tests, Lists.map(outputs.expressions(), this::expand), outputs::add);
+        return new Recheck(
+                width, tables, tests, Lists.map(outputs.expressions(), this::expand), needsRestart, outputs::add);
     }
 
     /** Replaces the outputs of merged subqueries with their definitions. */

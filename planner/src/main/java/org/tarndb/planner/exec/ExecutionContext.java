@@ -53,6 +53,8 @@ public final class ExecutionContext implements PooledContext {
         private @Nullable Map<Integer, @Nullable Binding> correlations;
         private @Nullable Map<Integer, RowSpool> workTables;
         private long rowGoal = Long.MAX_VALUE;
+        private long recheck;
+        private long lastRecheck;
         private boolean orderSensitive;
         private boolean onDemand;
         private Predicate<CompiledExpr> deferred = CompiledExpr::canFail;
@@ -341,6 +343,22 @@ public final class ExecutionContext implements PooledContext {
         } finally {
             rows.put(correlationId, previous);
         }
+    }
+
+    /** Evaluates an expression again for a row that another transaction has changed. */
+    public <T extends @Nullable Object> T inRecheck(Supplier<T> evaluation) {
+        long outer = bindings.recheck;
+        bindings.recheck = ++bindings.lastRecheck;
+        try {
+            return evaluation.get();
+        } finally {
+            bindings.recheck = outer;
+        }
+    }
+
+    /** Returns a number that identifies the running call of {@link #inRecheck}, or 0 if there is none. */
+    public long recheck() {
+        return bindings.recheck;
     }
 
     public void setWorkTable(int id, RowSpool rows) {

@@ -25,6 +25,12 @@ public record Subquery(Body body, List<Expr> children, SqlType type, Volatility 
 
         /** Returns whether the data can cause an error, as a second row does in a scalar subquery. */
         boolean canFail();
+
+        /**
+         * Returns whether a recheck of a changed row runs the query again although its inputs are the same. As in
+         * PostgreSQL, that holds for an IN, ANY or ALL that calls volatile functions.
+         */
+        boolean runsInRecheck();
     }
 
     public Subquery {
@@ -40,6 +46,12 @@ public record Subquery(Body body, List<Expr> children, SqlType type, Volatility 
                 .skip(1)
                 .anyMatch(operand ->
                         Exprs.contains(operand, part -> part instanceof Subquery query && query.body.canFail()));
+    }
+
+    /** Returns whether an expression can have another value in a recheck although its columns are the same. */
+    public static boolean isVolatileInRecheck(Expr expr) {
+        return Exprs.isVolatile(expr)
+                || Exprs.contains(expr, part -> part instanceof Subquery query && query.body.runsInRecheck());
     }
 
     /** Omits the type, which is expensive to hash. */

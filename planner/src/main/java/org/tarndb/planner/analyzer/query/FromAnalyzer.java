@@ -65,6 +65,7 @@ import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.Logical;
 import org.tarndb.planner.expr.RowField;
+import org.tarndb.planner.expr.Subquery;
 import org.tarndb.planner.expr.Unsupported;
 import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.planner.function.Variables;
@@ -283,7 +284,7 @@ record FromAnalyzer(Environment environment, Environment lateral, Environment ou
                 locked
                         ? List.of(PolicyDef.Command.UPDATE, PolicyDef.Command.SELECT)
                         : List.of(PolicyDef.Command.SELECT));
-        if (locked) {
+        if (locked || Subquery.isVolatileInRecheck(visible)) {
             row.where(Call.of(Intrinsic.IS_TRUE, SqlType.BOOLEAN, visible)); // A newer version must pass it first.
         }
         // Unlike a join, a plain filter precedes the conditions that move below the barrier.

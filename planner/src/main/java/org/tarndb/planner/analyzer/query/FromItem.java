@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.Union;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.query.TableReference;
@@ -57,6 +58,12 @@ record FromItem(RelNode rel, RowScope row, boolean readsWorkTable) {
         Relation relation = new Relation(
                 alias == null ? null : alias.name().text(), schema, null, source, columns, hidden, rowType, domain);
         RowScope row = new RowScope().add(relation, false);
+        if (environment.context().sideEffects() > 0
+                && Rels.hasNode(query.input(), Union.class)
+                && query.merged() == null
+                && Subqueries.isGuarded(query.input())) {
+            row.joinTree().addHiddenGuard();
+        }
         TieBreaker tieBreaker = environment.compilation().tieBreaker();
         if (query.merged() != null) {
             values.addAll(Rels.columns(query.input()));

@@ -521,6 +521,7 @@ final class Subqueries {
                 values.size(),
                 runner.hasHiddenInputs(),
                 runner.canFail(),
+                false,
                 null);
         RelNode matches = Rels.project(filterFirst(rows, Logical.and(tests)), List.of());
         definitions.put(both, new Definition(both, matches, Literal.TRUE, new AnalyzedQuery(matches, List.of())));
@@ -532,7 +533,7 @@ final class Subqueries {
     }
 
     /** Returns whether a tree is volatile, but only in conditions that PostgreSQL flattens into the outer join tree. */
-    private static boolean isGuarded(RelNode rel) {
+    static boolean isGuarded(RelNode rel) {
         return !Rels.isRepeatable(rel) && isRepeatableExceptConditions(rel);
     }
 
@@ -777,6 +778,7 @@ final class Subqueries {
                     outer.hasHiddenInputs(),
                     (kind == Kind.SCALAR && !ColumnFacts.isUnique(rel, List.of()))
                             || compilation.anyQuery(rel, Subqueries::canFail),
+                    kind == Kind.ANY && hasSideEffects,
                     kind == Kind.ANY ? new AnyMatcher(test, Exprs.types(operands)) : null);
             definitions.put(runner, new Definition(runner, rel, test, query));
             // An uncorrelated subquery runs once, so its value is stable even if it calls volatile functions.

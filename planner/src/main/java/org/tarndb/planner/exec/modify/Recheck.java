@@ -12,11 +12,13 @@ import java.util.function.BinaryOperator;
 import java.util.function.IntPredicate;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.expr.Literal;
+import org.tarndb.planner.expr.Subquery;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.txn.RowWriter;
@@ -62,11 +64,12 @@ public final class Recheck {
 
         /** Returns whether the test must run again. A volatile function may query the changed row. */
         private boolean mayChange(IntPredicate isChanged) {
-            return reads(test, isChanged) || (passed && Exprs.isVolatile(test));
+            return reads(test, isChanged) || (passed && Subquery.isVolatileInRecheck(test));
         }
     }
 
     private final int width;
+    private final boolean needsRestart;
     private final List<LockedTable> tables;
     private final List<Condition> conditions = new ArrayList<>();
     /** The expressions to evaluate again, by output index. */
@@ -84,6 +87,7 @@ public final class Recheck {
      *
      * @param width the number of columns in the FROM row
      * @param allConditions the conditions, with those of a join before those of an enclosing one
+     * @param needsRestart whether the row has passed a volatile condition that cannot be tested for one row
      * @param addOutput adds a FROM column to the plan's outputs and returns its index there
      */
     public Recheck(
@@ -91,8 +95,10 @@ public final class Recheck {
             List<LockedTable> tables,
             List<Condition> allConditions,
             List<Expr> allOutputs,
+            boolean needsRestart,
             ToIntFunction<Expr> addOutput) {
         this.width = width;
+        this.needsRestart = needsRestart;
         this.tables = List.copyOf(tables);
         BitSet locked = new BitSet();
         for (var table : tables) {
@@ -110,7 +116,7 @@ public final class Recheck {
         }
         for (int i = 0; i < allOutputs.size(); i++) {
             Expr output = allOutputs.get(i);
-            if (reads(output, changeable::get) || Exprs.isVolatile(output)) {
+            if (reads(output, changeable::get) || Subquery.isVolatileInRecheck(output)) {
                 outputs.put(i, output);
             }
         }
@@ -160,6 +166,9 @@ public final class Recheck {
          * @param newer a copy of that row with the newer encoded keys and rows
          */
         Evaluation(@Nullable Object[] original, @Nullable Object[] newer, RowWriter rows, EvaluationContext context) {
+            if (needsRestart) {
+                throw rows.restartForChangedRow();
+            }
             this.newer = newer;
             this.before = fromRow(original, rows);
             this.after = fromRow(newer, rows);
@@ -173,7 +182,8 @@ public final class Recheck {
                 if (condition.part == part
                         && !isNullExtended(condition)
                         && condition.mayChange(i -> i < width && !Literal.isSameValue(before[i], after[i]))
-                        && !compile(condition.test).test(i -> i < width ? after[i] : before[i - width], context)) {
+                        && !Boolean.TRUE.equals(
+                                evaluate(condition.test, i -> i < width ? after[i] : before[i - width]))) {
                     if (condition.nullEnd == 0) {
                         return false;
                     }
@@ -194,8 +204,14 @@ public final class Recheck {
         @Nullable
         Object[] output() {
             @Nullable Object[] result = newer.clone();
-            outputs.forEach((index, expr) -> result[index] = compile(expr).evaluate(i -> after[i], context));
+            outputs.forEach((index, expr) -> result[index] = evaluate(expr, i -> after[i]));
             return result;
+        }
+
+        private @Nullable Object evaluate(Expr expr, RowExpr.Input input) {
+            return context instanceof ExecutionContext execution // Only that context runs subqueries.
+                    ? execution.inRecheck(() -> compile(expr).evaluate(input, context))
+                    : compile(expr).evaluate(input, context);
         }
     }
 

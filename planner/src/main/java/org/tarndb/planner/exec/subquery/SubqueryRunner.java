@@ -38,6 +38,7 @@ public record SubqueryRunner(
         int outerValues,
         boolean hasHiddenInputs,
         boolean canFail,
+        boolean runsInRecheck,
         @Nullable AnyMatcher matcher)
         implements Subquery.Body {
 
@@ -65,9 +66,25 @@ public record SubqueryRunner(
         private @Nullable Object result;
         private @Nullable Runnable cleanup;
 
+        /** The result for the recheck with the number {@link #recheck}, which the other rows must not use. */
+        private @Nullable Cache rechecked;
+
+        private long recheck;
+
         Cache(int outerValues, ExecutionContext context) {
             sources = new OuterValueSource[outerValues];
             context.onCloseShared(this::discard);
+        }
+
+        Cache forRecheck(ExecutionContext context) {
+            if (rechecked == null) {
+                rechecked = new Cache(sources.length, context);
+            }
+            if (recheck != context.recheck()) {
+                recheck = context.recheck();
+                rechecked.discard();
+            }
+            return rechecked;
         }
 
         /** Discards the result if an outer value has a different source. */
@@ -102,7 +119,8 @@ public record SubqueryRunner(
         if (runsForEachRow) {
             return withOuterValues(values, context, () -> run(values, context));
         }
-        Cache cache = context.shared(plan, Cache.class, () -> new Cache(outerValues, context));
+        Cache shared = context.shared(plan, Cache.class, () -> new Cache(outerValues, context));
+        Cache cache = runsInRecheck && context.recheck() != 0 ? shared.forRecheck(context) : shared;
         for (int i = 0; i < outerValues; i++) {
             cache.invalidateIfChanged(i, (CorrelationRef) children.get(i), context);
         }
