@@ -137,26 +137,32 @@ class CsvImportTest {
     @ParameterizedTest
     @CsvSource({
         "UTF-8,",
-        "UTF-16LE,",
-        "UTF-16BE,",
-        "UTF-32LE,",
+        "UTF-16LE,encoding=UTF-16",
+        "UTF-16BE,encoding=UTF-16",
+        "UTF-32LE,encoding=UTF-32",
         "windows-1252,encoding=WIN1252",
         "UTF-16LE,encoding=UTF-16LE"
     })
     void loadsEncodingsAndGzip(String encoding, @Nullable String option) throws IOException {
-        byte[] content =
-                ((option == null ? "\uFEFF" : "") + "\"Preis,\r\nnetto\";Größe\r\n3 €;1\r\n\r\n").getBytes(encoding);
+        byte[] content = ((encoding.startsWith("UTF") ? "\uFEFF" : "") + "\"Preis,\r\nnetto\";Größe\r\n3 €;1\r\n\r\n")
+                .getBytes(encoding);
         for (byte[] file : List.of(content, gzip(content))) {
             assertEquals("preis_netto,größe\n3 €,1\n", csv(importOf(file, option == null ? "" : option) + "TABLE t"));
         }
     }
 
     @Test
+    void rejectsFileInAnotherEncoding() throws IOException {
+        String rows = "a,b\r\n" + "1,2\r\n".repeat(5000) + "3,ä";
+        for (byte[] file : List.of(rows.getBytes(ISO_8859_1), ("\uFEFF" + rows).getBytes(UTF_16LE))) {
+            ShellRun run = ShellRun.of(importOf(file, ""));
+            assertEquals(1, run.exitCode());
+            assertTrue(run.err().contains("not valid UTF-8") && run.err().contains("encoding="), run.err());
+        }
+    }
+
+    @Test
     void errorsGiveLineAndHint() throws IOException {
-        assertFails(
-                importOf(("a,b\r\n" + "1,2\r\n".repeat(5000) + "3,ä").getBytes(ISO_8859_1), ""),
-                "not valid UTF-8",
-                5002);
         assertFails(importOf("a,b\n1,2".getBytes(UTF_16LE), ""), "encoding=", 1);
         assertFails(importOf(Arrays.copyOf(gzip("a,b\n1,2".getBytes(UTF_8)), 12), ""), "gzip", 1);
         assertFails(importOf("\"a\nb\",c\n1,2\n1,2,3\n"), "extra data", 4);

@@ -1,36 +1,29 @@
 package org.tarndb.cli.shell;
 
-import static java.nio.charset.StandardCharsets.UTF_16BE;
-import static java.nio.charset.StandardCharsets.UTF_16LE;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
+import java.io.PushbackReader;
 import java.io.Reader;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
-import java.nio.charset.CodingErrorAction;
 import java.util.Arrays;
-import java.util.List;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
 
-/** One pass over the characters of a file that may be compressed with gzip and may start with a byte order mark. */
+/** One pass over the characters of a file that may be compressed with gzip. It omits a byte order mark. */
 final class CsvText extends Reader {
     private static final byte[] GZIP_MAGIC = {0x1f, (byte) 0x8b};
-    /** The encodings that a byte order mark selects. The mark of UTF-32LE starts with that of UTF-16LE. */
-    private static final List<Charset> MARKED =
-            List.of(UTF_8, Charset.forName("UTF-32LE"), Charset.forName("UTF-32BE"), UTF_16LE, UTF_16BE);
-    /** An unpaired surrogate that replaces invalid input, so that the error can name its line. */
-    private static final char MALFORMED = Character.MAX_LOW_SURROGATE;
-
+    private static final char BYTE_ORDER_MARK = '\uFEFF';
     private static final int BUFFER_BYTES = 1 << 16;
+    private static final String ENCODING_HINT =
+            "Name the encoding after the table, as in encoding=windows-1252 or encoding=UTF-16.";
 
-    private final Reader input;
+    private final PushbackReader input;
     private final Charset encoding;
     private final long limit;
     private long length;
@@ -46,42 +39,28 @@ final class CsvText extends Reader {
     /**
      * Starts reading at the beginning of a file, which stays open.
      *
-     * @param fallback the encoding of a file without a byte order mark
      * @param limit the maximum number of characters to read
      */
-    CsvText(FileChannel file, Charset fallback, long limit) throws IOException {
-        InputStream bytes = new BufferedInputStream(Channels.newInputStream(file.position(0)), BUFFER_BYTES);
-        Charset found = fallback;
-        try {
-            if (startsWith(bytes, GZIP_MAGIC)) {
-                bytes = new BufferedInputStream(new GZIPInputStream(bytes, BUFFER_BYTES));
-            }
-            for (Charset candidate : MARKED) {
-                byte[] mark = "\uFEFF".getBytes(candidate);
-                if (startsWith(bytes, mark)) {
-                    bytes.skipNBytes(mark.length);
-                    found = candidate;
-                    break;
-                }
-            }
-        } catch (ZipException | EOFException e) {
-            throw damaged(e);
-        }
-        this.encoding = found;
+    CsvText(FileChannel file, Charset encoding, long limit) throws IOException {
+        this.encoding = encoding;
         this.limit = limit;
-        this.input = new InputStreamReader(
-                bytes,
-                found.newDecoder()
-                        .onMalformedInput(CodingErrorAction.REPLACE)
-                        .onUnmappableCharacter(CodingErrorAction.REPLACE)
-                        .replaceWith(String.valueOf(MALFORMED)));
+        try {
+            input = new PushbackReader(new InputStreamReader(decompress(file), encoding.newDecoder()));
+            int first = input.read();
+            if (first >= 0 && first != BYTE_ORDER_MARK) {
+                input.unread(first);
+            }
+        } catch (IOException e) {
+            throw explain(e);
+        }
     }
 
-    private static boolean startsWith(InputStream bytes, byte[] prefix) throws IOException {
-        bytes.mark(prefix.length);
-        byte[] first = bytes.readNBytes(prefix.length);
+    private static InputStream decompress(FileChannel file) throws IOException {
+        InputStream bytes = new BufferedInputStream(Channels.newInputStream(file.position(0)), BUFFER_BYTES);
+        bytes.mark(GZIP_MAGIC.length);
+        boolean compressed = Arrays.equals(bytes.readNBytes(GZIP_MAGIC.length), GZIP_MAGIC);
         bytes.reset();
-        return Arrays.equals(first, prefix);
+        return compressed ? new GZIPInputStream(bytes, BUFFER_BYTES) : bytes;
     }
 
     /** Rejects a quote inside an unquoted field, which COPY would read as the start of a quoted section. */
@@ -104,8 +83,8 @@ final class CsvText extends Reader {
         int count;
         try {
             count = length == limit ? -1 : input.read(buffer, offset, (int) Math.min(maxCount, limit - length));
-        } catch (ZipException | EOFException e) {
-            throw damaged(e);
+        } catch (IOException e) {
+            throw explain(e);
         }
         for (int i = 0; i < count; i++) {
             accept(buffer[offset + i]);
@@ -114,11 +93,8 @@ final class CsvText extends Reader {
     }
 
     private void accept(char c) throws IOException {
-        if (c == 0 || (c == MALFORMED && !Character.isHighSurrogate(previous))) {
-            throw new IOException(message(
-                    "file is not valid " + encoding + " text",
-                    line,
-                    "Name the encoding after the table, as in encoding=windows-1252 or encoding=UTF-16LE."));
+        if (c == 0) {
+            throw new IOException(message("file contains a null character", line, ENCODING_HINT));
         }
         if (c == '"' && delimiter != 0) {
             if (!quoted && length > 0 && previous != delimiter && "\"\r\n".indexOf(previous) < 0) {
@@ -138,9 +114,16 @@ final class CsvText extends Reader {
         previous = c;
     }
 
-    private IOException damaged(IOException cause) {
-        return new IOException(
-                message("gzip data is damaged or incomplete", line, "Copy or compress the file again."), cause);
+    private IOException explain(IOException error) {
+        if (error instanceof CharacterCodingException) {
+            // The decoder reads ahead, so the line is unknown.
+            return new IOException("file is not valid " + encoding + " text\n  Hint: " + ENCODING_HINT, error);
+        }
+        if (error instanceof ZipException || error instanceof EOFException) {
+            return new IOException(
+                    message("gzip data is damaged or incomplete", line, "Copy or compress the file again."), error);
+        }
+        return error;
     }
 
     @Override
