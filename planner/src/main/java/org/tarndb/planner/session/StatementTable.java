@@ -1,9 +1,11 @@
 package org.tarndb.planner.session;
 
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.query.Query;
@@ -166,253 +168,241 @@ final class StatementTable {
 
     private static final String ADMINISTER = "administer the database";
 
-    /** The entries that have been used. */
+    /** The groups of entries, with the most common first. A group loads its planners, so it is created on demand. */
+    private static final List<Supplier<List<Entry<?>>>> GROUPS = List.of(
+            StatementTable::dataStatements,
+            StatementTable::tables,
+            StatementTable::transactions,
+            StatementTable::sessions,
+            StatementTable::utilities,
+            StatementTable::schemaObjects,
+            StatementTable::types,
+            StatementTable::routines,
+            StatementTable::users,
+            StatementTable::databases,
+            StatementTable::tableSnapshots);
+
     private static final Map<Class<?>, Entry<?>> ENTRIES = new ConcurrentHashMap<>();
+
+    /** The names that differ from the command tags. */
+    private static final Map<Class<? extends Statement>, String> NAMES = Map.of(
+            StartTransaction.class, "START TRANSACTION",
+            ReleaseSavepoint.class, "RELEASE SAVEPOINT",
+            SetTransaction.class, "SET TRANSACTION",
+            SetSchema.class, "SET SCHEMA",
+            SetVariable.class, "SET",
+            CreateMaterializedView.class, "CREATE MATERIALIZED VIEW",
+            CreateTableAs.class, "CREATE TABLE");
 
     private StatementTable() {}
 
-    /** Creates an entry, or returns null. The switch on a name loads and links nothing for the other kinds. */
-    private static @Nullable Entry<?> create(Class<?> kind) {
-        return switch (kind.getSimpleName()) {
-            // Queries
-            case "Query" -> define(Query.class, "SELECT", CHECKED_BY_PLAN, StatementPlanner::query);
-            case "Insert" -> define(Insert.class, "INSERT 0", CHECKED_BY_PLAN, StatementPlanner::dml);
-            case "Update" -> define(Update.class, "UPDATE", CHECKED_BY_PLAN, StatementPlanner::dml);
-            case "Delete" -> define(Delete.class, "DELETE", CHECKED_BY_PLAN, StatementPlanner::dml);
-            case "Merge" -> define(Merge.class, "MERGE", CHECKED_BY_PLAN, StatementPlanner::dml);
-            case "WithStatement" ->
-                define(WithStatement.class, node -> tag(node.body()), CHECKED_BY_PLAN, StatementPlanner::dml);
-            case "OnlineDml" ->
-                define(OnlineDml.class, OnlineDmlPlan::tag, CHECKED_BY_PLAN, StatementPlanner::onlineDml);
-            case "Copy" -> define(Copy.class, "COPY", StatementRules::copy, StatementPlanner::copy);
-            case "Explain" ->
-                define(
-                        Explain.class,
-                        "EXPLAIN",
-                        (rules, node) -> authorize(node.statement(), rules),
-                        StatementPlanner::explain);
-            case "ShowCatalog" -> define(ShowCatalog.class, "SELECT", StatementRules::show, StatementPlanner::show);
-            case "DoBlock" -> define(DoBlock.class, "DO", CHECKED_WHEN_RUN, plan(PlPgSql::plan));
+    private static List<Entry<?>> dataStatements() {
+        return List.of(
+                define(Query.class, "SELECT", CHECKED_BY_PLAN, StatementPlanner::query),
+                define(Insert.class, "INSERT 0", CHECKED_BY_PLAN, StatementPlanner::dml),
+                define(Update.class, "UPDATE", CHECKED_BY_PLAN, StatementPlanner::dml),
+                define(Delete.class, "DELETE", CHECKED_BY_PLAN, StatementPlanner::dml),
+                define(Merge.class, "MERGE", CHECKED_BY_PLAN, StatementPlanner::dml),
+                define(WithStatement.class, node -> tag(node.body()), CHECKED_BY_PLAN, StatementPlanner::dml));
+    }
 
-            // Transactions
-            case "StartTransaction" ->
-                define(
-                        StartTransaction.class,
-                        node -> node.begin() ? "BEGIN" : "START TRANSACTION",
-                        ANY_USER,
-                        run(SessionCommands::begin));
-            case "Commit" -> define(Commit.class, "COMMIT", ANY_USER, run(SessionCommands::commit));
-            case "Rollback" -> define(Rollback.class, "ROLLBACK", ANY_USER, run(SessionCommands::rollback));
-            case "Savepoint" -> define(Savepoint.class, "SAVEPOINT", ANY_USER, run(SessionCommands::setSavepoint));
-            case "ReleaseSavepoint" ->
-                define(ReleaseSavepoint.class, "RELEASE", ANY_USER, run(SessionCommands::release));
-            case "SetTransaction" ->
-                define(SetTransaction.class, "SET", ANY_USER, run(SessionCommands::setTransaction));
-            case "SetConstraints" ->
-                define(SetConstraints.class, "SET CONSTRAINTS", ANY_USER, plan(CommandPlanner::setConstraints));
-            case "LockTables" -> define(LockTables.class, "LOCK TABLE", CHECKED_WHEN_RUN, plan(LockTablesPlan::new));
-
-            // Sessions
-            case "SetVariable" ->
-                define(
-                        SetVariable.class,
-                        node -> node.values().isEmpty() ? "RESET" : "SET",
-                        ANY_USER,
-                        run(SessionCommands::set));
-            case "SetSchema" -> define(SetSchema.class, "SET", ANY_USER, run(SessionCommands::setSchema));
-            case "ShowVariable" -> define(ShowVariable.class, "SHOW", ANY_USER, plan(CommandPlanner::show));
-            case "Prepare" -> define(Prepare.class, "PREPARE", ANY_USER, SessionCommands::planPrepare);
-            case "Execute" -> define(Execute.class, "EXECUTE", CHECKED_WHEN_RUN, SessionCommands::planExecute);
-            case "CreateTableAsExecute" ->
-                define(
-                        SessionStatement.CreateTableAsExecute.class,
-                        "SELECT",
-                        CHECKED_WHEN_RUN,
-                        SessionCommands::planCreateTableAsExecute);
-            case "Deallocate" ->
-                define(
-                        Deallocate.class,
-                        node -> node.name() == null ? "DEALLOCATE ALL" : "DEALLOCATE",
-                        ANY_USER,
-                        run(SessionCommands::deallocate));
-            case "Declare" -> define(Declare.class, "DECLARE CURSOR", CHECKED_WHEN_RUN, SessionCommands::planDeclare);
-            case "Fetch" ->
-                define(
-                        Fetch.class,
-                        node -> node.move() ? "MOVE" : "FETCH",
-                        CHECKED_WHEN_RUN,
-                        SessionCommands::planFetch);
-            case "Close" ->
-                define(
-                        Close.class,
-                        node -> node.name() == null ? "CLOSE CURSOR ALL" : "CLOSE CURSOR",
-                        ANY_USER,
-                        run(SessionCommands::close));
-            case "Discard" ->
-                define(Discard.class, node -> "DISCARD " + node.target(), ANY_USER, run(SessionCommands::discard));
-            case "Unlisten" -> define(Unlisten.class, "UNLISTEN", ANY_USER, run(SessionCommands::unlisten));
-            case "Listen" -> define(SessionStatement.Listen.class, "LISTEN", ANY_USER, run(SessionCommands::listen));
-            case "Notify" -> define(SessionStatement.Notify.class, "NOTIFY", ANY_USER, run(SessionCommands::send));
-
-            // Schema objects
-            case "CreateSchema" ->
-                define(
-                        CreateSchema.class,
-                        "CREATE SCHEMA",
-                        (rules, node) -> rules.user().require(ObjectAddress.DATABASE, Privilege.CREATE),
-                        ddl(ObjectCommands::createSchema));
-            case "CreateTable" ->
-                define(CreateTable.class, "CREATE TABLE", CHECKED_WHEN_RUN, ddl(TableCommands::create));
-            case "CreateTableAs" ->
-                define(CreateTableAs.class, "SELECT", CHECKED_WHEN_RUN, StatementPlanner::createTableAs);
-            case "AlterTable" ->
+    private static List<Entry<?>> tables() {
+        return List.of(
+                define(CreateTable.class, "CREATE TABLE", CHECKED_WHEN_RUN, ddl(TableCommands::create)),
                 define(
                         AlterTable.class,
                         node -> "ALTER " + node.type(),
                         StatementRules::alterTable,
-                        plan(AlterTablePlan::new));
-            case "Truncate" ->
-                define(Truncate.class, "TRUNCATE TABLE", StatementRules::truncate, plan(DdlPlanner::truncate));
-            case "CreateView" ->
+                        plan(AlterTablePlan::new)),
+                define(CreateIndex.class, "CREATE INDEX", StatementRules::createIndex, plan(CreateIndexPlan::new)),
+                define(Drop.class, node -> "DROP " + node.type(), StatementRules::drop, plan(DdlPlanner::drop)));
+    }
+
+    private static List<Entry<?>> transactions() {
+        return List.of(
+                define(
+                        StartTransaction.class,
+                        node -> node.begin() ? "BEGIN" : "START TRANSACTION",
+                        ANY_USER,
+                        run(SessionCommands::begin)),
+                define(Commit.class, "COMMIT", ANY_USER, run(SessionCommands::commit)),
+                define(Rollback.class, "ROLLBACK", ANY_USER, run(SessionCommands::rollback)),
+                define(Savepoint.class, "SAVEPOINT", ANY_USER, run(SessionCommands::setSavepoint)),
+                define(ReleaseSavepoint.class, "RELEASE", ANY_USER, run(SessionCommands::release)),
+                define(SetTransaction.class, "SET", ANY_USER, run(SessionCommands::setTransaction)),
+                define(SetConstraints.class, "SET CONSTRAINTS", ANY_USER, plan(CommandPlanner::setConstraints)),
+                define(LockTables.class, "LOCK TABLE", CHECKED_WHEN_RUN, plan(LockTablesPlan::new)));
+    }
+
+    private static List<Entry<?>> sessions() {
+        return List.of(
+                define(
+                        SetVariable.class,
+                        node -> node.values().isEmpty() ? "RESET" : "SET",
+                        ANY_USER,
+                        run(SessionCommands::set)),
+                define(SetSchema.class, "SET", ANY_USER, run(SessionCommands::setSchema)),
+                define(ShowVariable.class, "SHOW", ANY_USER, plan(CommandPlanner::show)),
+                define(Prepare.class, "PREPARE", ANY_USER, SessionCommands::planPrepare),
+                define(Execute.class, "EXECUTE", CHECKED_WHEN_RUN, SessionCommands::planExecute),
+                define(
+                        SessionStatement.CreateTableAsExecute.class,
+                        "SELECT",
+                        CHECKED_WHEN_RUN,
+                        SessionCommands::planCreateTableAsExecute),
+                define(
+                        Deallocate.class,
+                        node -> node.name() == null ? "DEALLOCATE ALL" : "DEALLOCATE",
+                        ANY_USER,
+                        run(SessionCommands::deallocate)),
+                define(Declare.class, "DECLARE CURSOR", CHECKED_WHEN_RUN, SessionCommands::planDeclare),
+                define(
+                        Fetch.class,
+                        node -> node.move() ? "MOVE" : "FETCH",
+                        CHECKED_WHEN_RUN,
+                        SessionCommands::planFetch),
+                define(
+                        Close.class,
+                        node -> node.name() == null ? "CLOSE CURSOR ALL" : "CLOSE CURSOR",
+                        ANY_USER,
+                        run(SessionCommands::close)),
+                define(Discard.class, node -> "DISCARD " + node.target(), ANY_USER, run(SessionCommands::discard)),
+                define(Unlisten.class, "UNLISTEN", ANY_USER, run(SessionCommands::unlisten)),
+                define(SessionStatement.Listen.class, "LISTEN", ANY_USER, run(SessionCommands::listen)),
+                define(SessionStatement.Notify.class, "NOTIFY", ANY_USER, run(SessionCommands::send)));
+    }
+
+    private static List<Entry<?>> utilities() {
+        return List.of(
+                define(OnlineDml.class, OnlineDmlPlan::tag, CHECKED_BY_PLAN, StatementPlanner::onlineDml),
+                define(Copy.class, "COPY", StatementRules::copy, StatementPlanner::copy),
+                define(
+                        Explain.class,
+                        "EXPLAIN",
+                        (rules, node) -> authorize(node.statement(), rules),
+                        StatementPlanner::explain),
+                define(ShowCatalog.class, "SELECT", StatementRules::show, StatementPlanner::show),
+                define(DoBlock.class, "DO", CHECKED_WHEN_RUN, plan(PlPgSql::plan)),
+                define(AlterJob.class, "ALTER JOB", StatementRules::alterJob, plan(DdlPlanner::alterJob)),
+                define(Reindex.class, "REINDEX", StatementRules::reindex, plan(ReindexPlan::new)),
+                define(ReindexAll.class, "REINDEX", StatementRules::reindexAll, plan(ReindexPlan::ofAll)));
+    }
+
+    private static List<Entry<?>> schemaObjects() {
+        return List.of(
+                define(
+                        CreateSchema.class,
+                        "CREATE SCHEMA",
+                        (rules, node) -> rules.user().require(ObjectAddress.DATABASE, Privilege.CREATE),
+                        ddl(ObjectCommands::createSchema)),
+                define(CreateTableAs.class, "SELECT", CHECKED_WHEN_RUN, StatementPlanner::createTableAs),
+                define(Truncate.class, "TRUNCATE TABLE", StatementRules::truncate, plan(DdlPlanner::truncate)),
                 define(CreateView.class, "CREATE VIEW", CHECKED_WHEN_RUN, (planner, node) -> {
                     CreateViewPlan views = new CreateViewPlan(planner.queriesAtExecution());
                     return DdlCommand.of(ddl -> views.create(ddl, node));
-                });
-            case "CreateMaterializedView" ->
+                }),
                 define(
                         CreateMaterializedView.class,
                         node -> node.definition().withData() ? "SELECT" : "CREATE MATERIALIZED VIEW",
                         CHECKED_WHEN_RUN,
-                        StatementPlanner::createMaterializedView);
-            case "Refresh" ->
-                define(Refresh.class, "REFRESH MATERIALIZED VIEW", StatementRules::refresh, StatementPlanner::refresh);
-            case "CreateSequence" ->
-                define(CreateSequence.class, "CREATE SEQUENCE", CHECKED_WHEN_RUN, ddl(SequenceCommands::create));
-            case "AlterSequence" ->
+                        StatementPlanner::createMaterializedView),
+                define(Refresh.class, "REFRESH MATERIALIZED VIEW", StatementRules::refresh, StatementPlanner::refresh),
+                define(CreateSequence.class, "CREATE SEQUENCE", CHECKED_WHEN_RUN, ddl(SequenceCommands::create)),
                 define(
                         AlterSequence.class,
                         "ALTER SEQUENCE",
                         owner(ObjectType.SEQUENCE, AlterSequence::name),
-                        ddl(SequenceCommands::alter));
-            case "CreateDomain" ->
-                define(CreateDomain.class, "CREATE DOMAIN", CHECKED_WHEN_RUN, ddl(DomainHandler::create));
-            case "AlterDomain" ->
-                define(
-                        AlterDomain.class,
-                        "ALTER DOMAIN",
-                        owner(ObjectType.DOMAIN, AlterDomain::name),
-                        ddl(DomainHandler::alter));
-            case "CreateCompositeType" ->
-                define(CreateCompositeType.class, "CREATE TYPE", CHECKED_WHEN_RUN, ddl(CompositeTypeHandler::create));
-            case "AlterCompositeType" ->
-                define(
-                        AlterCompositeType.class,
-                        "ALTER TYPE",
-                        owner(ObjectType.TYPE, AlterCompositeType::name),
-                        ddl(CompositeTypeHandler::alter));
-            case "CreateEnum" -> define(CreateEnum.class, "CREATE TYPE", CHECKED_WHEN_RUN, ddl(TypeHandler::create));
-            case "CreateRange" ->
-                define(CreateRange.class, "CREATE TYPE", CHECKED_WHEN_RUN, ddl(RangeTypeHandler::create));
-            case "AddEnumValue" ->
-                define(
-                        AddEnumValue.class,
-                        "ALTER TYPE",
-                        owner(ObjectType.TYPE, AddEnumValue::name),
-                        ddl(TypeHandler::addValue));
-            case "RenameEnumValue" ->
-                define(
-                        RenameEnumValue.class,
-                        "ALTER TYPE",
-                        owner(ObjectType.TYPE, RenameEnumValue::name),
-                        ddl(TypeHandler::renameValue));
-            case "CreateCollation" ->
-                define(CreateCollation.class, "CREATE COLLATION", CHECKED_WHEN_RUN, ddl(CollationHandler::create));
-            case "RefreshCollation" ->
-                define(
-                        RefreshCollation.class,
-                        "ALTER COLLATION",
-                        owner(ObjectType.COLLATION, RefreshCollation::name),
-                        ddl(CollationHandler::refresh));
-            case "CreateExtension" ->
-                define(CreateExtension.class, "CREATE EXTENSION", CHECKED_WHEN_RUN, ddl(ExtensionHandler::create));
-            case "UpdateExtension" ->
-                define(
-                        UpdateExtension.class,
-                        "ALTER EXTENSION",
-                        owner(ObjectType.EXTENSION, UpdateExtension::name),
-                        ddl(ExtensionHandler::update));
-            case "AlterIndex" ->
+                        ddl(SequenceCommands::alter)),
                 define(
                         AlterIndex.class,
                         "ALTER INDEX",
                         owner(ObjectType.INDEX, AlterIndex::name),
-                        ddl(ObjectCommands::alterIndex));
-            case "Rename" ->
+                        ddl(ObjectCommands::alterIndex)),
                 define(
                         Rename.class,
                         node -> "ALTER " + node.type(),
                         StatementRules::rename,
-                        ddl(ObjectCommands::rename));
-            case "AlterOwner" ->
+                        ddl(ObjectCommands::rename)),
                 define(
                         AlterOwner.class,
                         node -> "ALTER " + node.type(),
                         (rules, node) -> rules.requireOwner(node.type(), node.name()),
-                        ddl(OwnerCommands::alter));
-            case "Comment" ->
+                        ddl(OwnerCommands::alter)),
                 define(
                         Comment.class,
                         "COMMENT",
                         (rules, node) -> rules.requireOwner(node.type(), node.name()),
-                        ddl(ObjectCommands::comment));
-            case "Drop" ->
-                define(Drop.class, node -> "DROP " + node.type(), StatementRules::drop, plan(DdlPlanner::drop));
+                        ddl(ObjectCommands::comment)));
+    }
 
-            // Routines
-            case "CreateRoutine" ->
+    private static List<Entry<?>> types() {
+        return List.of(
+                define(CreateDomain.class, "CREATE DOMAIN", CHECKED_WHEN_RUN, ddl(DomainHandler::create)),
+                define(
+                        AlterDomain.class,
+                        "ALTER DOMAIN",
+                        owner(ObjectType.DOMAIN, AlterDomain::name),
+                        ddl(DomainHandler::alter)),
+                define(CreateCompositeType.class, "CREATE TYPE", CHECKED_WHEN_RUN, ddl(CompositeTypeHandler::create)),
+                define(
+                        AlterCompositeType.class,
+                        "ALTER TYPE",
+                        owner(ObjectType.TYPE, AlterCompositeType::name),
+                        ddl(CompositeTypeHandler::alter)),
+                define(CreateEnum.class, "CREATE TYPE", CHECKED_WHEN_RUN, ddl(TypeHandler::create)),
+                define(CreateRange.class, "CREATE TYPE", CHECKED_WHEN_RUN, ddl(RangeTypeHandler::create)),
+                define(
+                        AddEnumValue.class,
+                        "ALTER TYPE",
+                        owner(ObjectType.TYPE, AddEnumValue::name),
+                        ddl(TypeHandler::addValue)),
+                define(
+                        RenameEnumValue.class,
+                        "ALTER TYPE",
+                        owner(ObjectType.TYPE, RenameEnumValue::name),
+                        ddl(TypeHandler::renameValue)),
+                define(CreateCollation.class, "CREATE COLLATION", CHECKED_WHEN_RUN, ddl(CollationHandler::create)),
+                define(
+                        RefreshCollation.class,
+                        "ALTER COLLATION",
+                        owner(ObjectType.COLLATION, RefreshCollation::name),
+                        ddl(CollationHandler::refresh)),
+                define(CreateExtension.class, "CREATE EXTENSION", CHECKED_WHEN_RUN, ddl(ExtensionHandler::create)),
+                define(
+                        UpdateExtension.class,
+                        "ALTER EXTENSION",
+                        owner(ObjectType.EXTENSION, UpdateExtension::name),
+                        ddl(ExtensionHandler::update)));
+    }
+
+    private static List<Entry<?>> routines() {
+        return List.of(
                 define(
                         CreateRoutine.class,
                         node -> "CREATE " + node.type(),
                         CHECKED_WHEN_RUN,
-                        StatementPlanner::createRoutine);
-            case "AlterRoutine" ->
+                        StatementPlanner::createRoutine),
                 define(
                         AlterRoutine.class,
                         node -> "ALTER " + node.type(),
                         (rules, node) -> rules.requireOwner(node.type(), node.name()),
-                        ddl(RoutineHandler::alter));
-            case "CallProcedure" -> define(CallProcedure.class, "CALL", CHECKED_BY_PLAN, StatementPlanner::call);
-
-            // Indexes
-            case "CreateIndex" ->
-                define(CreateIndex.class, "CREATE INDEX", StatementRules::createIndex, plan(CreateIndexPlan::new));
-            case "AlterJob" ->
-                define(AlterJob.class, "ALTER JOB", StatementRules::alterJob, plan(DdlPlanner::alterJob));
-            case "Reindex" -> define(Reindex.class, "REINDEX", StatementRules::reindex, plan(ReindexPlan::new));
-            case "ReindexAll" ->
-                define(ReindexAll.class, "REINDEX", StatementRules::reindexAll, plan(ReindexPlan::ofAll));
-
-            // Triggers and policies
-            case "CreateTrigger" ->
+                        ddl(RoutineHandler::alter)),
+                define(CallProcedure.class, "CALL", CHECKED_BY_PLAN, StatementPlanner::call),
                 define(
                         CreateTrigger.class,
                         "CREATE TRIGGER",
                         StatementRules::createTrigger,
-                        ddl(TriggerCommands::create));
-            case "RenameTrigger" ->
+                        ddl(TriggerCommands::create)),
                 define(
                         RenameTrigger.class,
                         "ALTER TRIGGER",
                         owner(ObjectType.TABLE, RenameTrigger::table),
-                        ddl(TriggerCommands::rename));
-            case "DropTrigger" ->
+                        ddl(TriggerCommands::rename)),
                 define(
                         DropTrigger.class,
                         "DROP TRIGGER",
                         owner(ObjectType.TABLE, DropTrigger::table),
-                        ddl(TriggerCommands::drop));
-
-            case "ChangePolicy" ->
+                        ddl(TriggerCommands::drop)),
                 define(
                         ChangePolicy.class,
                         node -> node.action() + " POLICY",
@@ -420,80 +410,69 @@ final class StatementTable {
                         (planner, node) -> {
                             CreateViewPlan queries = new CreateViewPlan(planner.queriesAtExecution());
                             return DdlCommand.of(ddl -> PolicyCommands.run(ddl, node, queries));
-                        });
+                        }));
+    }
 
-            // Users
-            case "CreateUser" ->
+    private static List<Entry<?>> users() {
+        return List.of(
                 define(
                         CreateUser.class,
                         "CREATE ROLE",
                         (rules, node) -> UserCommands.requireCreateRole(rules.user()),
-                        ddl(UserCommands::create));
-            case "AlterUser" -> define(AlterUser.class, "ALTER ROLE", CHECKED_WHEN_RUN, ddl(UserCommands::alter));
-            case "DropUser" ->
+                        ddl(UserCommands::create)),
+                define(AlterUser.class, "ALTER ROLE", CHECKED_WHEN_RUN, ddl(UserCommands::alter)),
                 define(
                         DropUser.class,
                         "DROP ROLE",
                         (rules, node) -> UserCommands.requireCreateRole(rules.user()),
-                        ddl(UserCommands::drop));
-            case "ReassignOwned" ->
-                define(ReassignOwned.class, "REASSIGN OWNED", CHECKED_WHEN_RUN, ddl(OwnerCommands::reassign));
-            case "DropOwned" -> define(DropOwned.class, "DROP OWNED", CHECKED_WHEN_RUN, ddl(OwnerCommands::drop));
-            case "ChangePrivileges" ->
+                        ddl(UserCommands::drop)),
+                define(ReassignOwned.class, "REASSIGN OWNED", CHECKED_WHEN_RUN, ddl(OwnerCommands::reassign)),
+                define(DropOwned.class, "DROP OWNED", CHECKED_WHEN_RUN, ddl(OwnerCommands::drop)),
                 define(
                         ChangePrivileges.class,
                         node -> node.revoke() ? "REVOKE" : "GRANT",
                         CHECKED_WHEN_RUN,
-                        ddl((ddl, node) -> new GrantExecutor(ddl, node).run()));
-            case "AlterDefaultPrivileges" ->
+                        ddl((ddl, node) -> new GrantExecutor(ddl, node).run())),
                 define(
                         AlterDefaultPrivileges.class,
                         "ALTER DEFAULT PRIVILEGES",
                         CHECKED_WHEN_RUN,
-                        ddl((ddl, node) -> new GrantExecutor(ddl, node.change()).runForFutureObjects(node.roles())));
-            case "ChangeMembership" ->
+                        ddl((ddl, node) -> new GrantExecutor(ddl, node.change()).runForFutureObjects(node.roles()))),
                 define(
                         ChangeMembership.class,
                         node -> node.revoke() ? "REVOKE ROLE" : "GRANT ROLE",
                         CHECKED_WHEN_RUN,
-                        ddl((ddl, node) -> new MembershipExecutor(ddl, node).run()));
+                        ddl((ddl, node) -> new MembershipExecutor(ddl, node).run())));
+    }
 
-            // Databases
-            case "AlterUserSetting" ->
+    private static List<Entry<?>> databases() {
+        return List.of(
                 define(
                         DatabaseStatement.AlterUserSetting.class,
                         "ALTER ROLE",
                         CHECKED_WHEN_RUN,
-                        database(DatabaseCommands::alterUserSetting));
-            case "CommentOnShared" ->
+                        database(DatabaseCommands::alterUserSetting)),
                 define(
                         DatabaseStatement.CommentOnShared.class,
                         "COMMENT",
                         CHECKED_WHEN_RUN,
-                        database(DatabaseCommands::comment));
-            case "CreateDatabase" ->
+                        database(DatabaseCommands::comment)),
                 define(
                         DatabaseStatement.CreateDatabase.class,
                         "CREATE DATABASE",
                         CHECKED_WHEN_RUN,
-                        database(DatabaseCommands::create));
-            case "AlterDatabase" ->
+                        database(DatabaseCommands::create)),
                 define(
                         DatabaseStatement.AlterDatabase.class,
                         "ALTER DATABASE",
                         CHECKED_WHEN_RUN,
-                        database(DatabaseCommands::alter));
-            case "DropDatabase" ->
+                        database(DatabaseCommands::alter)),
                 define(
                         DatabaseStatement.DropDatabase.class,
                         "DROP DATABASE",
                         CHECKED_WHEN_RUN,
-                        database(DatabaseCommands::drop));
-
-            // Administration
-            case "SetDatabase" ->
-                define(SetDatabase.class, "SET DATABASE", administrator(ADMINISTER), plan(DdlPlanner::setDatabase));
-            case "Checkpoint" ->
+                        database(DatabaseCommands::drop)),
+                define(SetDatabase.class, "SET DATABASE", administrator(ADMINISTER), plan(DdlPlanner::setDatabase)),
                 define(
                         Checkpoint.class,
                         "CHECKPOINT",
@@ -502,79 +481,67 @@ final class StatementTable {
                                 rules.user().requireAdministrator(ADMINISTER);
                             }
                         },
-                        plan(node -> Command.of(session -> session.database().checkpoint())));
-            case "Backup" ->
+                        plan(node -> Command.of(session -> session.database().checkpoint()))),
                 define(
                         Backup.class,
                         node -> node.kind().command(),
                         administrator(ADMINISTER),
-                        plan(BackupPlanner::plan));
-            case "Shutdown" ->
-                define(Shutdown.class, "SHUTDOWN", administrator(ADMINISTER), run(SessionCommands::shutdown));
-            case "Analyze" ->
+                        plan(BackupPlanner::plan)),
+                define(Shutdown.class, "SHUTDOWN", administrator(ADMINISTER), run(SessionCommands::shutdown)),
                 define(
                         Analyze.class,
                         node -> node.vacuum() ? "VACUUM" : "ANALYZE",
                         ANY_USER,
-                        plan(DdlPlanner::analyze));
-            case "CheckTable" ->
+                        plan(DdlPlanner::analyze)),
                 define(
                         CheckTable.class,
                         "CHECK TABLE",
                         owner(ObjectType.TABLE, CheckTable::table),
-                        plan(CommandPlanner::checkTable));
+                        plan(CommandPlanner::checkTable)));
+    }
 
-            // Table snapshots
-            case "CreatePublication" ->
+    private static List<Entry<?>> tableSnapshots() {
+        return List.of(
                 define(
                         CreatePublication.class,
                         "CREATE PUBLICATION",
                         administrator("manage publications"),
-                        plan(SnapshotCommandPlanner::createPublication));
-            case "AlterPublication" ->
+                        plan(SnapshotCommandPlanner::createPublication)),
                 define(
                         AlterPublication.class,
                         "ALTER PUBLICATION",
                         administrator("manage publications"),
-                        plan(AlterPublicationPlan::of));
-            case "DropPublication" ->
+                        plan(AlterPublicationPlan::of)),
                 define(
                         DropPublication.class,
                         "DROP PUBLICATION",
                         administrator("manage publications"),
-                        plan(SnapshotCommandPlanner::dropPublication));
-            case "PublishTables" ->
+                        plan(SnapshotCommandPlanner::dropPublication)),
                 define(
                         PublishTables.class,
                         "PUBLISH TABLE",
                         administrator("access table snapshots"),
-                        plan(SnapshotCommandPlanner::publish));
-            case "ShowSnapshots" ->
+                        plan(SnapshotCommandPlanner::publish)),
                 define(
                         ShowSnapshots.class,
                         "SHOW SNAPSHOTS",
                         administrator("access table snapshots"),
-                        plan(SnapshotCommandPlanner::showSnapshots));
-            case "ExpireSnapshots" ->
+                        plan(SnapshotCommandPlanner::showSnapshots)),
                 define(
                         ExpireSnapshots.class,
                         "EXPIRE SNAPSHOTS",
                         administrator("access table snapshots"),
-                        plan(SnapshotCommandPlanner::expireSnapshots));
-            case "CreateTag" ->
+                        plan(SnapshotCommandPlanner::expireSnapshots)),
                 define(
                         CreateTag.class,
                         "CREATE TAG",
                         administrator("access table snapshots"),
-                        plan(SnapshotCommandPlanner::createTag));
-            case "DropTag" ->
+                        plan(SnapshotCommandPlanner::createTag)),
                 define(
                         DropTag.class,
                         "DROP TAG",
                         administrator("access table snapshots"),
-                        plan(SnapshotCommandPlanner::dropTag));
-            default -> null;
-        };
+                        plan(SnapshotCommandPlanner::dropTag)));
     }
 
     private static <T> Entry<T> define(Class<T> kind, String tag, Rule<? super T> rule, Planner<T> planner) {
@@ -623,15 +590,10 @@ final class StatementTable {
     }
 
     private static @Nullable Entry<?> find(Class<?> kind) {
-        Entry<?> entry = ENTRIES.get(kind);
-        if (entry == null) {
-            entry = create(kind);
-            if (entry == null || entry.kind != kind) {
-                return null;
-            }
-            ENTRIES.put(kind, entry);
+        for (int i = 0; i < GROUPS.size() && !ENTRIES.containsKey(kind); i++) {
+            GROUPS.get(i).get().forEach(entry -> ENTRIES.putIfAbsent(entry.kind, entry));
         }
-        return entry;
+        return ENTRIES.get(kind);
     }
 
     static boolean contains(Class<?> kind) {
@@ -645,17 +607,11 @@ final class StatementTable {
 
     /** Returns the name of a command in EXPLAIN output, where some tags would be vague or depend on the spelling. */
     static String name(Statement statement) {
-        return switch (entry(statement).kind.getSimpleName()) {
-            case "StartTransaction" -> "START TRANSACTION";
-            case "Rollback" -> ((Rollback) statement).savepoint() == null ? "ROLLBACK" : "ROLLBACK TO SAVEPOINT";
-            case "ReleaseSavepoint" -> "RELEASE SAVEPOINT";
-            case "SetTransaction" -> "SET TRANSACTION";
-            case "SetSchema" -> "SET SCHEMA";
-            case "SetVariable" -> "SET";
-            case "CreateMaterializedView" -> "CREATE MATERIALIZED VIEW";
-            case "CreateTableAs" -> "CREATE TABLE";
-            default -> tag(statement);
-        };
+        if (statement instanceof Rollback rollback && rollback.savepoint() != null) {
+            return "ROLLBACK TO SAVEPOINT";
+        }
+        String name = NAMES.get(statement.getClass());
+        return name != null ? name : tag(statement);
     }
 
     /** Throws INSUFFICIENT_PRIVILEGE if the user of {@code rules} may not run a statement. */
