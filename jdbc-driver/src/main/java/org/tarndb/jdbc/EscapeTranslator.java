@@ -8,10 +8,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.StringJoiner;
 import java.util.function.Function;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.tarndb.planner.api.FunctionInfo;
 import org.tarndb.planner.api.Session;
+import org.tarndb.planner.api.TokenBoundaries;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
@@ -22,8 +21,6 @@ import org.tarndb.storage.error.TarnException;
 final class EscapeTranslator {
     private static final int END_OF_INPUT = -1;
     private static final int MAX_NESTING = 200;
-    private static final Pattern WORD = Pattern.compile("[\\p{L}_][\\p{L}\\d_$]*");
-    private static final Pattern DOLLAR_TAG = Pattern.compile("\\$(?!\\d)[\\w\\P{ASCII}]*\\$");
 
     private static final Map<String, String> NO_ARGUMENT_FUNCTIONS = Map.of(
             "CURDATE", "CURRENT_DATE",
@@ -44,6 +41,7 @@ final class EscapeTranslator {
             List.of("YEAR", "MONTH", "HOUR", "MINUTE", "SECOND", "QUARTER", "WEEK");
 
     private final String sql;
+    private final TokenBoundaries tokens;
     private final StringBuilder out;
     private int position;
     private int nesting;
@@ -57,6 +55,7 @@ final class EscapeTranslator {
         this.routines = routines;
         this.outputMarkers = outputMarkers;
         this.sql = sql;
+        this.tokens = new TokenBoundaries(sql);
         this.out = new StringBuilder(sql.length() + 16);
     }
 
@@ -94,7 +93,7 @@ final class EscapeTranslator {
                 translateEscape();
                 nesting--;
             } else {
-                int end = endOfToken(sql, position);
+                int end = tokens.endOfToken(position);
                 out.append(sql, position, end);
                 position = end;
             }
@@ -177,7 +176,8 @@ final class EscapeTranslator {
             } else {
                 inputs.add(argument);
             }
-            for (int at = 0; at < argument.length(); at = endOfToken(argument, at)) {
+            TokenBoundaries parts = new TokenBoundaries(argument);
+            for (int at = 0; at < argument.length(); at = parts.endOfToken(at)) {
                 marker += argument.charAt(at) == '?' ? 1 : 0;
             }
         }
@@ -266,7 +266,8 @@ final class EscapeTranslator {
         List<String> arguments = new ArrayList<>();
         int depth = 0;
         int start = 0;
-        for (int i = 0; i < text.length(); i = endOfToken(text, i)) {
+        TokenBoundaries parts = new TokenBoundaries(text);
+        for (int i = 0; i < text.length(); i = parts.endOfToken(i)) {
             char c = text.charAt(i);
             depth += c == '(' ? 1 : c == ')' ? -1 : 0;
             if (c == ',' && depth == 0) {
@@ -278,59 +279,5 @@ final class EscapeTranslator {
             arguments.add(text.substring(start).strip());
         }
         return arguments;
-    }
-
-    /** Returns the index after the quoted text, comment, word or single character at {@code start}. */
-    private static int endOfToken(String sql, int start) {
-        char c = sql.charAt(start);
-        if (c == '\'' || c == '"') {
-            return endOfQuoted(sql, start, false);
-        }
-        if (sql.regionMatches(true, start, "E'", 0, 2)) {
-            return endOfQuoted(sql, start + 1, true);
-        }
-        if (sql.startsWith("--", start)) {
-            return indexAfter(sql, sql.indexOf('\n', start), 1);
-        }
-        if (sql.startsWith("/*", start)) {
-            return endOfComment(sql, start);
-        }
-        Matcher word = (c == '$' ? DOLLAR_TAG : WORD).matcher(sql).region(start, sql.length());
-        if (!word.lookingAt()) {
-            return start + 1;
-        }
-        return c == '$'
-                ? indexAfter(
-                        sql, sql.indexOf(word.group(), word.end()), word.group().length())
-                : word.end();
-    }
-
-    private static int endOfQuoted(String sql, int start, boolean backslashEscapes) {
-        char quote = sql.charAt(start);
-        int next = start + 1;
-        while (next < sql.length()) {
-            char c = sql.charAt(next++);
-            if ((backslashEscapes && c == '\\') || (c == quote && next < sql.length() && sql.charAt(next) == quote)) {
-                next++;
-            } else if (c == quote) {
-                return next;
-            }
-        }
-        return sql.length();
-    }
-
-    private static int endOfComment(String sql, int start) {
-        int depth = 0;
-        int next = start;
-        do {
-            int change = sql.startsWith("/*", next) ? 1 : sql.startsWith("*/", next) ? -1 : 0;
-            depth += change;
-            next += change == 0 ? 1 : 2;
-        } while (depth > 0 && next < sql.length());
-        return next;
-    }
-
-    private static int indexAfter(String sql, int found, int length) {
-        return found < 0 ? sql.length() : found + length;
     }
 }

@@ -2,7 +2,6 @@ package org.tarndb.parser;
 
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.statement.AlterJob;
 import org.tarndb.parser.ast.statement.AlterTable;
@@ -13,6 +12,7 @@ import org.tarndb.parser.ast.statement.CreateIndex;
 import org.tarndb.parser.ast.statement.DatabaseStatement;
 import org.tarndb.parser.ast.statement.DoBlock;
 import org.tarndb.parser.ast.statement.Drop;
+import org.tarndb.parser.ast.statement.ObjectType;
 import org.tarndb.parser.ast.statement.OnlineDml;
 import org.tarndb.parser.ast.statement.PublishTables;
 import org.tarndb.parser.ast.statement.Refresh;
@@ -22,11 +22,10 @@ import org.tarndb.parser.ast.statement.SessionStatement.Discard;
 import org.tarndb.parser.ast.statement.Shutdown;
 import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.parser.error.ParseException;
+import org.tarndb.parser.grammar.TarnLexer;
 
 /** Recognition of the statements that a migration, a batch or a script must run outside its transaction. */
 public final class OnlineStatements {
-    private static final Pattern DROP_CONCURRENTLY = Pattern.compile("(?is)\\bdrop\\s+index\\s+concurrently\\b");
-
     /** Each recognized statement has one of these words. Most statements are thus not parsed. */
     private static final List<String> KEYWORDS = List.of(
             "concurrently", "online", "reindex", "database", "discard", "wait", "publish", "backup", "shutdown");
@@ -59,7 +58,9 @@ public final class OnlineStatements {
                 || (statement instanceof Reindex reindex && reindex.online() != null)
                 || statement instanceof ReindexAll
                 || (statement instanceof Refresh refresh && refresh.online() != null)
-                || (statement instanceof Drop && DROP_CONCURRENTLY.matcher(sql).find())
+                || (statement instanceof Drop drop
+                        && drop.type() == ObjectType.INDEX
+                        && new SqlTokens(sql).contains(TarnLexer.CONCURRENTLY))
                 || (statement instanceof AlterTable alter && (alter.online() != null || detachesConcurrently(alter)))
                 || (statement instanceof AlterJob job && job.action() == AlterJob.Action.WAIT)
                 || statement instanceof DatabaseStatement.CreateDatabase

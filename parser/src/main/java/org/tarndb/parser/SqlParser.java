@@ -24,6 +24,7 @@ import org.tarndb.parser.grammar.NestingLimitedParser.NestingException;
 import org.tarndb.parser.grammar.PlParser;
 import org.tarndb.parser.grammar.PlTokens;
 import org.tarndb.parser.grammar.QueryParentheses;
+import org.tarndb.parser.grammar.TarnLexer;
 import org.tarndb.parser.grammar.TarnParser;
 
 /** A parser that turns SQL text into a syntax tree. Thread-safe. */
@@ -81,8 +82,9 @@ public final class SqlParser {
     }
 
     private Statement parseEmbedded(String sql, Runnable poll) {
-        ParsedSql parsed = parse(sql, poll);
-        if (parsed.parameterCount() > 0 && !sql.matches("(?s).*\\$\\d.*")) {
+        SqlTokens tokens = new SqlTokens(sql);
+        ParsedSql parsed = parse(tokens, poll);
+        if (parsed.parameterCount() > 0 && !tokens.contains(TarnLexer.NUMBERED_PARAMETER)) {
             throw new ParseException(new Position(1, 1, 0), "a routine cannot contain the parameter marker ?", null);
         }
         return parsed.statement();

@@ -102,6 +102,10 @@ public final class SqlTokens {
         return tokens;
     }
 
+    boolean contains(int tokenType) {
+        return tokens.stream().anyMatch(token -> token.getType() == tokenType);
+    }
+
     /** Returns false if a token is malformed, or if there are too many. */
     boolean isValid() {
         return error == null;

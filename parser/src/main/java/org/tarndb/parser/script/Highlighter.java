@@ -1,7 +1,7 @@
 package org.tarndb.parser.script;
 
-import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.antlr.v4.runtime.Token;
 import org.tarndb.parser.grammar.Keywords;
 import org.tarndb.parser.grammar.TarnLexer;
@@ -22,16 +22,18 @@ public final class Highlighter {
 
     /** Returns consecutive spans that cover the whole text. */
     public static List<Span> highlight(String text) {
-        List<Span> spans = new ArrayList<>();
-        int start = 0;
-        for (Token token : Tokenizer.tokens(text).getTokens()) {
-            if (token.getType() != Token.EOF) {
-                int end = start + token.getText().length();
-                spans.add(new Span(kind(token.getType()), start, end));
-                start = end;
-            }
-        }
-        return spans;
+        return scan(text).toList();
+    }
+
+    /** Returns the spans of {@link #highlight} on demand, so that a long text needs no memory for its tokens. */
+    public static Stream<Span> scan(String text) {
+        TarnLexer lexer = Tokenizer.lexer(text);
+        return Stream.iterate(next(lexer, 0), span -> span.start < text.length(), span -> next(lexer, span.end));
+    }
+
+    private static Span next(TarnLexer lexer, int start) {
+        Token token = lexer.nextToken();
+        return new Span(kind(token.getType()), start, start + token.getText().length());
     }
 
     private static TokenClass kind(int type) {

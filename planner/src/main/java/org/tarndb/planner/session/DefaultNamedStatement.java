@@ -1,10 +1,10 @@
 package org.tarndb.planner.session;
 
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.statement.Statement;
+import org.tarndb.parser.script.Highlighter;
+import org.tarndb.parser.script.TokenClass;
 import org.tarndb.planner.api.CopyFormat;
 import org.tarndb.planner.api.NamedStatement;
 import org.tarndb.planner.api.Parameters;
@@ -23,10 +23,6 @@ import org.tarndb.storage.type.TypeOids;
 
 /** The implementation of {@link NamedStatement}, created by PREPARE or by the protocol's Parse message. */
 final class DefaultNamedStatement implements NamedStatement {
-    /** Matches a plain literal, a quoted identifier, or the start of a comment, escape string or dollar quote. */
-    private static final Pattern QUOTING =
-            Pattern.compile("'(?<literal>[^']*)'|\"[^\"]*\"|(?<other>--|/\\*|[eE]'|\\$\\D)");
-
     /** A rough estimate of the syntax tree and plan, per character of SQL outside string literals. */
     private static final long BYTES_PER_CHARACTER = 32;
 
@@ -99,14 +95,15 @@ final class DefaultNamedStatement implements NamedStatement {
         return Math.min(MAX_PLAN_BYTES, BYTES_PER_CHARACTER * (sql.length() - quoted) + Character.BYTES * quoted);
     }
 
-    /** Returns a lower bound. Counting stops at the first construct in which an apostrophe may not be a delimiter. */
+    /** Omits dollar-quoted strings, which often contain code that is parsed too. */
     private static long countLiteralCharacters(String sql) {
-        long count = 0;
-        Matcher token = QUOTING.matcher(sql);
-        while (token.find() && token.start("other") < 0) {
-            count += token.end("literal") - token.start("literal");
+        if (sql.indexOf('\'') < 0) {
+            return 0;
         }
-        return count;
+        return Highlighter.scan(sql)
+                .filter(token -> token.kind() == TokenClass.STRING && sql.charAt(token.start()) != '$')
+                .mapToLong(token -> token.end() - token.start())
+                .sum();
     }
 
     /** Executes the statement. The caller applies the statement timeout. */

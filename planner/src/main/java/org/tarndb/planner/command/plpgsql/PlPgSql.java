@@ -135,7 +135,7 @@ public final class PlPgSql implements RoutineLanguage {
     /** Returns whether FOUND or ROW_COUNT is one of the tokens of a program. */
     private static boolean readsRowCount(String code) {
         return OUTCOME_NAME.matcher(code).find()
-                && Highlighter.highlight(code).stream()
+                && Highlighter.scan(code)
                         .anyMatch(token -> OUTCOME_NAME
                                 .matcher(code)
                                 .region(token.start(), token.end())
