@@ -40,8 +40,7 @@ final class DryRun implements AutoCloseable {
     record Script(Path file, List<ScriptEntry> statements) {
         static Script read(Path file) throws IOException {
             List<ScriptEntry> statements = new ArrayList<>();
-            ScriptReader reader =
-                    new ScriptReader(LineSource.of(Files.readString(file).replaceFirst("^\uFEFF", "")), null);
+            ScriptReader reader = new ScriptReader(LineSource.of(Files.readString(file)), null);
             for (ScriptEntry entry = reader.next(); entry != null; entry = reader.next()) {
                 statements.add(entry);
             }
@@ -50,7 +49,7 @@ final class DryRun implements AutoCloseable {
                 statements.add(last);
             }
             // Like Flyway, use one transaction unless the statements cannot run in one.
-            if (statements.stream().noneMatch(entry -> entry.verb().matches("BEGIN|START"))
+            if (statements.stream().noneMatch(entry -> Set.of("BEGIN", "START").contains(entry.verb()))
                     && !statements.stream().allMatch(entry -> OnlineStatements.excludesTransaction(entry.text()))) {
                 statements.add(0, new ScriptEntry("BEGIN", 0, List.of("BEGIN")));
                 statements.add(new ScriptEntry("COMMIT", 0, List.of("COMMIT")));

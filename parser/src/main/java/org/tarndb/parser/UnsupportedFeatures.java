@@ -3,6 +3,7 @@ package org.tarndb.parser;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.antlr.v4.runtime.Token;
 import org.jspecify.annotations.Nullable;
@@ -111,7 +112,16 @@ final class UnsupportedFeatures {
             depth += text.equals(")") ? 1 : text.equals("(") ? -1 : 0;
             if (depth < 0) {
                 String name = tokens.get(i - 1).getText().toUpperCase(Locale.ROOT);
-                if (name.matches("XML(ELEMENT|EXISTS|FOREST|PARSE|PI|ROOT|SERIALIZE|TABLE)")) {
+                if (Set.of(
+                                "XMLELEMENT",
+                                "XMLEXISTS",
+                                "XMLFOREST",
+                                "XMLPARSE",
+                                "XMLPI",
+                                "XMLROOT",
+                                "XMLSERIALIZE",
+                                "XMLTABLE")
+                        .contains(name)) {
                     return name;
                 }
                 depth = 0;

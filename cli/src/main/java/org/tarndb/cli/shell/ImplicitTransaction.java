@@ -2,6 +2,7 @@ package org.tarndb.cli.shell;
 
 import java.io.IOException;
 import java.sql.SQLException;
+import java.util.Set;
 import org.tarndb.cli.shell.input.ScriptEntry;
 import org.tarndb.parser.OnlineStatements;
 
@@ -21,13 +22,16 @@ final class ImplicitTransaction {
 
     /** Runs the action that executes a statement, inside the transaction if the statement allows that. */
     void run(ScriptEntry entry, Shell.Action action) throws SQLException, IOException {
-        if (open && entry.verb().matches("BEGIN|START")) {
+        if (open && Set.of("BEGIN", "START").contains(entry.verb())) {
             String modes = entry.text().replaceFirst("(?i)^\\w+\\s*((WORK|TRANSACTION)\\b)?", "");
-            if (entry.words().stream().anyMatch(word -> !word.matches("BEGIN|START|WORK|TRANSACTION"))) {
+            if (entry.words().stream()
+                    .anyMatch(word ->
+                            !Set.of("BEGIN", "START", "WORK", "TRANSACTION").contains(word))) {
                 client.control("SET TRANSACTION " + modes);
             }
             open = false;
-        } else if (entry.verb().matches("BEGIN|START|COMMIT|END|ROLLBACK|ABORT")) {
+        } else if (Set.of("BEGIN", "START", "COMMIT", "END", "ROLLBACK", "ABORT")
+                .contains(entry.verb())) {
             action.run();
             open = open && client.inTransaction();
         } else if (OnlineStatements.needsEarlierCommit(entry.text())) {
@@ -35,7 +39,7 @@ final class ImplicitTransaction {
             action.run();
         } else {
             begin();
-            if (open && entry.verb().matches("CALL|DO")) {
+            if (open && Set.of("CALL", "DO").contains(entry.verb())) {
                 call(action);
             } else {
                 action.run();

@@ -10,6 +10,7 @@ import java.time.ZoneId;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import org.jline.terminal.Terminal;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.cli.shell.input.LineEditor;
@@ -205,12 +206,12 @@ final class Shell {
 
     /** Runs a statement. As on a server, a script cannot commit a transaction in which a statement has failed. */
     private void execute(ScriptEntry entry, ScriptReader script) throws SQLException, IOException {
-        if (!aborted || !client.inTransaction() || entry.verb().matches("ROLLBACK|ABORT")) {
+        if (!aborted || !client.inTransaction() || Set.of("ROLLBACK", "ABORT").contains(entry.verb())) {
             Action action = () -> client.execute(entry, script);
             ImplicitTransaction transaction = implicit;
             abortOnError(transaction == null ? action : () -> transaction.run(entry, action));
             aborted = false;
-        } else if (entry.verb().matches("COMMIT|END")) {
+        } else if (Set.of("COMMIT", "END").contains(entry.verb())) {
             String options = entry.text().substring(entry.verb().length());
             execute(new ScriptEntry("ROLLBACK" + options, entry.line(), List.of("ROLLBACK")), script);
         } else {
@@ -306,10 +307,11 @@ final class Shell {
 
     private static boolean stopsOnError(MetaCommand.Call call) {
         String value = call.argument(1, "on").toLowerCase(Locale.ROOT);
-        if (!call.argument(0, "").equals("ON_ERROR_STOP") || !value.matches("on|true|1|off|false|0")) {
+        if (!call.argument(0, "").equals("ON_ERROR_STOP")
+                || !Set.of("on", "true", "1", "off", "false", "0").contains(value)) {
             throw MetaCommand.SET.usageError();
         }
-        return value.matches("on|true|1");
+        return Set.of("on", "true", "1").contains(value);
     }
 
     private static Format format(String name) {

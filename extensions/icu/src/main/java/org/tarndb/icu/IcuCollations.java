@@ -88,7 +88,7 @@ public final class IcuCollations implements CollationProvider {
                 case LOWER -> UCharacter.toLowerCase(locale, text);
                 case UPPER -> UCharacter.toUpperCase(locale, text);
                 case TITLE -> UCharacter.toTitleCase(locale, text, null);
-                case FOLD -> UCharacter.foldCase(text, !locale.getLanguage().matches("tr|az"));
+                case FOLD -> UCharacter.foldCase(text, !Set.of("tr", "az").contains(locale.getLanguage()));
             };
         }
     }

@@ -106,7 +106,8 @@ final class Handshake {
             throw new TarnException(ErrorCode.INVALID_AUTHORIZATION, "no user name specified in startup packet");
         }
         String database = take(parameters, "database");
-        if (!take(parameters, "replication").matches("(?i)|false|off|no|0")) {
+        if (!Set.of("", "false", "off", "no", "0")
+                .contains(take(parameters, "replication").toLowerCase(Locale.ROOT))) {
             throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "replication connections are not supported");
         }
         Map<String, String> settings = parseOptions(take(parameters, "options").strip());

@@ -91,7 +91,7 @@ final class CallBuilder {
                 ? "NORMALIZE(0)"
                 : values.size() == 2
                                 && values.get(1) instanceof Literal.StringLiteral form
-                                && form.value().matches("NFK?[CD]")
+                                && Set.of("NFC", "NFD", "NFKC", "NFKD").contains(form.value())
                         ? "NORMALIZE(0, " + form.value() + ")"
                         : null;
     }
@@ -139,7 +139,7 @@ final class CallBuilder {
 
     /** Converts the name of a Unicode normalization form to a string argument. */
     static Expression normalForm(Identifier form) {
-        if (!form.text().matches("nfk?[cd]")) {
+        if (!Set.of("nfc", "nfd", "nfkc", "nfkd").contains(form.text())) {
             throw new ParseException(
                     form.position(), "invalid normalization form " + form, "Use NFC, NFD, NFKC or NFKD.");
         }

@@ -516,7 +516,7 @@ final class DdlBuilder extends TarnParserBaseVisitor<Statement> {
 
     private CreateTrigger.TransitionTable transitionTable(TarnParser.TransitionTableContext context) {
         String image = keyword(context.identifier(0));
-        if (!image.matches("OLD|NEW")) {
+        if (!Set.of("OLD", "NEW").contains(image)) {
             throw source.error(context, "expected OLD or NEW after REFERENCING", null);
         }
         if (context.ROW() != null) {

@@ -1,6 +1,7 @@
 package org.tarndb.parser.build;
 
 import java.util.Locale;
+import java.util.Set;
 import org.tarndb.parser.ast.statement.Explain;
 import org.tarndb.parser.grammar.TarnParser.ExplainContext;
 import org.tarndb.parser.grammar.TarnParser.ExplainOptionContext;
@@ -48,7 +49,7 @@ final class ExplainBuilder {
     }
 
     private boolean isJson(ExplainOptionContext option) {
-        if (!value(option).matches("TEXT|JSON")) {
+        if (!Set.of("TEXT", "JSON").contains(value(option))) {
             throw builders.source.unsupported(option, "EXPLAIN format " + value(option));
         }
         return value(option).equals("JSON");

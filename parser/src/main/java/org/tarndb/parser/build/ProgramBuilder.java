@@ -57,9 +57,14 @@ public final class ProgramBuilder extends PlParserBaseVisitor<PlStatement> {
         for (PlParser.OptionContext option : context.option()) {
             String name = name(option.name(0)).text();
             String value = name(option.name(1)).text();
-            if (!(name + " " + value)
-                    .matches(
-                            "variable_conflict (error|use_variable|use_column)|print_strict_params o(n|ff)|option dump")) {
+            if (!Set.of(
+                            "variable_conflict error",
+                            "variable_conflict use_variable",
+                            "variable_conflict use_column",
+                            "print_strict_params on",
+                            "print_strict_params off",
+                            "option dump")
+                    .contains(name + " " + value)) {
                 throw source.error(option, "unrecognized directive \"#" + name + " " + value + "\"", null);
             }
             options.put(name, value);

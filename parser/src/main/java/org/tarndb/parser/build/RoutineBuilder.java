@@ -89,7 +89,7 @@ final class RoutineBuilder extends TarnParserBaseVisitor<Statement> {
                                 : (option.MINUS() == null ? "" : "-")
                                         + option.EXACT_NUMBER().getText(),
                         position);
-            } else if (key.matches("sfunc|stype|finalfunc|basetype") && option.typeName() != null) {
+            } else if (Set.of("sfunc", "stype", "finalfunc", "basetype").contains(key) && option.typeName() != null) {
                 names.put(key, builders.types.type(option.typeName()));
             } else if (key.equals("parallel") && option.EQUAL() != null) {
                 String mode = option.STRING() != null
@@ -248,7 +248,7 @@ final class RoutineBuilder extends TarnParserBaseVisitor<Statement> {
     }
 
     private RoutineOption parallel(String mode, ParserRuleContext context) {
-        if (!mode.matches("safe|restricted|unsafe")) {
+        if (!Set.of("safe", "restricted", "unsafe").contains(mode)) {
             throw source.error(context, "PARALLEL must be SAFE, RESTRICTED, or UNSAFE", null);
         }
         return option(Kind.PARALLEL, mode, context);

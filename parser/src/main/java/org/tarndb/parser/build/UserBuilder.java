@@ -126,7 +126,7 @@ final class UserBuilder extends TarnParserBaseVisitor<Statement> {
 
     private String membershipOption(ParserRuleContext context) {
         String name = word(context).text();
-        if (!name.matches("admin|inherit|set")) {
+        if (!Set.of("admin", "inherit", "set").contains(name)) {
             throw source.error(context, "unrecognized role option \"" + name + "\"", null);
         }
         return name;
@@ -295,7 +295,7 @@ final class UserBuilder extends TarnParserBaseVisitor<Statement> {
     @Override
     public Statement visitChangePolicy(TarnParser.ChangePolicyContext context) {
         String mode = context.kind == null ? "permissive" : word(context.kind).text();
-        if (!mode.matches("permissive|restrictive")) {
+        if (!Set.of("permissive", "restrictive").contains(mode)) {
             throw source.error(context.kind, "unrecognized row security option \"" + mode + "\"", null);
         }
         TarnParser.PolicyClausesContext clauses = context.policyClauses();

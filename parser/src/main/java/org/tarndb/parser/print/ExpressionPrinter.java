@@ -103,7 +103,9 @@ final class ExpressionPrinter implements ExpressionVisitor<SqlPrinter> {
         out.expression(first, precedence + 1);
         for (BinaryExpression binary : chain) {
             out.add(" ");
-            (binary.operator().matches("[?][|&]?|@[?]") ? out.add(binary.operator()) : operator(binary.operator()))
+            (Set.of("?", "?|", "?&", "@?").contains(binary.operator())
+                            ? out.add(binary.operator())
+                            : operator(binary.operator()))
                     .add(" ")
                     .expression(binary.right(), precedence + 1);
         }

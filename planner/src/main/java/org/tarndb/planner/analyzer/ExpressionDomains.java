@@ -56,7 +56,7 @@ public final class ExpressionDomains {
             return null;
         }
         Stream<ColumnDef> types = polymorphic.stream().map(arguments::get);
-        if (call.definition().sqlName().matches("lag|lead")) {
+        if (Set.of("lag", "lead").contains(call.definition().sqlName())) {
             return declare(common(typedDomains(types)));
         }
         // The other functions of scalars are polymorphic only in Tarn.

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.expression.Precedence;
 import org.tarndb.planner.catalog.PgNames;
 import org.tarndb.planner.function.AvailableExtension;
 import org.tarndb.planner.function.FunctionRegistry;
@@ -103,7 +104,7 @@ record ExtensionScope(NameResolver names, @Nullable Predicate<SchemaObject> stor
         boolean visible = names.catalog().object(ExtensionType.idOf(extension)) instanceof ExtensionDef installed
                 && isVisible(installed, schema);
         boolean own = !ExtensionType.isString(type)
-                || symbol.matches("=|<>|[<>]=?")
+                || Precedence.isComparison(symbol)
                 || available(symbol).stream().anyMatch(other -> other.name().equals(extension));
         if (!visible && own && !symbol.equals("||")) {
             throw new TarnException(

@@ -524,7 +524,8 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
         }
         List<Expr> elements = new ArrayList<>(bound);
         elements.set(bound.size() - 1, Literal.ofNull(array.element()));
-        ResolvedCall call = last.name() != null || function.last().text().matches("greatest|least")
+        ResolvedCall call = last.name() != null
+                        || Set.of("greatest", "least").contains(function.last().text())
                 ? null
                 : context.resolve(function, elements, List.of()).withSpreadArray();
         if (call == null) {

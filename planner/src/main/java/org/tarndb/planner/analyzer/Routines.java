@@ -5,6 +5,7 @@ import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -122,7 +123,8 @@ public final class Routines {
         if (pseudo != null && !node.type().array()) {
             return new Parameter(new ColumnDef(name, SqlType.UNKNOWN, true, null), mode, pseudo);
         }
-        if (pseudo != null || typeName.matches("any|cstring|internal|event_trigger")) {
+        if (pseudo != null
+                || Set.of("any", "cstring", "internal", "event_trigger").contains(typeName)) {
             throw StatementErrors.unsupported("type " + SqlPrinter.print(node.type()) + " in a routine", node);
         }
         ColumnDef value = node.ofColumn() ? column(node.type().name(), names) : TypeNames.declare(node.type(), names);

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.tarndb.planner.exec.Explainer;
 import org.tarndb.planner.exec.Plan;
@@ -68,7 +69,7 @@ record JsonExplainer(Explainer options) {
     private Map<String, Object> properties(Explainer.Node node) {
         String operator = node.line().split(" ", 2)[0];
         Map<String, Object> values = new LinkedHashMap<>();
-        boolean modifies = operator.matches("Insert|Update|Delete|Merge");
+        boolean modifies = Set.of("Insert", "Update", "Delete", "Merge").contains(operator);
         Plan plan = node.plan();
         values.put(
                 "Node Type",

@@ -297,7 +297,7 @@ public final class LtreeExtension extends BundledExtension {
         @Override
         public KeyQuery query(Operator operator, List<@Nullable Object> arguments, UnaryOperator<String> settings) {
             Object other = Objects.requireNonNull(arguments.get(operator.other()));
-            return operator.name().matches("[~?@]")
+            return Set.of("~", "?", "@").contains(operator.name())
                     ? LtreeExtension.query(operator.types().get(operator.other()), other, () -> {})
                             .keys()
                     : KeyQuery.or(Lists.map(values(other), path -> related(operator, labels(path))));

@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.Locale;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.crypto.Mac;
@@ -67,7 +68,20 @@ public final class PgCryptoExtension extends BundledExtension {
                 .replace("512-", "512/");
         if (name.matches("RIPEMD-?160|RMD160|BLAKE2.*|SHAKE.*|SM3")) {
             throw unsupported("hash algorithm \"" + written + "\"");
-        } else if (!name.matches("MD5|SHA(1|(3-)?(224|256|384|512)|512/(224|256))")) {
+        } else if (!Set.of(
+                        "MD5",
+                        "SHA1",
+                        "SHA224",
+                        "SHA256",
+                        "SHA384",
+                        "SHA512",
+                        "SHA3-224",
+                        "SHA3-256",
+                        "SHA3-384",
+                        "SHA3-512",
+                        "SHA512/224",
+                        "SHA512/256")
+                .contains(name)) {
             throw invalid("unknown hash algorithm \"" + written + "\"");
         }
         try {

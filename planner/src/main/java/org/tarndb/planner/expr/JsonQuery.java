@@ -19,6 +19,7 @@ import org.tarndb.planner.function.jsonpath.PathEvaluator.Variables;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.storage.catalog.Volatility;
+import org.tarndb.storage.error.ErrorCategory;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Casts;
@@ -206,8 +207,8 @@ public record JsonQuery(Options options, List<Expr> children, Expr check) implem
         }
 
         private static boolean isAboutValue(TarnException error) {
-            String state = error.code().sqlState();
-            return state.startsWith("22") || state.startsWith("23") || error.code() == ErrorCode.SYNTAX_ERROR;
+            return ErrorCategory.of(error).isOneOf(ErrorCategory.DATA, ErrorCategory.CONSTRAINT)
+                    || error.code() == ErrorCode.SYNTAX_ERROR;
         }
 
         private @Nullable Object fallback(int child, Arguments call) {

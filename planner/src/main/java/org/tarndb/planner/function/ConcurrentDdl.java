@@ -10,6 +10,7 @@ import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.error.ErrorCategory;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.CompositeDef;
@@ -69,7 +70,8 @@ public record ConcurrentDdl(Catalog before, Catalog after, boolean readsBefore, 
             SqlType type, Function<Catalog, @Nullable SqlType> lookup, @Nullable TarnException failure) {
         if (failure != null
                 && failure.code() != ErrorCode.SCHEMA_CHANGED
-                && failure.sqlState().matches("(08|40|5.|XX)...")) {
+                && ErrorCategory.of(failure.sqlState())
+                        .isOneOf(ErrorCategory.ENVIRONMENT, ErrorCategory.LIMIT, ErrorCategory.OBJECT_STATE)) {
             return; // No type has caused the error.
         }
         SqlType old = lookup.apply(before);
@@ -95,7 +97,9 @@ public record ConcurrentDdl(Catalog before, Catalog after, boolean readsBefore, 
         // Even a widened or added field can cause an overflow, a mismatch or a missing value.
         boolean isSuspect = failure != null
                 && (failure.code() == ErrorCode.SCHEMA_CHANGED
-                        || failure.sqlState().matches("(0A|22|42)...|23502"));
+                        || failure.sqlState().equals(ErrorCode.NOT_NULL_VIOLATION.sqlState())
+                        || ErrorCategory.of(failure.sqlState())
+                                .isOneOf(ErrorCategory.UNSUPPORTED, ErrorCategory.DATA, ErrorCategory.STATEMENT));
         return isSuspect ? type.equals(other) : keepsValues(type, other);
     }
 

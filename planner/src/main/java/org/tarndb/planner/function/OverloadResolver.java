@@ -322,11 +322,13 @@ final class OverloadResolver {
         }
         if (types.get(0).equals(SystemType.XID)
                 && List.of(SqlType.INTEGER, SqlType.SMALLINT).contains(types.get(1))
-                && name.matches("=|<>")) {
+                && Set.of("=", "<>").contains(name)) {
             return List.of(SystemType.XID, SystemType.XID);
         }
         boolean unordered = types.contains(SystemType.XID) || types.contains(SystemType.CID);
-        if (common == null || !common.isComparable() || (unordered && name.matches("[<>]=?"))) {
+        if (common == null
+                || !common.isComparable()
+                || (unordered && Set.of("<", "<=", ">", ">=").contains(name))) {
             throw undefined();
         }
         if ((left.kind().isNamedOid() || right.kind().isNamedOid())

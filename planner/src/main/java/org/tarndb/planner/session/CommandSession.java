@@ -33,6 +33,7 @@ import org.tarndb.storage.catalog.StatementJobDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.error.ErrorCategory;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.journal.Durability;
@@ -302,7 +303,7 @@ final class CommandSession implements SessionControl {
         try {
             body.accept(scope);
         } catch (TarnException e) {
-            if (e.code().sqlState().matches("2[23]...")) {
+            if (ErrorCategory.of(e).isOneOf(ErrorCategory.DATA, ErrorCategory.CONSTRAINT)) {
                 authorizeUnderLocks(scope); // Data and constraint errors reveal rows.
             }
             throw e;

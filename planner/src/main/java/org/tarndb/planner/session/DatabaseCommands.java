@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -79,7 +80,8 @@ final class DatabaseCommands {
         String templateName = Objects.requireNonNullElse(options.remove("template"), "template1");
         if (options.containsKey("builtin_locale")) {
             // LOCALE then stands only for LC_COLLATE and LC_CTYPE.
-            options.computeIfPresent("locale", (key, value) -> value.matches("C|POSIX") ? null : value);
+            options.computeIfPresent(
+                    "locale", (key, value) -> Set.of("C", "POSIX").contains(value) ? null : value);
         }
         Map<String, String> locales = new HashMap<>();
         for (String category : List.of("lc_collate", "lc_ctype")) {
@@ -149,14 +151,16 @@ final class DatabaseCommands {
         if (locale == null) {
             throw new TarnException(ErrorCode.INVALID_PARAMETER_VALUE, "LOCALE or ICU_LOCALE must be specified");
         }
-        options.keySet().removeIf(option -> option.matches("locale_provider|icu_locale|locale|lc_collate|lc_ctype"));
+        options.keySet()
+                .removeIf(option -> Set.of("locale_provider", "icu_locale", "locale", "lc_collate", "lc_ctype")
+                        .contains(option));
         return DatabaseProperty.ICU_LOCALE.validate(locale);
     }
 
     private static boolean isFixed(String option, String value) {
         String accepted = FIXED_OPTIONS.get(option);
         if (accepted == null
-                ? option.matches("icu_locale|icu_rules|collation_version|oid")
+                ? Set.of("icu_locale", "icu_rules", "collation_version", "oid").contains(option)
                 : !value.matches("(?i)" + accepted)) {
             throw new TarnException(
                             ErrorCode.FEATURE_NOT_SUPPORTED,

@@ -40,6 +40,7 @@ import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.error.ErrorCategory;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
@@ -267,7 +268,10 @@ final class DefaultSessionCatalog implements SessionCatalog {
             return null;
         } catch (TarnException e) {
             // Other errors, such as a cancellation or an unsupported feature, say nothing about the input.
-            if (!e.sqlState().matches("(22|23|3F|42)...") || e.code() == ErrorCode.INSUFFICIENT_PRIVILEGE) {
+            boolean isAboutInput = e.code() == ErrorCode.UNDEFINED_SCHEMA
+                    || ErrorCategory.of(e.sqlState())
+                            .isOneOf(ErrorCategory.DATA, ErrorCategory.CONSTRAINT, ErrorCategory.STATEMENT);
+            if (!isAboutInput || e.code() == ErrorCode.INSUFFICIENT_PRIVILEGE) {
                 throw e;
             }
             return e;

@@ -502,7 +502,8 @@ final class SessionSettings {
         }
         Reset reset = resets.getOrDefault(name, new Reset(boot, "default"));
         // The JDBC methods of a connection change some parameters without SET.
-        String source = name.matches("transaction_(isolation|read_only|deferrable)")
+        String source = Set.of("transaction_isolation", "transaction_read_only", "transaction_deferrable")
+                        .contains(name)
                 ? "override"
                 : assigned.contains(name) || !value.equals(reset.value) ? "session" : reset.source;
         return entry.describe(value, source, reset.value);
@@ -597,11 +598,12 @@ final class SessionSettings {
         if (name.equals("all") && value == null) {
             List.copyOf(parameters.keySet()).stream()
                     .filter(other -> !isTransactionMode(other) && !readOnly.contains(other))
-                    .filter(other -> !other.matches("role|session_authorization"))
+                    .filter(other -> !Set.of("role", "session_authorization").contains(other))
                     .forEach(other -> setInTransaction(other, null, false));
             return;
         }
-        if (value != null && name.matches("transaction_(isolation|read_only)")) {
+        if (value != null
+                && Set.of("transaction_isolation", "transaction_read_only").contains(name)) {
             setTransactionMode(name, value);
             return;
         }
@@ -651,7 +653,13 @@ final class SessionSettings {
         if (value == null) {
             return;
         }
-        if (name.matches("session_authorization|autocommit|transaction_(isolation|read_only|durability)")) {
+        if (Set.of(
+                        "session_authorization",
+                        "autocommit",
+                        "transaction_isolation",
+                        "transaction_read_only",
+                        "transaction_durability")
+                .contains(name)) {
             throw new TarnException(
                     ErrorCode.FEATURE_NOT_SUPPORTED,
                     "parameter \"" + name + "\" cannot be set for a database or a role");
@@ -750,7 +758,13 @@ final class SessionSettings {
         Map<String, Saved> values = new HashMap<>();
         parameters.keySet().forEach(name -> {
             if (!readOnly.contains(name)
-                    && !name.matches("autocommit|transaction_(isolation|read_only)|role|session_authorization")) {
+                    && !Set.of(
+                                    "autocommit",
+                                    "transaction_isolation",
+                                    "transaction_read_only",
+                                    "role",
+                                    "session_authorization")
+                            .contains(name)) {
                 values.put(name, save(name));
             }
         });

@@ -39,6 +39,7 @@ import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.error.ErrorCategory;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.metrics.Metrics;
@@ -282,7 +283,7 @@ public final class SqlEngine implements AutoCloseable {
         try {
             planned = planVariant(session, parsed, view, context, new PlanVariants<>());
         } catch (TarnException e) {
-            ReadView newest = e.code().sqlState().matches("(22|42)...")
+            ReadView newest = ErrorCategory.of(e).isOneOf(ErrorCategory.DATA, ErrorCategory.STATEMENT)
                     ? session.transaction().newerDefinitions(view)
                     : null;
             // Clients retry a serialization failure, but not an error that only the read snapshot's schema causes.

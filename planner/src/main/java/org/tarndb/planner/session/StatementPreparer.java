@@ -25,6 +25,7 @@ import org.tarndb.planner.prepare.PlannedStatement;
 import org.tarndb.planner.prepare.UntypedPlan;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.error.ErrorCategory;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.run.Pin;
@@ -115,7 +116,7 @@ final class StatementPreparer {
         QualifiedName name = body instanceof DmlStatement dml ? dml.table() : null;
         return name != null
                         && name.parts().size() <= 2
-                        && error.code().sqlState().matches("(22|42)...")
+                        && ErrorCategory.of(error).isOneOf(ErrorCategory.DATA, ErrorCategory.STATEMENT)
                         && error.code() != ErrorCode.INSUFFICIENT_PRIVILEGE
                         && new NameResolver(view.get().catalog(), parsed.path()).find(name) instanceof TableDef table
                 ? table

@@ -125,8 +125,9 @@ final class PgTypeViews {
     }
 
     private static NamedOid support(PgType type, String action) {
-        String kind = type.domain() != null && action.matches("in|recv") ? "domain" : supportKind(type);
-        return (kind.equals("aclitem") || kind.equals("gtsvector")) && action.matches("recv|send")
+        String kind = type.domain() != null && Set.of("in", "recv").contains(action) ? "domain" : supportKind(type);
+        return (kind.equals("aclitem") || kind.equals("gtsvector"))
+                        && Set.of("recv", "send").contains(action)
                 ? NamedOid.NONE
                 : PgFunctions.support(kind, action);
     }
@@ -150,7 +151,7 @@ final class PgTypeViews {
     /** Returns whether a type is {@code record[]}, {@code cstring}, or a pseudo-type that only signatures contain. */
     private static boolean isPseudo(PgType type) {
         return type.definition() == null
-                && (type.name().name().matches("_record|cstring")
+                && (Set.of("_record", "cstring").contains(type.name().name())
                         || (type.type().kind() == TypeKind.UNKNOWN
                                 && !type.name().name().equals("unknown")));
     }

@@ -13,6 +13,7 @@ import org.tarndb.storage.codec.KeyPart;
 import org.tarndb.storage.codec.KeyWriter;
 import org.tarndb.storage.codec.RowLayout;
 import org.tarndb.storage.codec.RowReader;
+import org.tarndb.storage.error.ErrorCategory;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.index.DistanceClass;
@@ -194,7 +195,7 @@ final class ComputedKey {
                 }
             } catch (RuntimeException e) {
                 // A data exception would mean that the row has no entries, but the action may have received some.
-                if (e instanceof TarnException error && !error.code().sqlState().startsWith("22")) {
+                if (e instanceof TarnException error && ErrorCategory.of(error) != ErrorCategory.DATA) {
                     throw e;
                 }
                 throw new TarnException(

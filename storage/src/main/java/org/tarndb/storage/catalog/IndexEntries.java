@@ -16,6 +16,7 @@ import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.codec.KeyWriter;
 import org.tarndb.storage.codec.LargeValue;
 import org.tarndb.storage.codec.RowLayout;
+import org.tarndb.storage.error.ErrorCategory;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.index.KeyDictionary;
@@ -452,7 +453,7 @@ public sealed class IndexEntries permits TaskEntries {
 
     /** Returns whether the error is a data exception (SQLSTATE class 22) that an index expression can raise. */
     public boolean isEvaluationError(TarnException e) {
-        return isComputed && e.code().sqlState().startsWith("22");
+        return isComputed && ErrorCategory.of(e) == ErrorCategory.DATA;
     }
 
     /** Returns the row's entry, or null if the predicate excludes the row. Fails like {@link #key}. */

@@ -12,6 +12,7 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.codec.LargeValue;
 import org.tarndb.storage.codec.RowLayout;
+import org.tarndb.storage.error.ErrorCategory;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.LargeValues;
@@ -78,8 +79,8 @@ public final class StatementValues {
         try {
             return index.fill(row, oldRow, inputs -> attach(index.table(), row, inputs), evaluator);
         } catch (TarnException e) {
-            // A function can raise any error. These classes report a conflict, a lack of resources or a cancellation.
-            throw e.code().sqlState().matches("(08|40|5[378]|XX)...|55P03") ? e : index.rejection(e);
+            // A function can raise any error for a value.
+            throw ErrorCategory.of(e) == ErrorCategory.ENVIRONMENT ? e : index.rejection(e);
         }
     }
 

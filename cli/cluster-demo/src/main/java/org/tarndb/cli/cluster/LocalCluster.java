@@ -131,7 +131,9 @@ public final class LocalCluster implements Endpoint, AutoCloseable {
             }
         }
         for (LocalNode node : nodes) {
-            await("node " + node + " to join", () -> node.role().matches("LEADER|FOLLOWER"));
+            await(
+                    "node " + node + " to join",
+                    () -> Set.of("LEADER", "FOLLOWER").contains(node.role()));
         }
         return leader();
     }

@@ -41,7 +41,7 @@ public record ScriptEntry(String text, int line, List<String> words) {
 
     /** Returns the confirmation of a statement without a result, such as {@code UPDATE 3} or {@code DROP TABLE}. */
     public String tag(long updateCount) {
-        if (DDL.contains(verb()) || verb().matches("START|REFRESH")) {
+        if (DDL.contains(verb()) || Set.of("START", "REFRESH").contains(verb())) {
             return words.stream()
                     .filter(word -> !MODIFIERS.contains(word))
                     .limit(words.indexOf("MATERIALIZED") == 1 ? 3 : 2)

@@ -30,6 +30,10 @@ public final class Precedence {
         };
     }
 
+    public static boolean isComparison(String operator) {
+        return ofInfix(operator) == COMPARISON;
+    }
+
     /** Returns the level of a prefix operator symbol. */
     public static int ofPrefix(String operator) {
         return ofInfix(operator) == SUM ? SIGN : OTHER;

@@ -15,6 +15,7 @@ import org.tarndb.planner.exec.modify.TableWriter;
 import org.tarndb.planner.exec.statement.DmlPlan;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.error.ErrorCategory;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
@@ -163,7 +164,8 @@ record CopyFromPlan(
         }
 
         private void skipOrThrow(TarnException error) {
-            if (options.rejectLimit == 0 || !error.code().sqlState().matches("2[23].*")) {
+            if (options.rejectLimit == 0
+                    || !ErrorCategory.of(error).isOneOf(ErrorCategory.DATA, ErrorCategory.CONSTRAINT)) {
                 throw error;
             }
             if (++skipped > options.rejectLimit) {

@@ -217,7 +217,7 @@ final class ColumnDefinitions {
         SqlType type = column.type();
         boolean converted = (type.kind() != TypeKind.INTERVAL && TypeOids.modifier(type) >= 0)
                 || (value instanceof Cast cast
-                        && !cast.type().builtinName().matches("unknown|record")
+                        && !Set.of("unknown", "record").contains(cast.type().builtinName())
                         && !Collation.of(type)
                                 .applyTo(context.declare(cast.type()).type())
                                 .equals(type));

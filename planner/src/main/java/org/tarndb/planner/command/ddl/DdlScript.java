@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -172,7 +173,7 @@ public final class DdlScript {
         }
         // Checks and materialized views can depend on these defaults.
         Map<String, String> defaults = new TreeMap<>(catalog.access().database().settings());
-        defaults.keySet().removeIf(name -> !name.matches("(?i)timezone|datestyle"));
+        defaults.keySet().removeIf(name -> !Set.of("timezone", "datestyle").contains(name.toLowerCase(Locale.ROOT)));
         defaults.forEach((name, value) -> script.statements.add("SET " + name + " = " + quoteLiteral(value)));
         // Quoted bodies rely on the database's path, and stored SQL does not qualify the operators of extensions.
         String setting = catalog.access().database().settings().getOrDefault("search_path", "\"$user\"") + ", "

@@ -28,6 +28,7 @@ import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.error.ErrorCategory;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
@@ -187,7 +188,7 @@ public final class DomainHandler extends ObjectHandler<DomainDef> {
 
     /** Withholds the message of a data error, which may quote a value, from a user who cannot read the table. */
     private static TarnException redact(TarnException error, boolean readable) {
-        return readable || !error.code().sqlState().matches("(22|54).*")
+        return readable || !ErrorCategory.of(error).isOneOf(ErrorCategory.DATA, ErrorCategory.LIMIT)
                 ? error
                 : new TarnException(error.code(), "the constraint cannot be evaluated for a stored value");
     }

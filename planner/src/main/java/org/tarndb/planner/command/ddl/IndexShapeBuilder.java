@@ -138,7 +138,8 @@ final class IndexShapeBuilder {
             reject(
                     node.method(),
                     "exclusion constraints",
-                    !method(index).sqlName().matches("btree|hash|gist|spgist"));
+                    !Set.of("btree", "hash", "gist", "spgist")
+                            .contains(method(index).sqlName()));
         }
         if (!IndexOptions.buildOptions(node.options()).isEmpty()) {
             throw errorAt(node, ErrorCode.INVALID_PARAMETER_VALUE, "build options must follow ONLINE");
@@ -217,7 +218,7 @@ final class IndexShapeBuilder {
         reject(
                 name,
                 "multicolumn indexes",
-                node.keys().size() > 1 && !method.sqlName().matches("gist|gin|brin"));
+                node.keys().size() > 1 && !Set.of("gist", "gin", "brin").contains(method.sqlName()));
         for (CreateIndex.Key key : node.keys()) {
             reject(name, "ASC/DESC options", key.hasDirection());
             reject(name, "NULLS FIRST/LAST options", key.item().nullOrder() != NullOrder.UNSPECIFIED);

@@ -23,6 +23,7 @@ import org.tarndb.parser.ast.expression.ColumnReference;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.FunctionCall;
 import org.tarndb.parser.ast.expression.Literal.StringLiteral;
+import org.tarndb.parser.ast.expression.Precedence;
 import org.tarndb.parser.ast.expression.RowConstructor;
 import org.tarndb.parser.ast.expression.WholeRow;
 import org.tarndb.parser.ast.type.TypeName;
@@ -184,7 +185,7 @@ class ObjectReferences extends SqlPrinter {
         return add(names.catalog().extensions().stream()
                 .filter(extension -> schema.equals(extension.name().schema())
                         && (AvailableExtension.of(extension).declares(symbol)
-                                || (symbol.matches("=|<>|[<>]=?")
+                                || (Precedence.isComparison(symbol)
                                         && !extension.types().isEmpty())))
                 .min(Comparator.comparing(extension -> !uses.contains(ObjectAddress.of(extension))))
                 .map(extension -> placeholder(new Name(ObjectAddress.of(extension), true, false, schema)))

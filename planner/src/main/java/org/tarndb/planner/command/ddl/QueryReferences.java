@@ -35,6 +35,7 @@ import org.tarndb.storage.catalog.SqlReference.Alias;
 import org.tarndb.storage.catalog.SqlReference.Listed;
 import org.tarndb.storage.catalog.SqlReference.Name;
 import org.tarndb.storage.catalog.StoredSql;
+import org.tarndb.storage.error.ErrorCategory;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.CompositeDef;
@@ -60,7 +61,7 @@ class QueryReferences extends ObjectReferences {
             binding.run();
         } catch (TarnException e) {
             String message = "cannot store this " + kind + ": " + e.primaryMessage();
-            throw e.code().sqlState().startsWith("42")
+            throw ErrorCategory.of(e) == ErrorCategory.STATEMENT
                     ? new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, message, e)
                             .withHint("Give each FROM item a distinct alias, and list the columns.")
                     : e;

@@ -5,6 +5,7 @@ import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.statement.CreateRange;
@@ -70,9 +71,10 @@ public final class RangeTypeHandler extends ObjectHandler<RangeTypeDef> {
         Map<String, TypeName> attributes = new HashMap<>();
         for (CreateRange.Attribute attribute : node.attributes()) {
             String name = attribute.name().text();
-            if (name.matches("canonical|collation|subtype_opclass")) {
+            if (Set.of("canonical", "collation", "subtype_opclass").contains(name)) {
                 throw StatementErrors.unsupported("type attribute \"" + name + "\"", attribute.name());
-            } else if (!name.matches("subtype|subtype_diff|multirange_type_name")) {
+            } else if (!Set.of("subtype", "subtype_diff", "multirange_type_name")
+                    .contains(name)) {
                 throw errorAt(
                         attribute.name(), ErrorCode.SYNTAX_ERROR, "type attribute \"" + name + "\" not recognized");
             } else if (attributes.put(name, attribute.value()) != null) {

@@ -11,6 +11,7 @@ import org.tarndb.planner.exec.RowSpool;
 import org.tarndb.planner.expr.CompiledExpr;
 import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.vector.Batch;
+import org.tarndb.storage.error.ErrorCategory;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 
@@ -26,7 +27,7 @@ import org.tarndb.storage.type.SqlType;
 public record GroupJoin(HashJoin join, List<CompiledExpr> leftKeys, Plan perRow, int correlationId) implements Plan {
     /** Returns whether the values of a row can cause an error, unlike a conflict, a lack of resources or a cancellation. */
     static boolean isValueError(TarnException error) {
-        return !error.code().sqlState().matches("(08|40|5[3578]|XX)...");
+        return !ErrorCategory.of(error).isOneOf(ErrorCategory.ENVIRONMENT, ErrorCategory.OBJECT_STATE);
     }
 
     @Override

@@ -69,7 +69,8 @@ public final class BuiltinFunctions {
     /** A library of this package, whose class is loaded when one of its names is used. */
     private record Library(String className, Set<String> names) implements FunctionRegistry.IndexedLibrary {
         boolean isLocal() {
-            return className.matches("(System|Connection|Cluster|AdvisoryLock)Functions");
+            return Set.of("SystemFunctions", "ConnectionFunctions", "ClusterFunctions", "AdvisoryLockFunctions")
+                    .contains(className);
         }
 
         @Override

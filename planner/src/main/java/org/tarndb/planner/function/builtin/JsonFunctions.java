@@ -20,6 +20,7 @@ import org.tarndb.planner.function.Function.Input;
 import org.tarndb.planner.function.FunctionLibrary;
 import org.tarndb.planner.function.ResolvedCall;
 import org.tarndb.planner.function.builtin.JsonbOperations.Edit;
+import org.tarndb.storage.error.ErrorCategory;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.ArrayShape;
@@ -346,7 +347,7 @@ final class JsonFunctions implements FunctionLibrary {
             JsonValues.toRow(a.get(1), type, a.get(0), a);
             return true;
         } catch (TarnException e) {
-            if (!e.code().sqlState().startsWith("22")) {
+            if (ErrorCategory.of(e) != ErrorCategory.DATA) {
                 throw e;
             }
             return false;

@@ -4,8 +4,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
@@ -99,7 +101,7 @@ final class ObjectFunctions implements FunctionLibrary {
                 "Name of an encoding.",
                 a -> a.integer(0) == UTF8_ENCODING ? "UTF8" : "");
         d.scalar("pg_char_to_encoding(name) -> integer", "Number of the encoding `UTF8`.", a -> {
-            if (!a.text(0).matches("(?i)utf[-_]?8|unicode")) {
+            if (!Set.of("utf8", "utf-8", "utf_8", "unicode").contains(a.text(0).toLowerCase(Locale.ROOT))) {
                 throw new TarnException(
                         ErrorCode.FEATURE_NOT_SUPPORTED, "encoding \"" + a.text(0) + "\" is not supported");
             }
@@ -477,7 +479,7 @@ final class ObjectFunctions implements FunctionLibrary {
                 "pg_relation_size(regclass, fork text) -> bigint",
                 "The same for `main`, and 0 for PostgreSQL's other forks.",
                 a -> {
-                    if (!a.text(1).matches("main|fsm|vm|init")) {
+                    if (!Set.of("main", "fsm", "vm", "init").contains(a.text(1))) {
                         throw new TarnException(ErrorCode.INVALID_PARAMETER_VALUE, "invalid fork name");
                     }
                     return relation(a, 0).map(relation -> a.text(1).equals("main") ? size(a, relation) : 0L);
@@ -487,11 +489,12 @@ final class ObjectFunctions implements FunctionLibrary {
                 "pg_tablespace_size(T) -> bigint for text, oid",
                 "Estimated bytes of all databases for `pg_default`.",
                 a -> {
-                    if (!a.print(0).matches("pg_default|pg_global|166[34]")) {
+                    if (!Set.of("pg_default", "pg_global", "1663", "1664").contains(a.print(0))) {
                         throw OidCasts.undefined(ErrorCode.UNDEFINED_OBJECT, "tablespace", a.value(0));
                     }
                     return Optional.of(latestObjects(a).catalog().access().shared().databases().values().stream()
-                            .mapToLong(database -> a.print(0).matches("pg_default|1663") ? size(a, database) : 0)
+                            .mapToLong(database ->
+                                    Set.of("pg_default", "1663").contains(a.print(0)) ? size(a, database) : 0)
                             .sum());
                 });
         lookup(

@@ -4,8 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.expression.Precedence;
 import org.tarndb.planner.api.FunctionInfo;
 import org.tarndb.storage.catalog.PseudoType;
 import org.tarndb.storage.type.RangeType;
@@ -49,10 +51,11 @@ public final class PgOperators {
                     function.parameters().stream().map(PgFunctions::typeOid).toList();
             long left = types.size() == 1 ? 0 : types.get(0);
             long result = PgFunctions.resultOid(function);
-            if (left == PseudoType.ANYCOMPATIBLE.oid() && function.name().matches("=|<>|[<>]=?")) {
+            if (left == PseudoType.ANYCOMPATIBLE.oid() && Precedence.isComparison(function.name())) {
                 FAMILIES.forEach(family -> family.forEach(a -> family.forEach(
                         b -> all.add(new Operator(FIRST_OID + all.size(), function.name(), a, b, result)))));
-            } else if (types.equals(List.of(BIGINT, BIGINT)) && function.name().matches("[-+*/]")) {
+            } else if (types.equals(List.of(BIGINT, BIGINT))
+                    && Set.of("-", "+", "*", "/").contains(function.name())) {
                 // Tarn widens the smaller integer, whereas PostgreSQL has an operator for each pair.
                 List<Integer> integers = FAMILIES.get(0);
                 integers.forEach(a -> integers.stream()

@@ -142,7 +142,8 @@ final class PrivilegeFunctions implements FunctionLibrary {
                     return Optional.empty();
                 });
         d.scalar(signatures("has_tablespace_privilege", "text, oid"), "True for an administrator.", a -> {
-                    if (object(a) instanceof String name && !name.matches("pg_default|pg_global")) {
+                    if (object(a) instanceof String name
+                            && !Set.of("pg_default", "pg_global").contains(name)) {
                         throw OidCasts.undefined(ErrorCode.UNDEFINED_OBJECT, "tablespace", name);
                     }
                     return user(a).isAdministrator();

@@ -1,6 +1,7 @@
 package org.tarndb.planner.function.jsonpath;
 
 import java.util.function.Supplier;
+import org.tarndb.storage.error.ErrorCategory;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
@@ -23,7 +24,7 @@ public final class PathError extends RuntimeException {
         try {
             return computation.get();
         } catch (TarnException e) {
-            if (!e.code().sqlState().startsWith("22")) {
+            if (ErrorCategory.of(e) != ErrorCategory.DATA) {
                 throw e;
             }
             throw new PathError(e.code(), e.primaryMessage());

@@ -3,6 +3,7 @@ package org.tarndb.planner.function.search;
 import java.nio.charset.StandardCharsets;
 import java.time.ZoneOffset;
 import java.util.Locale;
+import java.util.Set;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
@@ -44,7 +45,8 @@ public final class HeadlineOptions {
             case "minwords" -> minWords = integer(value);
             case "shortword" -> shortWord = integer(value);
             case "maxfragments" -> maxFragments = integer(value);
-            case "highlightall" -> highlightAll = value.matches("(?i)1|on|t|true|y|yes");
+            case "highlightall" ->
+                highlightAll = Set.of("1", "on", "t", "true", "y", "yes").contains(value.toLowerCase(Locale.ROOT));
             case "startsel" -> startSel = marker(value);
             case "stopsel" -> stopSel = marker(value);
             case "fragmentdelimiter" -> fragmentDelimiter = marker(value);

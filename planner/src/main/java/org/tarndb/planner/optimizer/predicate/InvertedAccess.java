@@ -2,6 +2,7 @@ package org.tarndb.planner.optimizer.predicate;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.scan.InvertedCondition;
@@ -106,7 +107,9 @@ public record InvertedAccess(InvertedCondition condition, List<Expr> used, List<
             }
             Collation collation = Collation.of(Exprs.types(call.arguments()));
             if (!collation.isDeterministic()
-                    || (collation.isIcu() && call.function().sqlName().matches("[<>]=?"))) {
+                    || (collation.isIcu()
+                            && Set.of("<", "<=", ">", ">=")
+                                    .contains(call.function().sqlName()))) {
                 return null; // The keys have the order and equality of code points.
             }
             if (call.function().sqlName().equals("~~*") && collation.locale().matches("(az|lt|tr)([-_@].*)?")) {
