@@ -211,6 +211,13 @@ class CopyTest {
     }
 
     @Test
+    void computesNoValueThatItCouldNotLoad() {
+        assertFails("22008", "SELECT timestamp '294246-12-31 23:59:59.9'::timestamp(0)");
+        assertFails("22009", "SELECT timetz '10:00Z' AT TIME ZONE interval '16 hours'");
+        assertFails("54001", "SELECT json_build_array((repeat('[', 500) || repeat(']', 500))::json)");
+    }
+
+    @Test
     void keepsIdentityValuesAndComputesGeneratedColumns() throws SQLException {
         statement.execute(
                 "CREATE TABLE g (id INT GENERATED ALWAYS AS IDENTITY, n INT GENERATED ALWAYS AS (id * 2) STORED UNIQUE, b BOOL)");

@@ -4,6 +4,7 @@ import com.ibm.icu.lang.UCharacter;
 import com.ibm.icu.text.RawCollationKey;
 import com.ibm.icu.text.RuleBasedCollator;
 import com.ibm.icu.util.ULocale;
+import com.ibm.icu.util.VersionInfo;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.util.zip.CRC32;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.CollationProvider;
@@ -19,6 +21,9 @@ import org.tarndb.storage.type.CollationProvider;
 public final class IcuCollations implements CollationProvider {
     private static final int MAX_CACHED = 256;
 
+    /** The release whose versions have no suffix. Stored data depends on it, so it must not follow an upgrade. */
+    private static final String BASELINE_RELEASE = "78-53f21d5d";
+
     private final Map<List<String>, Collator> collators = new ConcurrentHashMap<>();
 
     private static final class LocalesHolder {
@@ -26,6 +31,10 @@ public final class IcuCollations implements CollationProvider {
                         Stream.of("und"),
                         Stream.of(ULocale.getAvailableLocales()).map(ULocale::toLanguageTag))
                 .collect(Collectors.toUnmodifiableSet());
+    }
+
+    private static final class ReleaseHolder {
+        static final String SUFFIX = releaseSuffix(VersionInfo.ICU_VERSION.getMajor(), create(ULocale.ROOT, ""));
     }
 
     /** Creates the provider. Called by {@link java.util.ServiceLoader}. */
@@ -58,7 +67,24 @@ public final class IcuCollations implements CollationProvider {
         return collator;
     }
 
-    private static RuleBasedCollator create(ULocale locale, String rules) {
+    /**
+     * Returns the part of a version that identifies a release: its major version, and a checksum of its keys for the
+     * common scripts and a sample of the others. A collator's own version is not enough. ICU 72.1 and 73.2 report the
+     * same one for different keys, and it does not cover case conversion.
+     */
+    static String releaseSuffix(int major, RuleBasedCollator root) {
+        StringBuilder sample = new StringBuilder();
+        for (int c = 1; c < 0x20000; c += c < 0x3000 ? 1 : 61) {
+            sample.appendCodePoint(c);
+        }
+        RawCollationKey key = root.getRawCollationKey(sample.toString(), null);
+        CRC32 checksum = new CRC32();
+        checksum.update(key.bytes, 0, key.size);
+        String release = major + "-" + Long.toHexString(checksum.getValue());
+        return release.equals(BASELINE_RELEASE) ? "" : "-icu" + release;
+    }
+
+    static RuleBasedCollator create(ULocale locale, String rules) {
         try {
             RuleBasedCollator standard = (RuleBasedCollator) com.ibm.icu.text.Collator.getInstance(locale);
             return rules.isEmpty() ? standard : new RuleBasedCollator(standard.getRules() + rules);
@@ -73,7 +99,10 @@ public final class IcuCollations implements CollationProvider {
     /** Works on copies of a collator, which are cheap. A frozen one would make all its users share one lock. */
     private record IcuCollator(RuleBasedCollator template, ULocale locale, String version) implements Collator {
         IcuCollator(RuleBasedCollator template, ULocale locale) {
-            this(template, locale, template.getVersion().toString().replaceFirst("(\\.0){1,2}$", ""));
+            this(
+                    template,
+                    locale,
+                    template.getVersion().toString().replaceFirst("(\\.0){1,2}$", "") + ReleaseHolder.SUFFIX);
         }
 
         @Override

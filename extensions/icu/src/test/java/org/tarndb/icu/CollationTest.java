@@ -2,9 +2,11 @@ package org.tarndb.icu;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.ibm.icu.util.ULocale;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -99,6 +101,13 @@ public class CollationTest {
                 }
             }
         }
+    }
+
+    @Test
+    void versionIdentifiesReleaseAndItsKeys() {
+        assertEquals("153.136", new IcuCollations().open("und", "").version());
+        assertNotEquals("", IcuCollations.releaseSuffix(79, IcuCollations.create(ULocale.ROOT, "")));
+        assertNotEquals("", IcuCollations.releaseSuffix(78, IcuCollations.create(ULocale.ROOT, "&'@' < '’'")));
     }
 
     @Test
@@ -209,7 +218,15 @@ public class CollationTest {
                     "CREATE INDEX partial ON u (x) WHERE x < 'b' COLLATE \"fi-x-icu\"",
                     "CREATE INDEX own ON u (x COLLATE \"fi-x-icu\")",
                     "INSERT INTO t VALUES ('ä'), ('z'), ('a')",
-                    "INSERT INTO u TABLE t");
+                    "INSERT INTO u TABLE t",
+                    "CREATE TABLE p (x text) PARTITION BY LIST ((x < 'b' COLLATE \"fi-x-icu\"))",
+                    "CREATE TABLE p1 PARTITION OF p FOR VALUES IN (true)",
+                    "CREATE TABLE p2 PARTITION OF p DEFAULT",
+                    "CREATE TABLE r (x text) PARTITION BY RANGE (x COLLATE \"fi-x-icu\")",
+                    "CREATE TABLE r1 PARTITION OF r FOR VALUES FROM ('a') TO ('b')",
+                    "CREATE TABLE r2 PARTITION OF r DEFAULT",
+                    "INSERT INTO p TABLE t",
+                    "INSERT INTO r TABLE t");
             try (Stream<Path> files = Files.walk(directory.resolve("db"))) {
                 for (Path file : files.toList()) {
                     Files.copy(
@@ -230,7 +247,9 @@ public class CollationTest {
                     "SELECT max(x) FROM t",
                     "SELECT x FROM t WHERE x = 'z'",
                     "INSERT INTO t VALUES ('b')",
-                    "INSERT INTO u VALUES ('b')")) {
+                    "INSERT INTO u VALUES ('b')",
+                    "INSERT INTO p VALUES ('b')",
+                    "INSERT INTO r VALUES ('b')")) {
                 assertEquals(
                         "55000",
                         assertThrows(SQLException.class, () -> run(db, sql), sql)
@@ -240,6 +259,9 @@ public class CollationTest {
             assertEquals("a z ä", run(db, "TABLE t"));
             assertEquals("a ä", run(db, "SELECT x FROM u WHERE x < 'b' COLLATE \"fi-x-icu\" ORDER BY x"));
             assertEquals("a ä z", run(db, "SELECT x FROM u ORDER BY x COLLATE \"fi-x-icu\""));
+            assertEquals("a ä", run(db, "SELECT x FROM p WHERE (x < 'b' COLLATE \"fi-x-icu\") = true ORDER BY x"));
+            assertEquals("a ä", run(db, "SELECT x FROM r WHERE x COLLATE \"fi-x-icu\" < 'b' ORDER BY x"));
+            assertTrue(run(db, "SHOW CREATE DATABASE").contains("r1"));
             run(db, "DROP INDEX own");
             assertThrows(SQLException.class, () -> run(db, "INSERT INTO u VALUES ('b')"));
             run(db, "DROP INDEX partial", "INSERT INTO u VALUES ('b')");

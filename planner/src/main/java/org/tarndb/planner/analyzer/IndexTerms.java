@@ -23,6 +23,7 @@ public final class IndexTerms {
                     .indexes(table.indexes().stream()
                             .filter(index -> index.shape().fill() == null
                                     || (current != null
+                                            && !index.shape().hasOutdatedFill(names.catalog())
                                             && current.hasIndexFill(
                                                     table.entries(index).fillId())))
                             .toList())

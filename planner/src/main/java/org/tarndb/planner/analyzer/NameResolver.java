@@ -48,7 +48,8 @@ public record NameResolver(Catalog catalog, SearchPath path) {
      * Returns a resolver that knows only the types of some columns, for expressions that are bound without a catalog.
      */
     public static NameResolver ofTypes(List<ColumnDef> columns, TableDef table, String sql) {
-        List<SchemaObject> types = new ArrayList<>(StoredSql.collations(sql, name -> parse(name).texts()));
+        List<SchemaObject> types =
+                new ArrayList<>(StoredSql.collations(sql, name -> parse(name).texts()));
         for (ColumnDef column : columns) {
             if (column.type().baseType().kind() != TypeKind.ROW
                     && column.embeddedTypeIds().isEmpty()

@@ -11,6 +11,8 @@ import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Lists;
+import org.tarndb.planner.expr.Literal;
+import org.tarndb.planner.expr.NormalForm;
 import org.tarndb.planner.function.BoundedContext;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.vector.Batch;
@@ -23,6 +25,7 @@ import org.tarndb.storage.catalog.RowExpression;
 import org.tarndb.storage.codec.RowLayout;
 import org.tarndb.storage.codec.RowReader;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TimeZones;
 
 /** A compiled expression over one table row, evaluated as a batch of size one. Immutable and thread-safe. */
 public final class CompiledRowExpression implements RowExpression {
@@ -57,6 +60,17 @@ public final class CompiledRowExpression implements RowExpression {
 
     boolean namesZone() {
         return Exprs.contains(compiled.source(), part -> part instanceof Call call && call.zoneArgument() != null);
+    }
+
+    @Override
+    public boolean dependsOnZoneRules() {
+        return Exprs.contains(compiled.source(), part -> part instanceof Call call && mayBeRegion(call.zoneArgument()));
+    }
+
+    private static boolean mayBeRegion(@Nullable Expr zone) {
+        return zone != null
+                && zone.type().kind().isCharacter()
+                && !(NormalForm.of(zone) instanceof Literal name && !TimeZones.isRegion(String.valueOf(name.value())));
     }
 
     @Override

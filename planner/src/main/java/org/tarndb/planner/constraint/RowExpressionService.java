@@ -206,8 +206,8 @@ public final class RowExpressionService implements RowExpressionCompiler {
     }
 
     private static CompiledRowExpression bind(TableDef table, String sql, boolean isCheck) {
-        RowExpressionBinder binder = new RowExpressionBinder(
-                table, isCheck ? "check constraint" : "index expression", sql);
+        RowExpressionBinder binder =
+                new RowExpressionBinder(table, isCheck ? "check constraint" : "index expression", sql);
         return CompiledRowExpression.of(isCheck ? binder.bindCheck() : binder.bind());
     }
 

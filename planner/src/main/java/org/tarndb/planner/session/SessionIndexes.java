@@ -17,10 +17,13 @@ import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.IndexEvaluator;
 import org.tarndb.storage.catalog.IndexFill;
+import org.tarndb.storage.catalog.IndexShape;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.lock.LockOwner;
 import org.tarndb.txn.view.ReadView;
 
@@ -47,7 +50,23 @@ final class SessionIndexes {
 
     /** See {@link org.tarndb.txn.statement.RowEvaluator#indexEvaluator}. */
     IndexEvaluator evaluator(boolean builds) {
-        return builds ? this::evaluateAsOwner : this::evaluate;
+        return builds ? this::evaluateAsOwner : this::evaluateForWriter;
+    }
+
+    /** Rejects a key that could miss its duplicate, because the existing ones follow other time zone rules. */
+    private @Nullable Object @Nullable [] evaluateForWriter(TableDef table, IndexEntries index, byte[] row) {
+        IndexShape shape = index.index().shape();
+        IndexFill fill = shape.fill();
+        if (shape.unique()
+                && fill != null
+                && !fill.zoneRules().isEmpty()
+                && shape.hasOutdatedFill(session.transaction().latestCatalog())) {
+            throw new TarnException(
+                            ErrorCode.OBJECT_NOT_IN_STATE,
+                            "index \"" + index + "\" was built with the time zone rules " + fill.zoneRules())
+                    .withHint("Rebuild it with REINDEX.");
+        }
+        return evaluate(table, index, row);
     }
 
     private @Nullable Object @Nullable [] evaluate(TableDef table, IndexEntries index, byte[] row) {

@@ -208,7 +208,13 @@ final class PgCatalog {
                 .column("collowner", (c, scan) -> scan.ownerOid(c.isUserDefined() ? new CollationDef(c) : null))
                 .column("collprovider", Collation::provider)
                 .column("collisdeterministic", Collation::isDeterministic)
-                .column("collencoding", c -> c.isIcu() || c.isDefault() || (c.isAscii() && c.provider().equals("c")) ? -1 : 6)
+                .column(
+                        "collencoding",
+                        c -> c.isIcu()
+                                        || c.isDefault()
+                                        || (c.isAscii() && c.provider().equals("c"))
+                                ? -1
+                                : 6)
                 .column("collcollate", libraryLocale)
                 .column("collctype", libraryLocale)
                 .column("colllocale", c -> c.isIcu() || c.provider().equals("b") ? c.locale() : null)

@@ -934,7 +934,7 @@ public final class Catalog implements NameSource {
         IndexFill fill = index.shape().fill();
         table = fill == null
                 ? table.withCentroids(index.replaces(), index.shape().centroids())
-                : table.withIndexFill(index.replaces(), fill.id(), false);
+                : table.withIndexFill(index.replaces(), fill.id(), fill.zoneRules());
         return withTable(table.withoutIndex(index.id()));
     }
 

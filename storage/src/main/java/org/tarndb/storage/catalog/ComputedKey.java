@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.ServiceLoader;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.codec.KeyPart;
@@ -217,6 +218,11 @@ final class ComputedKey {
             }
         }
         return false;
+    }
+
+    boolean dependsOnZoneRules() {
+        return Stream.concat(Arrays.stream(parts), Stream.ofNullable(predicate))
+                .anyMatch(expression -> expression != null && expression.dependsOnZoneRules());
     }
 
     private void requireCurrentCollations() {

@@ -224,6 +224,12 @@ public sealed class IndexEntries permits TaskEntries {
                 .anyMatch(Collation::isOutdated);
     }
 
+    /** Returns whether other time zone rules could derive other entries from the same rows. */
+    public boolean dependsOnZoneRules() {
+        return index.shape().mayNameZone()
+                && (index.shape().hasZonedLiteral() || computed().dependsOnZoneRules());
+    }
+
     /** Returns whether the index has a key expression or a predicate. */
     public boolean isComputed() {
         return isComputed;

@@ -15,23 +15,25 @@ import org.tarndb.storage.format.Stored;
  * @param values the types of the key expressions
  * @param settings the session settings under which a build evaluates the expressions
  * @param pending whether an online build has yet to fill the old rows. No node builds entries until it has.
+ * @param zoneRules the release of the time zone rules when the computation began, or empty if it is unknown
  */
 public record IndexFill(
         @Stored(1) long id,
         @Stored(2) List<ColumnDef> values,
         @Stored(3) SortedMap<String, String> settings,
-        @Stored(4) boolean pending) {
+        @Stored(4) boolean pending,
+        @Stored(value = 5, optional = true) String zoneRules) {
     public IndexFill {
         values = List.copyOf(values);
         settings = Collections.unmodifiableSortedMap(new TreeMap<>(settings));
     }
 
-    public IndexFill with(long changedId, boolean isPending) {
-        return new IndexFill(changedId, values, settings, isPending);
+    public IndexFill with(long changedId, boolean isPending, String rules) {
+        return new IndexFill(changedId, values, settings, isPending, rules);
     }
 
     IndexFill withTypes(UnaryOperator<ColumnDef> replacement) {
         List<ColumnDef> changed = ColumnDef.withTypes(values, replacement);
-        return changed == null ? this : new IndexFill(id, changed, settings, pending);
+        return changed == null ? this : new IndexFill(id, changed, settings, pending, zoneRules);
     }
 }

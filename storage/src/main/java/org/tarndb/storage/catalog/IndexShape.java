@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -14,6 +15,7 @@ import org.tarndb.storage.format.Stored;
 import org.tarndb.storage.index.DistanceClass;
 import org.tarndb.storage.index.IndexMethod;
 import org.tarndb.storage.pattern.LazyPattern;
+import org.tarndb.storage.type.TimeZones;
 
 /**
  * The part of an index definition that determines the index's contents.
@@ -47,6 +49,17 @@ public record IndexShape(
     /** A quoted or unquoted name before a parenthesis. */
     private static final LazyPattern CALL =
             new LazyPattern("(?:\"([^\"\\n]++)\"|(?<![\\w\\P{ASCII}])([\\w\\P{ASCII}]++))\\s*+\\(");
+
+    /** The start of any call that takes a time zone. */
+    private static final LazyPattern ZONED_CALL =
+            new LazyPattern("(?i)at time zone|timezone|date_(trunc|add|subtract)");
+
+    private static final LazyPattern LITERAL = new LazyPattern("'[^']*'");
+    private static final LazyPattern WORD = new LazyPattern("[A-Za-z][\\w/+-]{2,}");
+
+    /** In the body of a routine, a conversion to another zone than UTC, or else a word that may name a region. */
+    private static final LazyPattern ZONE_IN_BODY =
+            new LazyPattern("(?i)\\b(?:at\\s+time\\s+zone|timezone\\s*\\()\\s*+(?!'utc')|\\b(\\w++(?:/[\\w-]++)++)");
 
     /**
      * The declared method of an index.
@@ -240,9 +253,41 @@ public record IndexShape(
         return withParts(column -> column.resolve(names)).withExpressions(sql -> sql.resolve(names));
     }
 
-    /** Returns a copy whose fill, if it has one, has another ID and state. */
+    /** Returns a copy whose fill, if it has one, is computed anew under another ID. */
     public IndexShape withFill(long id, boolean pending) {
-        return fill == null ? this : withFill(fill.with(id, pending));
+        return fill == null ? this : withFill(fill.with(id, pending, TimeZones.rulesVersion()));
+    }
+
+    /** Returns false if {@link IndexEntries#dependsOnZoneRules} certainly does. Compiles nothing. */
+    public boolean mayNameZone() {
+        return fill == null
+                && isComputed()
+                && (expressions().stream()
+                                .anyMatch(sql -> ZONED_CALL.matcher(sql).find())
+                        || hasZonedLiteral());
+    }
+
+    /** Returns whether an expression seems to have a literal such as {@code '2030-06-01 12:00 Europe/Berlin'}. */
+    boolean hasZonedLiteral() {
+        return expressions().stream()
+                .flatMap(sql -> LITERAL.matcher(sql).results())
+                .map(MatchResult::group)
+                .filter(literal -> literal.chars().anyMatch(c -> c >= '0' && c <= '9'))
+                .flatMap(literal -> WORD.matcher(literal).results())
+                .anyMatch(word -> TimeZones.isRegion(word.group()));
+    }
+
+    /** Returns whether the fill holds results of functions that seem to use a region, under other rules than today's. */
+    public boolean hasOutdatedFill(Catalog catalog) {
+        return fill != null
+                && !fill.zoneRules().equals(TimeZones.rulesVersion())
+                && Stream.concat(
+                                expressions().stream(),
+                                routines(catalog).stream()
+                                        .map(routine -> routine.body().text() + " "
+                                                + routine.attributes().settings()))
+                        .flatMap(sql -> ZONE_IN_BODY.matcher(sql).results())
+                        .anyMatch(match -> match.group(1) == null || TimeZones.isRegion(match.group(1)));
     }
 
     /** Returns the stored routines that the expressions may call, directly or not. */

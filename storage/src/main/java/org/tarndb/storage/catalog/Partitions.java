@@ -14,6 +14,7 @@ import java.util.TreeMap;
 import java.util.function.IntFunction;
 import java.util.function.LongFunction;
 import java.util.function.LongUnaryOperator;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.codec.KeyWriter;
@@ -22,6 +23,7 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.tree.KeyPrefix;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.tree.Keys;
+import org.tarndb.storage.type.Collation;
 
 /**
  * The direct partitions of one definition of a table, searchable by key. Methods return table IDs, because the
@@ -109,6 +111,9 @@ public final class Partitions {
     private final List<Long> ids;
     private final boolean isInterleaved;
 
+    /** A collation of another version, or null. The bounds then have no order, but the table can still be dumped. */
+    private final @Nullable Collation outdated;
+
     // The state of estimateRows. A race only makes the estimate older or repeats it.
     private volatile long estimatedRows;
     private int estimatesLeft;
@@ -124,11 +129,23 @@ public final class Partitions {
                         new IndexDef(-1, "partition key", table.id(), definition.shape(), false, IndexState.ACTIVE)))
                 .build();
         this.key = keyTable.entries().get(0);
+        this.outdated = IntStream.range(0, key.codec().parts())
+                .boxed()
+                .flatMap(part -> key.codec().part(part).type().withNestedTypes())
+                .map(Collation::of)
+                .filter(Collation::isOutdated)
+                .findFirst()
+                .orElse(null);
         List<Range> all = new ArrayList<>();
+        Set<Long> ordered = new LinkedHashSet<>();
         long fallback = NONE;
         for (TableDef partition : partitions) {
             PartitionBound bound = Objects.requireNonNull(partition.partitionBound());
-            all.addAll(rangesOf(bound, partition.id()));
+            if (outdated == null) {
+                all.addAll(rangesOf(bound, partition.id()));
+            } else if (!bound.isDefault()) {
+                ordered.add(partition.id());
+            }
             if (bound.modulus() > 0) {
                 hashed.computeIfAbsent(bound.modulus(), modulus -> new TreeMap<>())
                         .put(bound.remainder(), partition.id());
@@ -139,8 +156,7 @@ public final class Partitions {
         this.ranges = all.toArray(new Range[0]);
         this.ends = all.stream().mapToLong(range -> KeyPrefix.of(range.to, 0)).toArray();
         this.defaultId = fallback;
-        Set<Long> ordered = new LinkedHashSet<>();
-        boolean interleaved = false;
+        boolean interleaved = outdated != null;
         for (int i = 0; i < ranges.length; i++) {
             interleaved |= !ordered.add(ranges[i].id) && ranges[i - 1].id != ranges[i].id;
         }
@@ -257,7 +273,15 @@ public final class Partitions {
                         + key.describe(keyOf(source, row)).replace(")=(", ") = (") + ".");
     }
 
+    /** Returns whether rows may be in other partitions than today's collators and time zone rules would choose. */
+    public boolean mayHaveMisplacedRows() {
+        return outdated != null || (key.isComputed() && (key.isOutdated() || key.dependsOnZoneRules()));
+    }
+
     private long find(byte[] encoded) {
+        if (outdated != null) {
+            outdated.collator(); // Throws, also for a key that consists of nulls.
+        }
         if (strategy == PartitionKey.Strategy.HASH) {
             long hash = PartitionHash.of(key.codec(), key.codec().decode(encoded));
             for (Map.Entry<Integer, SortedMap<Integer, Long>> level : hashed.entrySet()) {

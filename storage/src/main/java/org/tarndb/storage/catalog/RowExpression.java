@@ -13,6 +13,11 @@ public interface RowExpression {
     /** Returns the distinct ordinals of the columns that the expression reads. */
     List<Integer> columns();
 
+    /** Returns whether the result can change with the JDK's time zone rules. */
+    default boolean dependsOnZoneRules() {
+        return false;
+    }
+
     /**
      * Evaluates the expression and returns the result in internal form.
      *

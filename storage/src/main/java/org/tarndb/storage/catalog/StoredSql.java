@@ -29,7 +29,8 @@ public final class StoredSql {
     public static final String PLACEHOLDER = "\0";
 
     /** Matches quoted text, or else a comment that users do not see. Captures the ID in a {@link SqlReference.Name#mark}. */
-    private static final LazyPattern CALL = new LazyPattern("'[^']*'|\"[^\"]*\"|/\\* tarn:(?:added|id (\\d+)|collation [\\w:]+) \\*/ ");
+    private static final LazyPattern CALL =
+            new LazyPattern("'[^']*'|\"[^\"]*\"|/\\* tarn:(?:added|id (\\d+)|collation [\\w:]+) \\*/ ");
 
     /** Matches quoted text, or else captures the fields of a {@link #mark} and the qualified name after it. */
     private static final LazyPattern COLLATION = new LazyPattern(

@@ -1090,10 +1090,12 @@ public final class TableDef implements SchemaObject {
         return toBuilder().indexes(changed).build();
     }
 
-    /** Returns a copy in which an index that has a fill gives it another ID and state. */
-    public TableDef withIndexFill(long indexId, long fillId, boolean pending) {
+    /** Returns a copy in which an index that has a fill gives it another ID and zone rules. It is not pending. */
+    public TableDef withIndexFill(long indexId, long fillId, String zoneRules) {
         IndexDef index = Objects.requireNonNull(index(indexId));
-        return withIndex(index.withShape(index.shape().withFill(fillId, pending)));
+        IndexFill fill = index.shape().fill();
+        return withIndex(
+                index.withShape(index.shape().withFill(fill == null ? null : fill.with(fillId, false, zoneRules))));
     }
 
     /** Returns a copy in which an index has other centroids, or this table if they are the same. */

@@ -140,8 +140,9 @@ final class DateTimeType extends LongType {
         if (precision() == UNSPECIFIED || !DateTimes.isFinite((Long) value)) {
             return value;
         }
-        long origin = kind() == TypeKind.TIME ? 0 : ROUNDING_ORIGIN;
-        return origin + DateTimes.round((Long) value - origin, precision());
+        return kind() == TypeKind.TIME
+                ? DateTimes.round((Long) value, precision())
+                : DateTimes.checkMicros(ROUNDING_ORIGIN + DateTimes.round((Long) value - ROUNDING_ORIGIN, precision()));
     }
 
     @Override

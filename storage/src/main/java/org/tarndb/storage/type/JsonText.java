@@ -93,6 +93,22 @@ public final class JsonText {
         return text.substring(start, (int) parser.currentLocation().getCharOffset());
     }
 
+    /** Returns generated text, unless it is nested too deeply to be read again. */
+    public static String checkDepth(String text) {
+        int depth = 0;
+        boolean inString = false;
+        for (int i = 0; i < text.length() && depth <= MAX_DEPTH; i++) {
+            char c = text.charAt(i);
+            i += inString && c == '\\' ? 1 : 0;
+            inString ^= c == '"';
+            depth += inString ? 0 : c == '[' || c == '{' ? 1 : c == ']' || c == '}' ? -1 : 0;
+        }
+        if (depth > MAX_DEPTH) {
+            validate(text);
+        }
+        return text;
+    }
+
     static void validate(String text) {
         read(text, JsonParser::skipChildren);
     }

@@ -7,6 +7,7 @@ import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.time.zone.ZoneOffsetTransition;
 import java.time.zone.ZoneRules;
+import java.time.zone.ZoneRulesProvider;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -82,6 +83,17 @@ public final class TimeZones {
     private static final Map<ZoneId, Set<String>> REDEFINED_BY_ZONE = new ConcurrentHashMap<>();
 
     private TimeZones() {}
+
+    /** Returns the release of the JDK's time zone rules, such as {@code 2026a}. */
+    public static String rulesVersion() {
+        return ZoneRulesProvider.getVersions("Etc/UTC").lastKey();
+    }
+
+    /** Returns whether a name that is used as a zone stands for a region, whose rules can change with the JDK. */
+    public static boolean isRegion(String name) {
+        ZoneId zone = find(name, ZoneOffset.UTC, 0);
+        return zone != null && (!zone.getRules().isFixedOffset() || name.equalsIgnoreCase("msk"));
+    }
 
     /** Returns the zone of each abbreviation, which is in lower case, in a session. */
     public static Map<String, ZoneId> abbreviations(ZoneId sessionZone) {

@@ -50,7 +50,8 @@ public final class Utf8 {
      */
     public static void requireValid(@Nullable Object value) {
         if (value instanceof String text && !isValid(text)) {
-            throw new TarnException(ErrorCode.CHARACTER_NOT_IN_REPERTOIRE, "invalid byte sequence for encoding \"UTF8\"")
+            throw new TarnException(
+                            ErrorCode.CHARACTER_NOT_IN_REPERTOIRE, "invalid byte sequence for encoding \"UTF8\"")
                     .withDetail("A string cannot contain U+0000 or an unpaired surrogate.");
         } else if (value instanceof List<?> elements) {
             elements.forEach(Utf8::requireValid);

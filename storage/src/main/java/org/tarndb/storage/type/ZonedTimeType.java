@@ -4,12 +4,9 @@ import java.nio.ByteBuffer;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import org.tarndb.storage.env.Clock;
-import org.tarndb.storage.error.ErrorCode;
-import org.tarndb.storage.error.TarnException;
 
 /** The TIME WITH TIME ZONE type. See {@link ZonedTimes} for its values. */
 final class ZonedTimeType extends LongType {
-    private static final int OFFSET_LIMIT_SECONDS = 16 * 3600;
 
     ZonedTimeType(int precision) {
         super(TypeKind.TIME_WITH_TIME_ZONE, precision, Long.BYTES);
@@ -80,9 +77,6 @@ final class ZonedTimeType extends LongType {
         long secondsWest = data.getInt();
         if (micros < 0 || micros > DateTimes.MICROS_PER_DAY) {
             throw DateTimes.outOfRange("time");
-        }
-        if (Math.abs(secondsWest) >= OFFSET_LIMIT_SECONDS) {
-            throw new TarnException(ErrorCode.INVALID_TIME_ZONE_DISPLACEMENT, "time zone displacement out of range");
         }
         return ZonedTimes.of(micros, -secondsWest);
     }

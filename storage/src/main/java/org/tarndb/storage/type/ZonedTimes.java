@@ -15,11 +15,14 @@ public final class ZonedTimes {
     private static final int OFFSET_BITS = 18;
     private static final int OFFSET_LIMIT = 1 << (OFFSET_BITS - 1);
 
+    /** The lowest offset that the text form cannot have, so that a dump could not be loaded. */
+    private static final int INPUT_LIMIT_SECONDS = 16 * 3600;
+
     private ZonedTimes() {}
 
     /** Returns the value for microseconds since the local midnight and an offset east of UTC. */
     public static long of(long localMicros, long offsetSeconds) {
-        if (Math.abs(offsetSeconds) >= OFFSET_LIMIT) {
+        if (Math.abs(offsetSeconds) >= INPUT_LIMIT_SECONDS) {
             throw new TarnException(ErrorCode.INVALID_TIME_ZONE_DISPLACEMENT, "time zone displacement out of range");
         }
         return ((localMicros - offsetSeconds * MICROS_PER_SECOND) << OFFSET_BITS) - offsetSeconds;

@@ -193,13 +193,16 @@ public sealed interface TableChange {
 
     /** Makes an index use the fill with an ID, which every row has once the commit is applied. */
     @Stored(90)
-    record SetFill(@Stored(1) long indexId, @Stored(2) long fillId) implements TableChange {
+    record SetFill(
+            @Stored(1) long indexId,
+            @Stored(2) long fillId,
+            @Stored(value = 3, optional = true) String zoneRules) implements TableChange {
         @Override
         public TableDef applyTo(TableDef table) {
             if (table.index(indexId) == null || table.replacementOf(indexId) != null) {
                 throw conflict(table, "The index was dropped, or is being rebuilt.");
             }
-            return table.withIndexFill(indexId, fillId, false);
+            return table.withIndexFill(indexId, fillId, zoneRules);
         }
     }
 

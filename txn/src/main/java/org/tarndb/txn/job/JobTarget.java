@@ -120,7 +120,8 @@ sealed interface JobTarget {
             IndexFill fill = current == null ? null : current.shape().fill();
             return fill == null || !fill.pending()
                     ? null
-                    : new CatalogChange.AlterTable(table.id(), new TableChange.SetFill(id(), fill.id()));
+                    : new CatalogChange.AlterTable(
+                            table.id(), new TableChange.SetFill(id(), fill.id(), fill.zoneRules()));
         }
 
         @Override

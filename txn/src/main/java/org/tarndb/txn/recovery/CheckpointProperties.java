@@ -16,22 +16,26 @@ import org.tarndb.txn.status.TransactionOutcomes;
  * The metadata stored in a checkpoint beside the trees and the catalog; see docs/internals/file-format.md.
  *
  * @param rowsCsns the CSN of the last row change, by table ID
+ * @param zoneRules the time zone rules of the index entries, as {@link ZonedIndexes#rulesOf} returns them
  */
 record CheckpointProperties(
         TransactionOutcomes outcomes,
         Map<Long, Long> rowsCsns,
         Map<Long, SequencePosition> sequencePositions,
-        @Nullable LogPosition logPosition) {
+        @Nullable LogPosition logPosition,
+        String zoneRules) {
     private static final int VERSION = 4;
+    private static final int VERSION_WITH_ZONE_RULES = 5;
 
     static CheckpointProperties none() {
-        return new CheckpointProperties(new TransactionOutcomes(), Map.of(), Map.of(), null);
+        return new CheckpointProperties(new TransactionOutcomes(), Map.of(), Map.of(), null, "");
     }
 
     static byte[] encode(ConfirmedState state) {
         DatabaseVersion version = state.version();
         ByteWriter writer = new ByteWriter();
-        writer.putByte(VERSION);
+        String zoneRules = ZonedIndexes.rulesOf(version.catalog());
+        writer.putByte(zoneRules.isEmpty() ? VERSION : VERSION_WITH_ZONE_RULES);
         state.outcomes().write(writer);
         writer.putVarint(version.catalog().storedTables().size());
         for (TableDef table : version.catalog().storedTables()) {
@@ -45,6 +49,9 @@ record CheckpointProperties(
         if (logPosition != null) {
             logPosition.write(writer);
         }
+        if (!zoneRules.isEmpty()) {
+            writer.putString(zoneRules);
+        }
         return writer.toBytes();
     }
 
@@ -56,7 +63,8 @@ record CheckpointProperties(
      */
     static CheckpointProperties decode(byte[] properties, String source) {
         ByteReader reader = new ByteReader(properties, source);
-        reader.requireVersion(VERSION);
+        boolean hasZoneRules = properties.length > 0 && properties[0] == VERSION_WITH_ZONE_RULES;
+        reader.requireVersion(hasZoneRules ? VERSION_WITH_ZONE_RULES : VERSION);
         TransactionOutcomes outcomes = TransactionOutcomes.read(reader);
         Map<Long, Long> rowsCsns = new TreeMap<>();
         for (int i = reader.getCount(); i > 0; i--) {
@@ -67,7 +75,8 @@ record CheckpointProperties(
             positions.put(reader.getVarint(), SequencePosition.read(reader));
         }
         LogPosition logPosition = reader.getBoolean() ? LogPosition.read(reader) : null;
+        String zoneRules = hasZoneRules ? reader.getString() : "";
         reader.requireEnd();
-        return new CheckpointProperties(outcomes, rowsCsns, positions, logPosition);
+        return new CheckpointProperties(outcomes, rowsCsns, positions, logPosition, zoneRules);
     }
 }

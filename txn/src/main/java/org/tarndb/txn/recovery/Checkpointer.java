@@ -275,14 +275,16 @@ public final class Checkpointer implements MaintenanceScheduler {
     }
 
     /**
-     * Writes a final checkpoint if there are new commits, waiting uninterruptibly. This speeds up the next open and
+     * Writes a final checkpoint if there are new commits or rebuilt indexes, waiting uninterruptibly. This speeds up the next open and
      * makes a closed database independent of the journal's tail. A failure is only logged, because the journal still
      * has the commits.
      */
     public void checkpointBeforeClose() {
         closing = true;
-        if (pipeline.confirmed().csn()
-                > maintenance.latestCheckpoint().map(Checkpoint::csn).orElse(0L)) {
+        DatabaseVersion confirmed = pipeline.confirmed();
+        Checkpoint latest = maintenance.latestCheckpoint().orElse(null);
+        if (confirmed.csn() > (latest == null ? 0 : latest.csn())
+                || (latest != null && Recovery.hasOtherZoneRules(latest, confirmed.catalog()))) {
             env.waits().awaitUninterruptibly(request(this::writeCheckpoint, false).done);
         }
     }

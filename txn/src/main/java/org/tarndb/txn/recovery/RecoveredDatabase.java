@@ -46,6 +46,7 @@ public record RecoveredDatabase(
             Recovery.RecoveredState recovered =
                     Recovery.run(env, files, maintenance, sorts, checkpoints::removeLeftovers);
             recovered.journalEnd().tornTail().ifPresent(tail -> warnings.add(tail.describe()));
+            warnings.addAll(ZonedIndexes.warnings(recovered.state().version().catalog()));
             return new RecoveredDatabase(files, checkpoints, maintenance, recovered, List.copyOf(warnings));
         } catch (RuntimeException | Error e) {
             try (files;

@@ -6,6 +6,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.AccessControl;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.checkpoint.Checkpoint;
 import org.tarndb.storage.checkpoint.CheckpointStore;
 import org.tarndb.storage.checkpoint.DatabaseFiles;
@@ -66,11 +67,22 @@ public final class Recovery {
                         .withSequencePositions(properties.sequencePositions())
                 : DatabaseVersion.empty();
         maintenance.follow(() -> List.of(version));
+        for (IndexEntries index : ZonedIndexes.outdated(version.catalog(), properties.zoneRules())) {
+            version = follower
+                    ? ZonedIndexes.discard(version, index)
+                    : ZonedIndexes.rebuild(version, index, sorts, maintenance.stores());
+            limitMemtables();
+        }
     }
 
     /** Returns a checkpoint's position in the replicated log, or null if it has none. */
     public static @Nullable LogPosition logPosition(Checkpoint checkpoint) {
         return properties(checkpoint).logPosition();
+    }
+
+    /** Returns whether a checkpoint of a catalog has other time zone rules than a new one would. */
+    static boolean hasOtherZoneRules(Checkpoint checkpoint, Catalog catalog) {
+        return !properties(checkpoint).zoneRules().equals(ZonedIndexes.rulesOf(catalog));
     }
 
     /**

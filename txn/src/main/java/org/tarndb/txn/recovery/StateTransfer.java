@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.CatalogCodec;
 import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.env.Encryption;
 import org.tarndb.storage.error.ErrorCode;
@@ -165,6 +166,9 @@ public final class StateTransfer implements AutoCloseable {
             for (TableDef table : catalog.storedTables()) {
                 version = version.withTable(table.id(), readTable(table, header))
                         .withRowsCsn(table.id(), properties.rowsCsns().getOrDefault(table.id(), csn));
+            }
+            for (IndexEntries index : ZonedIndexes.outdated(catalog, properties.zoneRules())) {
+                version = ZonedIndexes.discard(version, index);
             }
             return new ConfirmedState(version.withCsn(csn), csn, properties.outcomes(), properties.logPosition());
         }

@@ -14,6 +14,7 @@ import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.TimeZones;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.ddl.CatalogLocks;
@@ -119,7 +120,7 @@ public final class IndexEditor {
         if (table.replacementOf(index.id()) != null) {
             throw new TarnException(ErrorCode.OBJECT_IN_USE, "index \"" + index.name() + "\" is already being rebuilt");
         }
-        schema.changeTable(table.id(), new TableChange.SetFill(index.id(), schema.nextId()));
+        schema.changeTable(table.id(), new TableChange.SetFill(index.id(), schema.nextId(), TimeZones.rulesVersion()));
     }
 
     /**

@@ -114,7 +114,7 @@ final class IndexShapeBuilder {
                 .withPredicate(node.where() == null ? null : predicate(node.where()))
                 .withUses(uses)
                 .withParts(part -> part.withCollations(part.collation(), List.copyOf(collations)))
-                .withFill(routines.isEmpty() ? null : new IndexFill(0, values, buildSettings(), false));
+                .withFill(routines.isEmpty() ? null : new IndexFill(0, values, buildSettings(), false, ""));
     }
 
     /** Validates a partition key and returns it as a B-tree's key. The method selects the operator classes. */
@@ -123,7 +123,7 @@ final class IndexShapeBuilder {
         return new IndexShape(Lists.map(keys, key -> column(key, method)), false)
                 .withUses(uses)
                 .withParts(part -> part.withCollations(part.collation(), List.copyOf(collations)))
-                .withFill(routines.isEmpty() ? null : new IndexFill(0, values, buildSettings(), false));
+                .withFill(routines.isEmpty() ? null : new IndexFill(0, values, buildSettings(), false, ""));
     }
 
     /** Validates an exclusion constraint and returns the shape of its index. */

@@ -42,7 +42,7 @@ public final class JsonWriter {
 
     /** Returns the text written so far as a value of the result type. */
     public Object result() {
-        return binary ? Json.parse(text.toString()) : text.toString();
+        return binary ? Json.parse(text.toString()) : JsonText.checkDepth(text.toString());
     }
 
     /** Appends JSON text unchanged. */

@@ -32,7 +32,7 @@ public record PartitionPruning(
             Catalog catalog, TableDef table, List<Expr> conjuncts, TableStatistics statistics) {
         Partitions partitions = catalog.partitions(table);
         IndexEntries key = partitions.key();
-        KeyAccess access = access(key, conjuncts, statistics);
+        KeyAccess access = access(partitions, conjuncts, statistics);
         List<Long> constant = selectByConstants(partitions, access);
         List<Long> ids = constant == null ? partitions.ids() : constant;
         double count = ids.size();
@@ -62,8 +62,8 @@ public record PartitionPruning(
                 level.id() != root.id() && (parent = catalog.parentOf(level)) != null;
                 level = parent) {
             Partitions partitions = catalog.partitions(parent);
-            List<Long> ids = selectByConstants(
-                    partitions, access(partitions.key(), translate(conjuncts, leaf, parent), statistics));
+            List<Long> ids =
+                    selectByConstants(partitions, access(partitions, translate(conjuncts, leaf, parent), statistics));
             if (ids != null && !ids.contains(level.id())) {
                 return true;
             }
@@ -71,8 +71,11 @@ public record PartitionPruning(
         return false;
     }
 
-    private static KeyAccess access(IndexEntries key, List<Expr> conjuncts, TableStatistics statistics) {
-        return ScanConditions.of(conjuncts, statistics.terms(key.table())).access(key.table(), key.index());
+    private static KeyAccess access(Partitions partitions, List<Expr> conjuncts, TableStatistics statistics) {
+        IndexEntries key = partitions.key();
+        return ScanConditions.of(
+                        partitions.mayHaveMisplacedRows() ? List.of() : conjuncts, statistics.terms(key.table()))
+                .access(key.table(), key.index());
     }
 
     private static @Nullable List<Long> selectByConstants(Partitions partitions, KeyAccess access) {
