@@ -25,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLException;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
@@ -39,6 +40,7 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
 import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
+import org.apache.ratis.thirdparty.io.grpc.netty.GrpcSslContexts;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
 import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 import org.junit.jupiter.api.AfterEach;
@@ -138,10 +140,14 @@ class DiskFaultTest {
         return new LogDirectory(new NodeConfig(FileSystem.local(), directory.resolve(node), options), clusterId(node));
     }
 
-    private ManagedChannel connect(String node) {
+    private ManagedChannel connect(String node) throws SSLException {
+        Path key = UserKey.findOrCreate();
         return NettyChannelBuilder.forAddress(
                         "127.0.0.1", Member.parseAddress(cluster.address(node)).getPort())
-                .usePlaintext()
+                .sslContext(GrpcSslContexts.forClient()
+                        .keyManager(key.toFile(), key.toFile())
+                        .trustManager(new SameKeyTrust(key))
+                        .build())
                 .build();
     }
 
@@ -153,7 +159,7 @@ class DiskFaultTest {
                         .setId(RaftGroupId.valueOf(clusterId(receiver)).toByteString()));
     }
 
-    private boolean requestVote(String voter, String candidate, long term) throws SQLException {
+    private boolean requestVote(String voter, String candidate, long term) throws SQLException, SSLException {
         ManagedChannel channel = connect(voter);
         try {
             return RaftServerProtocolServiceGrpc.newBlockingStub(channel)
@@ -337,7 +343,7 @@ class DiskFaultTest {
         start("a");
         assertEquals("1", cluster.local("a", "(error LIKE '%checksum mismatch%')::int"));
         start("b");
-        assertEquals("1000", cluster.run(insertUpTo(1000), COUNT));
+        cluster.assertReads("1000", insertUpTo(1000), COUNT); // There is no quorum while node a copies.
         cluster.assertReads("1000", "a", COUNT);
         assertEquals(List.of(), files("a", "damaged-run"));
     }
