@@ -23,6 +23,7 @@ module org.tarndb.jdbc.all {
     uses org.tarndb.storage.type.CollationProvider;
     uses org.tarndb.storage.type.ExtensionType.Finder;
     uses org.tarndb.txn.backup.BackupStore.Provider;
+    uses org.tarndb.txn.recovery.FormatUpgrade;
     uses org.tarndb.txn.replica.ReplicatedLog.Provider;
     uses org.tarndb.txn.snapshot.SnapshotProvider;
 
@@ -50,6 +51,8 @@ module org.tarndb.jdbc.all {
             org.tarndb.shaded.org.slf4j.nop.NOPServiceProvider;
     provides org.tarndb.storage.catalog.RowExpressionCompiler with
             org.tarndb.planner.constraint.RowExpressionService;
+    provides org.tarndb.txn.recovery.FormatUpgrade with
+            org.tarndb.planner.upgrade.Catalog7Upgrade;
     provides org.tarndb.storage.type.ExtensionType.Finder with
             org.tarndb.planner.function.AvailableExtension.TypeFinder;
 }

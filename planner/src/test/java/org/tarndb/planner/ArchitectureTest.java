@@ -14,6 +14,7 @@ class ArchitectureTest extends ArchitectureSuite {
 
     /** The layers from top to bottom. A pattern that ends in ".." includes subpackages. */
     private static final List<String> LAYERS = List.of(
+            "upgrade",
             "contrib",
             "session",
             "prepare",

@@ -43,6 +43,7 @@ import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ExtensionDef;
 import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.PolicyDef;
 import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.PseudoType;
@@ -138,6 +139,7 @@ public final class BindContext {
     private boolean locksRows;
     private boolean stateful;
     private boolean isDefinition;
+    private boolean hasOnlyStoredColumns;
     private Map<NamedTable, Expr> cursors = Map.of();
     private @Nullable Select cursorQuery;
 
@@ -170,7 +172,7 @@ public final class BindContext {
     public static BindContext ofStoredSql(Catalog catalog) {
         BindContext context = of(catalog, SearchPath.of(Catalog.DEFAULT_SCHEMA));
         context.sessionPath = SearchPath.of();
-        context.storedUses = extension -> true;
+        context.storedUses = ExtensionDef.class::isInstance;
         return context;
     }
 
@@ -188,7 +190,7 @@ public final class BindContext {
 
     /** Returns whether a column reference may stand for an aggregate or a set, so that inlining must not drop it. */
     boolean hasVirtualColumns() {
-        return root == this;
+        return root == this && !hasOnlyStoredColumns;
     }
 
     /** Makes the {@link #tree} complete, so that the SQL that is bound next can be stored or printed. */
@@ -207,8 +209,24 @@ public final class BindContext {
     /** Treats the whole statement as stored SQL. Unlike {@link #inStoredSql}, it keeps the tree. */
     public BindContext forStoredSql() {
         names = names.forStoredSql();
-        storedUses = extension -> true;
+        storedUses = ExtensionDef.class::isInstance;
         return this;
+    }
+
+    /** Declares that every column reference is a value of a table's row, so that inlining may drop it. */
+    public BindContext withOnlyStoredColumns() {
+        hasOnlyStoredColumns = true;
+        return this;
+    }
+
+    /** Returns the overloads that a call can denote in stored SQL that an upgrade has not yet given references. */
+    List<RoutineDef> routinesCalledByName(QualifiedName name) {
+        List<String> parts = name.texts();
+        return storedUses == null || parts.size() != 2
+                ? List.of()
+                : names.catalog().routines(new ObjectName(parts.get(0), parts.get(1))).stream()
+                        .filter(storedUses)
+                        .toList();
     }
 
     public BindContext withoutInlining() {
@@ -340,12 +358,18 @@ public final class BindContext {
      * schema, and it has a {@link #tree} of its own.
      */
     public <T> T inStoredSql(Supplier<T> analysis) {
-        return inStoredSql(extension -> true, analysis);
+        return inStoredSql(ExtensionDef.class::isInstance, analysis);
     }
 
     /** Analyzes stored SQL whose operators ignore the extensions that it did not use when it was bound. */
     public <T> T inStoredSql(StoredSql sql, Supplier<T> analysis) {
-        return inStoredSql(extension -> sql.uses().contains(ObjectAddress.of(extension)), analysis);
+        return inStoredSql(namedIn(sql), analysis);
+    }
+
+    /** Returns a test for the extensions and routines that stored SQL finds by name instead of by ID. */
+    private static Predicate<SchemaObject> namedIn(StoredSql sql) {
+        return object -> !(object instanceof RoutineDef && sql.hasReferences())
+                && sql.uses().contains(ObjectAddress.of(object));
     }
 
     private <T> T inStoredSql(Predicate<SchemaObject> uses, Supplier<T> analysis) {
@@ -369,7 +393,7 @@ public final class BindContext {
         variables = visible == null ? null : new VariableBinder(visible, this);
         StoredSql body = visible == null ? null : visible.body();
         if (body != null) {
-            storedUses = extension -> body.uses().contains(ObjectAddress.of(extension));
+            storedUses = namedIn(body);
         }
     }
 

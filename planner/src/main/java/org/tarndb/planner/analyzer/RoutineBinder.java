@@ -101,10 +101,11 @@ public final class RoutineBinder {
         QualifiedName name = node.name();
         NameResolver names = context.names();
         if (context.isStoredSql()) {
-            return name.signature() instanceof QualifiedName.RoutineId called
+            List<RoutineDef> routines = name.signature() instanceof QualifiedName.RoutineId called
                             && names.catalog().object(called.id()) instanceof RoutineDef routine
-                    ? new RoutineBinder(context, node, Collections.singletonList(List.of(routine)))
-                    : null;
+                    ? List.of(routine)
+                    : context.routinesCalledByName(name);
+            return routines.isEmpty() ? null : new RoutineBinder(context, node, Collections.singletonList(routines));
         } else if (isConstruct(name) || hasKeywordSyntax(node)) {
             return null;
         }

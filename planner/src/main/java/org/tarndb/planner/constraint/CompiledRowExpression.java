@@ -46,7 +46,7 @@ public final class CompiledRowExpression implements RowExpression {
     }
 
     /** Compiles an expression whose column references are the ordinals of a table. */
-    static CompiledRowExpression of(Expr expr) {
+    public static CompiledRowExpression of(Expr expr) {
         Projection used = new Projection();
         CompiledExpr compiled = ExprCompiler.compile(used.defer(expr));
         return new CompiledRowExpression(

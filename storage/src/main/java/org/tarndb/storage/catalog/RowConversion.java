@@ -248,6 +248,11 @@ public final class RowConversion {
         return target;
     }
 
+    /** Returns a copy for a target that has the same columns and checks. */
+    public RowConversion withTarget(TableDef changed) {
+        return new RowConversion(steps, changed, checks, environment);
+    }
+
     JobDef.Environment environment() {
         return environment;
     }

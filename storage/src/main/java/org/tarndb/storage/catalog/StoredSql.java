@@ -181,6 +181,24 @@ public final class StoredSql {
         return columns;
     }
 
+    /** Returns whether the SQL identifies anything by ID. */
+    public boolean hasReferences() {
+        return !template.references.isEmpty();
+    }
+
+    /** Returns whether the SQL seems to name an object without a reference, as it did in catalog version 7. */
+    public boolean mayLackReferences() {
+        if (hasReferences() || template.text.isEmpty()) {
+            return false;
+        }
+        for (ObjectAddress used : uses()) {
+            if (used.kind() != ObjectKind.EXTENSION || template.text.contains(".")) {
+                return true;
+            }
+        }
+        return template.text.startsWith("nextval('") || template.text.contains("' AS reg");
+    }
+
     public boolean callsRoutines() {
         for (ObjectAddress used : uses()) {
             if (used.kind().isRoutine()) {

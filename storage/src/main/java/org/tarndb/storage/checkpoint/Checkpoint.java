@@ -10,6 +10,7 @@ import java.util.UUID;
 import java.util.function.BiFunction;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.CatalogCodec;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.TableDef;
@@ -41,6 +42,12 @@ public final class Checkpoint {
 
     /** A base is replaced once more than one in this many tables have changed. */
     private static final int TABLES_PER_CHANGED = 4;
+
+    /** A decoder with the parameters of {@link CatalogCodec#decode}. */
+    @FunctionalInterface
+    public interface CatalogDecoder {
+        Catalog decode(byte[] bytes, String source);
+    }
 
     /** A file that consecutive manifests share. It holds a catalog and tables without runs. */
     record Base(long number, DatabaseVersion version) {
@@ -210,11 +217,18 @@ public final class Checkpoint {
         }
     }
 
-    static Checkpoint read(FileSystem files, Path path, UUID databaseId, long sequence, RunDirectory directory) {
+    static Checkpoint read(
+            FileSystem files,
+            Path path,
+            UUID databaseId,
+            long sequence,
+            RunDirectory directory,
+            CatalogDecoder catalogs) {
         return read(
                 open(files, path, databaseId, sequence),
                 sequence,
                 directory,
+                catalogs,
                 number -> open(files, existingBase(files, directory, number), databaseId, number));
     }
 
@@ -244,18 +258,18 @@ public final class Checkpoint {
     }
 
     /** Reads the output of {@link #write}, which must end the input. Does not access the runs. */
-    public static Checkpoint read(ByteReader in, RunDirectory directory) {
-        return read(in, 0, directory, number -> {
+    public static Checkpoint read(ByteReader in, RunDirectory directory, CatalogDecoder catalogs) {
+        return read(in, 0, directory, catalogs, number -> {
             throw FileErrors.corrupted("checkpoint has no catalog");
         });
     }
 
     /** Reads whichever copies of a manifest and its base are intact. Returns null if one of them has none. */
-    static @Nullable Checkpoint salvage(FileSystem files, Path path, RunDirectory directory) {
+    static @Nullable Checkpoint salvage(FileSystem files, Path path, RunDirectory directory, CatalogDecoder catalogs) {
         try {
             LongFunction<ByteReader> bases =
                     number -> readIntactCopy(files, existingBase(files, directory, number), (in, storedNumber) -> in);
-            return readIntactCopy(files, path, (in, sequence) -> read(in, sequence, directory, bases));
+            return readIntactCopy(files, path, (in, sequence) -> read(in, sequence, directory, catalogs, bases));
         } catch (TarnException e) {
             FileErrors.requireDamage(e);
             return null;
@@ -290,7 +304,11 @@ public final class Checkpoint {
     }
 
     private static Checkpoint read(
-            ByteReader in, long sequence, RunDirectory directory, LongFunction<ByteReader> bases) {
+            ByteReader in,
+            long sequence,
+            RunDirectory directory,
+            CatalogDecoder catalogs,
+            LongFunction<ByteReader> bases) {
         long csn = in.getVarint();
         long commitMicros = in.getVarint();
         byte[] properties = in.getBytes();
@@ -300,18 +318,18 @@ public final class Checkpoint {
         if (catalog.length == 0) {
             long number = in.getVarint();
             ByteReader shared = bases.apply(number);
-            version = emptyVersion(shared.getBytes(), csn);
+            version = emptyVersion(shared.getBytes(), csn, catalogs);
             base = new Base(number, readTables(shared, shared.getCount(), version, directory));
             version = readTables(in, in.getCount(), base.version, directory);
         } else {
-            version = emptyVersion(catalog, csn);
+            version = emptyVersion(catalog, csn, catalogs);
             version = readTables(in, version.catalog().storedTables().size(), version, directory);
         }
         return new Checkpoint(sequence, version.withCommit(csn, commitMicros), properties, base);
     }
 
-    private static DatabaseVersion emptyVersion(byte[] catalog, long csn) {
-        return DatabaseVersion.empty().withCatalog(CatalogCodec.decode(catalog, "catalog at CSN " + csn));
+    private static DatabaseVersion emptyVersion(byte[] catalog, long csn, CatalogDecoder catalogs) {
+        return DatabaseVersion.empty().withCatalog(catalogs.decode(catalog, "catalog at CSN " + csn));
     }
 
     /** Adds the tables that end the input to a version. */

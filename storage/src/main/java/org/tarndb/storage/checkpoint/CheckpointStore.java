@@ -13,6 +13,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.CatalogCodec;
+import org.tarndb.storage.checkpoint.Checkpoint.CatalogDecoder;
 import org.tarndb.storage.env.FileHandle;
 import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.env.FileSystem.OpenMode;
@@ -63,6 +65,11 @@ public final class CheckpointStore {
      * @throws TarnException FILE_CORRUPTED if the manifest is corrupted or one of its runs is missing
      */
     public static CheckpointStore open(FileSystem files, RunDirectory runs, UUID databaseId) {
+        return open(files, runs, databaseId, CatalogCodec::decode);
+    }
+
+    /** Behaves like {@link #open(FileSystem, RunDirectory, UUID)} for a catalog that may have another format. */
+    public static CheckpointStore open(FileSystem files, RunDirectory runs, UUID databaseId, CatalogDecoder catalogs) {
         // A killed process may have renamed the latest manifest without syncing the directory. Make the rename durable
         // before anything depends on it, such as the deletion of journal segments.
         files.syncDirectory(runs.path());
@@ -84,22 +91,22 @@ public final class CheckpointStore {
             }
         }
         if (sequence > 0) {
-            store.readLatest(sequence, runs);
+            store.readLatest(sequence, runs, catalogs);
         }
         return store;
     }
 
     /** Returns the newest checkpoint whose manifest is readable, even if its runs are not. Modifies nothing. */
-    public static Optional<Checkpoint> salvage(FileSystem files, RunDirectory runs) {
+    public static Optional<Checkpoint> salvage(FileSystem files, RunDirectory runs, CatalogDecoder catalogs) {
         return files.list(runs.path()).stream()
                 .filter(path -> nameOf(path).endsWith(".manifest"))
                 .sorted(Comparator.reverseOrder())
-                .flatMap(path -> Stream.ofNullable(Checkpoint.salvage(files, path, runs)))
+                .flatMap(path -> Stream.ofNullable(Checkpoint.salvage(files, path, runs, catalogs)))
                 .findFirst();
     }
 
-    private void readLatest(long sequence, RunDirectory runs) {
-        Checkpoint checkpoint = Checkpoint.read(files, manifest(sequence), databaseId, sequence, runs);
+    private void readLatest(long sequence, RunDirectory runs, CatalogDecoder catalogs) {
+        Checkpoint checkpoint = Checkpoint.read(files, manifest(sequence), databaseId, sequence, runs, catalogs);
         obsolete.remove(manifest(sequence));
         keepBase(checkpoint);
         for (Run run : new LinkedHashSet<>(checkpoint.runs())) {

@@ -2,6 +2,7 @@ package org.tarndb.storage.format;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
@@ -14,6 +15,11 @@ public final class ByteReader {
     private final String source;
     private final long size;
     private final byte[] varintBuffer = new byte[Varint.MAX_LONG_BYTES];
+
+    /** The callback that {@link RecordCodec} applies, or null. */
+    @Nullable
+    Substitution substitution;
+
     private int nextPart;
     private byte[] part = new byte[0];
     /** The read position within the current part. */
@@ -31,6 +37,12 @@ public final class ByteReader {
         this.parts = parts;
         this.source = source;
         this.size = size;
+    }
+
+    /** Sets the callback for the records that are read next, and returns this reader. */
+    public ByteReader substituting(@Nullable Substitution callback) {
+        substitution = callback;
+        return this;
     }
 
     public int getByte() {

@@ -38,7 +38,11 @@ public final class FileErrors {
     public static TarnException unsupportedVersion(String source, int version, int supportedVersion) {
         return new TarnException(ErrorCode.FILE_FORMAT_UNKNOWN, source + " has unsupported format version " + version)
                 .withDetail("This release of Tarn supports format version " + supportedVersion + ".")
-                .withHint("Open the database with the release of Tarn that created it.");
+                .withHint(
+                        version < supportedVersion
+                                ? "Run \"tarn dump DIRECTORY -o FILE\" with the version of Tarn that created the"
+                                        + " database, and then \"tarn shell NEW_DIRECTORY -f FILE\" with this one."
+                                : "Open the database with the release of Tarn that created it.");
     }
 
     /** Rethrows an error unless it shows that a file is corrupted or unreadable. */

@@ -72,9 +72,21 @@ public final class RecordCodec {
             } catch (ReflectiveOperationException e) {
                 throw new IllegalStateException("cannot store " + type, e);
             }
+            if (codec.empty == null) {
+                codec = substitutable((Class<?>) type, codec);
+            }
             CODECS.put(type, codec);
         }
         return codec;
+    }
+
+    private static Codec substitutable(Class<?> type, Codec standard) {
+        return new Codec(
+                standard.writer,
+                in -> in.substitution == null
+                        ? standard.reader.apply(in)
+                        : in.substitution.read(in, type, () -> standard.reader.apply(in)),
+                null);
     }
 
     private static Codec create(Class<?> type) throws ReflectiveOperationException {

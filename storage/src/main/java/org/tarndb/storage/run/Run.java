@@ -34,6 +34,9 @@ public final class Run {
 
     static final SectionType HEADER = new SectionType("TARN-RUN", 3, "run header");
 
+    /** The header of a run whose filters have another hash function. An upgrade scans it, and never searches it. */
+    private static final SectionType FORMER_HEADER = new SectionType("TARN-RUN", 2, "run header");
+
     /** After this many successful lookups in a row, the filter is not worth its time and cache space. */
     private static final int FILTER_BYPASS_HITS = 16;
 
@@ -316,7 +319,12 @@ public final class Run {
     public void verify(@Nullable KeyCodec indexKey, Runnable cancellationCheck) {
         byte[] header = FileSection.encode(HEADER, NO_VALUE);
         Block root = readRoot();
-        require(Arrays.equals(header, directory.read(file, 0, header.length)), 0, "invalid run header");
+        byte[] stored = directory.read(file, 0, header.length);
+        boolean isCurrent = Arrays.equals(stored, header);
+        require(
+                isCurrent || Arrays.equals(stored, FileSection.encode(FORMER_HEADER, NO_VALUE)),
+                0,
+                "invalid run header");
         long count = 0;
         byte[] last = null;
         for (int partition = 0; partition < root.size; partition++) {
@@ -335,7 +343,7 @@ public final class Run {
                         index.entriesBefore(block) == count && data.compare(data.size - 1, last) == 0,
                         offset,
                         "block does not match the index");
-                verifyKeys(data, filter, indexKey, offset);
+                verifyKeys(data, isCurrent ? filter : null, indexKey, offset);
                 count += data.size;
             }
         }
@@ -391,10 +399,13 @@ public final class Run {
         }
     }
 
-    private void verifyKeys(Block data, BloomFilter filter, @Nullable KeyCodec indexKey, int offset) {
+    private void verifyKeys(Block data, @Nullable BloomFilter filter, @Nullable KeyCodec indexKey, int offset) {
         for (int i = 0; i < data.size; i++) {
             byte[] key = data.key(i);
             require(i == 0 || data.compare(i - 1, key) < 0, offset, "keys are out of order");
+            if (filter == null) {
+                continue;
+            }
             boolean found = summary.prefixFilter()
                     ? indexKey == null || filter.mayContain(key, 0, indexKey.length(key))
                     : filter.mayContain(key, 0, key.length);

@@ -241,6 +241,7 @@ class DatabaseFilesTest {
         assertTrue(message.contains("has unsupported format version 2"), message);
         assertEquals(ErrorCode.FILE_FORMAT_UNKNOWN, error.code());
         assertEquals("This release of Tarn supports format version 7.", error.detail());
+        assertTrue(message.contains("tarn dump DIRECTORY -o FILE"), message);
         assertEquals(before, readDirectory(path));
     }
 

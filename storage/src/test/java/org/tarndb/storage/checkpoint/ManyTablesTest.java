@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.tarndb.storage.catalog.CatalogCodec;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.env.SimulatedFileSystem;
@@ -281,7 +282,7 @@ class ManyTablesTest {
                 files.setContents(base, damaged);
                 assertCorrupted(files, base);
                 DatabaseVersion salvaged = CheckpointStore.salvage(
-                                files, storesOf(files).directory())
+                                files, storesOf(files).directory(), CatalogCodec::decode)
                         .orElseThrow()
                         .version();
                 assertEquals(csn, salvaged.csn());
@@ -291,8 +292,8 @@ class ManyTablesTest {
             assertCorrupted(files, base);
             files.delete(base);
             assertCorrupted(files, base);
-            assertFalse(
-                    CheckpointStore.salvage(files, storesOf(files).directory()).isPresent());
+            assertFalse(CheckpointStore.salvage(files, storesOf(files).directory(), CatalogCodec::decode)
+                    .isPresent());
         }
     }
 

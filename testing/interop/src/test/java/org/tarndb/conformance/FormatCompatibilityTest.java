@@ -43,12 +43,15 @@ import org.tarndb.storage.testkit.PostgresServer;
  */
 class FormatCompatibilityTest {
     private static final Path RELEASES = Path.of("src/test/formats");
-    private static final String PASSPHRASE = ";encryption_key=a passphrase";
+    static final String PASSPHRASE = ";encryption_key=a passphrase";
     private static final String RAW_KEY = ";encryption_key=" + "0123456789abcdef".repeat(4);
 
     static List<Path> releases() throws IOException {
         try (Stream<Path> directories = Files.list(RELEASES)) {
-            return directories.sorted().toList();
+            return directories
+                    .filter(path -> !path.getFileName().toString().startsWith("catalog-"))
+                    .sorted()
+                    .toList();
         }
     }
 
@@ -273,14 +276,14 @@ class FormatCompatibilityTest {
         }
     }
 
-    private static Connection connectToOther(String mainDatabase) throws SQLException {
+    static Connection connectToOther(String mainDatabase) throws SQLException {
         InProcessDataSource source = new InProcessDataSource(mainDatabase);
         source.setDatabaseName("other");
         return source.getConnection();
     }
 
     /** Opens the only node of a cluster. No other node dials its stored address, so it can listen on any port. */
-    private static Connection openNode(String database) throws Exception {
+    static Connection openNode(String database) throws Exception {
         int port = ExternalPrograms.freePort();
         Connection connection = DriverManager.getConnection(
                 "jdbc:tarn:" + database + ";node=a;peers=a=127.0.0.1:1;peer_bind=127.0.0.1:" + port);
@@ -310,7 +313,7 @@ class FormatCompatibilityTest {
     }
 
     /** Returns the sorted rows of a statement. */
-    private static List<String> query(Connection connection, String sql) throws SQLException {
+    static List<String> query(Connection connection, String sql) throws SQLException {
         List<String> rows = new ArrayList<>();
         try (Statement statement = connection.createStatement()) {
             if (statement.execute(sql)) {
@@ -331,20 +334,20 @@ class FormatCompatibilityTest {
         return rows.stream().sorted().toList();
     }
 
-    private static void await(Connection connection, String condition) throws Exception {
+    static void await(Connection connection, String condition) throws Exception {
         while (!query(connection, condition).equals(List.of("true"))) {
             Thread.sleep(10);
         }
     }
 
-    private static void assertSameResults(List<String> expected, List<String> actual) {
+    static void assertSameResults(List<String> expected, List<String> actual) {
         assertEquals(
                 expected.stream().filter(row -> !actual.contains(row)).toList(),
                 actual.stream().filter(row -> !expected.contains(row)).toList());
         assertEquals(expected, actual);
     }
 
-    private static void assertAllOk(List<String> rows) {
+    static void assertAllOk(List<String> rows) {
         assertFalse(rows.isEmpty());
         rows.forEach(row -> assertTrue(List.of(row.split("\\|")).contains("OK"), row));
     }
@@ -367,7 +370,7 @@ class FormatCompatibilityTest {
     }
 
     /** Copies a directory without its lock files, which name the host and whose lock a reader would release. */
-    private static void copy(Path source, Path target) throws IOException {
+    static void copy(Path source, Path target) throws IOException {
         for (Path path : list(source)) {
             if (!path.toString().endsWith(".lock")) {
                 Files.copy(path, target.resolve(source.relativize(path).toString()));
@@ -375,7 +378,7 @@ class FormatCompatibilityTest {
         }
     }
 
-    private static List<Path> list(Path directory) throws IOException {
+    static List<Path> list(Path directory) throws IOException {
         try (Stream<Path> paths = Files.walk(directory)) {
             return paths.sorted().toList();
         } catch (UncheckedIOException e) {

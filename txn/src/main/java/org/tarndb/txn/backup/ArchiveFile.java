@@ -14,6 +14,7 @@ import org.tarndb.storage.journal.JournalRecord;
 import org.tarndb.storage.journal.RecordSpool;
 import org.tarndb.storage.sort.SortFiles;
 import org.tarndb.txn.commit.CommitRecord;
+import org.tarndb.txn.recovery.FormatUpgrade;
 
 /**
  * A file of consecutive journal records, whose format is specified in docs/internals/backup.md.
@@ -117,6 +118,7 @@ record ArchiveFile(CommitPoint previous, CommitPoint last) {
         private long fileOffset;
         private int checksum;
         private CommitPoint point;
+        private boolean former;
 
         Reader(ArchiveFile name, FileHandle file, SortFiles temporary) {
             this.name = name;
@@ -127,10 +129,16 @@ record ArchiveFile(CommitPoint previous, CommitPoint last) {
 
         /** Reads from the start up to a CSN that the file spans, and returns whether the commit there is the given one. */
         boolean seek(UUID ownerId, CommitPoint commit) {
-            // A copy of a database shares commits with it, so the name alone proves nothing.
-            fill(4 * Long.BYTES);
-            require(new UUID(buffer.getLong(), buffer.getLong()).equals(ownerId), "file belongs to another database");
-            require(new CommitPoint(buffer.getLong(), buffer.getLong()).equals(point), "file has another name");
+            FormatUpgrade upgrade = FormatUpgrade.find();
+            former = upgrade != null && upgrade.isArchiveFile(file);
+            if (!former) {
+                // A copy of a database shares commits with it, so the name alone proves nothing.
+                fill(4 * Long.BYTES);
+                require(
+                        new UUID(buffer.getLong(), buffer.getLong()).equals(ownerId),
+                        "file belongs to another database");
+                require(new CommitPoint(buffer.getLong(), buffer.getLong()).equals(point), "file has another name");
+            }
             while (point.csn() < commit.csn()) {
                 next();
             }
@@ -165,7 +173,7 @@ record ArchiveFile(CommitPoint previous, CommitPoint last) {
                 if (lastPart) {
                     JournalRecord record = whole ? JournalRecord.of(part) : spool.record();
                     point = new CommitPoint(csn, CommitRecord.commitMicros(record));
-                    return record;
+                    return former ? CommitRecord.asFormer(record) : record;
                 }
             }
         }

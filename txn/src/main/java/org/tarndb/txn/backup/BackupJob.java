@@ -52,6 +52,7 @@ import org.tarndb.storage.version.NamedStore;
 import org.tarndb.txn.commit.ConfirmedState;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.job.JobSettings;
+import org.tarndb.txn.recovery.FormatUpgrade;
 import org.tarndb.txn.recovery.Recovery;
 
 /** One backup, restore or check of a repository. Other threads may read its progress. */
@@ -290,7 +291,8 @@ final class BackupJob implements AutoCloseable {
                     StoreManager.inDirectory(copyFiles, StorageOptions.defaults(), files.checkpointDirectory(), null);
             CheckpointStore checkpoints = CheckpointStore.open(copyFiles, stores.directory(), files.databaseId());
             try (StoreMaintenance maintenance = new StoreMaintenance(stores, checkpoints)) {
-                Checkpoint checkpoint = Checkpoint.read(backup.manifest(), stores.directory());
+                Checkpoint checkpoint =
+                        Checkpoint.read(backup.manifest(), stores.directory(), FormatUpgrade::decodeCatalog);
                 totalBytes.addAndGet(checkpoint.sizeBytes()
                         + repository.archiveBytesAfter(backup.info().point()));
                 for (Run run : new LinkedHashSet<>(checkpoint.runs())) {
@@ -504,7 +506,8 @@ final class BackupJob implements AutoCloseable {
     Map<String, String> databasesOf(BackupInfo backup) {
         Catalog catalog = Checkpoint.read(
                         repository.read(backup).manifest(),
-                        scratchStores(temporary).directory())
+                        scratchStores(temporary).directory(),
+                        FormatUpgrade::decodeCatalog)
                 .version()
                 .catalog();
         Map<String, String> names = new TreeMap<>();
@@ -602,7 +605,8 @@ final class BackupJob implements AutoCloseable {
 
     private void checkBackup(BackupRepository.Descriptor backup, Set<String> intactRuns) {
         RunDirectory scratch = scratchStores(temporary).directory();
-        for (Run run : Checkpoint.read(backup.manifest(), scratch).runs()) {
+        for (Run run : Checkpoint.read(backup.manifest(), scratch, FormatUpgrade::decodeCatalog)
+                .runs()) {
             String name = backup.runNames().get(run.number());
             if (!intactRuns.contains(name)) {
                 Path file = temporary.reservePath();

@@ -41,6 +41,7 @@ import org.tarndb.storage.format.SectionType;
 import org.tarndb.storage.type.DateTimes;
 import org.tarndb.txn.access.ExternalAccess;
 import org.tarndb.txn.commit.LogPosition;
+import org.tarndb.txn.recovery.FormatUpgrade;
 
 /** The layout, the lock and the retention of a repository of backups and archive files. Not thread-safe. */
 final class BackupRepository implements AutoCloseable {
@@ -507,6 +508,10 @@ final class BackupRepository implements AutoCloseable {
     Descriptor read(BackupInfo backup) {
         String key = keyOf(backup);
         byte[] body = FileSection.decode(DESCRIPTOR, Path.of(key), readAll(key));
+        FormatUpgrade upgrade = encryption == null ? FormatUpgrade.find() : null;
+        if (upgrade != null) {
+            body = upgrade.descriptor(body, backup.point().csn(), backup.point().micros(), this::recordedOwner);
+        }
         ByteReader in = new ByteReader(encryption == null ? body : encryption.open(key, body), key);
         BackupInfo info =
                 new BackupInfo(backup.id(), backup.createdMicros(), backup.point(), in.getVarint(), in.getVarint());
@@ -519,6 +524,15 @@ final class BackupRepository implements AutoCloseable {
             throw in.corruptionError("invalid run name");
         }
         return new Descriptor(info, ownerId, runNames, in);
+    }
+
+    /** Returns the ID of the database that has claimed the location, or zero if that record is lost. */
+    private UUID recordedOwner() {
+        return owners().stream()
+                .filter(name -> name.matches("\\p{XDigit}{8}(-\\p{XDigit}{4}){4}\\p{XDigit}{8}"))
+                .map(UUID::fromString)
+                .findFirst()
+                .orElse(new UUID(0, 0));
     }
 
     private byte[] readAll(String key) {

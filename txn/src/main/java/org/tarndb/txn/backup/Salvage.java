@@ -53,10 +53,12 @@ import org.tarndb.storage.version.LargeValues;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.commit.ChangeApplier;
 import org.tarndb.txn.commit.Changes;
+import org.tarndb.txn.commit.CommitRecord;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.index.IndexLoader;
 import org.tarndb.txn.index.SortSpace;
 import org.tarndb.txn.memory.MemoryAccount;
+import org.tarndb.txn.recovery.FormatUpgrade;
 import org.tarndb.txn.recovery.Recovery;
 
 /** The copying of everything readable in a damaged database to a new one. Does not modify the source. */
@@ -121,15 +123,16 @@ public final class Salvage {
                         files, StorageOptions.defaults(), source.checkpointDirectory(), sorts)
                 .directory();
         try (StoreMaintenance maintenance = new StoreMaintenance(stores, checkpoints)) {
-            Optional<Checkpoint> checkpoint = CheckpointStore.salvage(files, damaged);
+            Optional<Checkpoint> checkpoint = CheckpointStore.salvage(files, damaged, FormatUpgrade::decodeCatalog);
             checkpoint.ifPresent(found -> checkpoints.write(copyRows(found.version(), stores), found.properties()));
             Recovery recovery = new Recovery(maintenance, sorts, true);
             maintenance.sweep();
+            boolean former = checkpoint.isPresent() ? Recovery.isFormer(checkpoint.get()) : hasFormerJournal();
             boolean complete = JournalSalvage.read(
                     files,
                     source.journalFiles(),
                     recovery.version().csn(),
-                    (csn, record) -> replay(recovery, csn, record));
+                    (csn, record) -> replay(recovery, csn, former ? CommitRecord.asFormer(record) : record));
             version = recovery.version();
             if (checkpoint.isEmpty() && !complete && version.csn() == 0) {
                 throw FileErrors.corrupted("database \"" + source.directory()
@@ -153,6 +156,19 @@ public final class Salvage {
         } finally {
             damaged.close(List.of());
         }
+    }
+
+    private boolean hasFormerJournal() {
+        return FormatUpgrade.isFormer(action ->
+                JournalSalvage.read(env.files(), source.journalFiles(), 0, (csn, record) -> {
+                    try {
+                        action.accept(csn, record);
+                        return true;
+                    } catch (TarnException e) {
+                        FileErrors.requireDamage(e);
+                        return false;
+                    }
+                }));
     }
 
     /** Returns a version with the readable rows, in which no index has been built. */

@@ -22,6 +22,7 @@ import org.tarndb.storage.lsm.StoreManager;
 import org.tarndb.storage.run.Run;
 import org.tarndb.storage.sort.SortFiles;
 import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.txn.recovery.FormatUpgrade;
 import org.tarndb.txn.recovery.Recovery;
 
 /**
@@ -76,7 +77,8 @@ public final class DirectoryCheck {
         StoreManager stores = StoreManager.inDirectory(
                 env.files(), StorageOptions.defaults(), files.checkpointDirectory(), temporary);
         // A corrupted manifest ends the check: without its CSN, the journal cannot be checked.
-        CheckpointStore checkpoints = CheckpointStore.open(env.files(), stores.directory(), files.databaseId());
+        CheckpointStore checkpoints =
+                CheckpointStore.open(env.files(), stores.directory(), files.databaseId(), FormatUpgrade::decodeCatalog);
         checkpoints
                 .obsoleteFiles()
                 .forEach(path -> report.note("obsolete file, deleted when the database is next opened: " + path));
@@ -136,7 +138,12 @@ public final class DirectoryCheck {
     }
 
     private void checkRecovery(DatabaseFiles files, StoreMaintenance maintenance, SortFiles temporary) {
-        Recovery.RecoveredState recovered = Recovery.run(env, files, maintenance, temporary, () -> {});
+        boolean former = Recovery.requireSupported(env, files, maintenance.latestCheckpoint());
+        if (former) {
+            report.note(
+                    "earlier format, upgraded when the database is next opened; checking the result of that upgrade");
+        }
+        Recovery.RecoveredState recovered = Recovery.run(env, files, maintenance, temporary, former, () -> {});
         reportJournalEnd(recovered.journalEnd(), recovered.records());
         DatabaseVersion version = recovered.state().version();
         DatabaseFiles.missingDatabases(env.files(), files.directory(), version.catalog())

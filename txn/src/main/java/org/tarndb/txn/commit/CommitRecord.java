@@ -15,6 +15,7 @@ import org.tarndb.storage.format.ByteWriter;
 import org.tarndb.storage.format.Crc32c;
 import org.tarndb.storage.format.RecordCodec;
 import org.tarndb.storage.format.Stored;
+import org.tarndb.storage.format.Substitution;
 import org.tarndb.storage.journal.JournalRecord;
 import org.tarndb.storage.journal.RecordSpool;
 import org.tarndb.storage.run.Run;
@@ -36,11 +37,14 @@ import org.tarndb.txn.view.WriteSet;
 public final class CommitRecord {
     private static final int VERSION = 7;
 
+    private static final int KIND_OFFSET = 1;
+
     /** The commit time follows the version, the kind and the flags. */
     private static final int TIME_OFFSET = 3;
 
     // Record kinds.
     private static final int COMMIT = 1;
+    private static final int FORMER_COMMIT = 2;
 
     // Commit flags.
     private static final int HAS_ID = 1;
@@ -87,6 +91,18 @@ public final class CommitRecord {
         reader.getByte();
         reader.getByte();
         return reader.getLong();
+    }
+
+    /** Marks a record, or its first fragment, as one that was written for catalog version 7. */
+    public static JournalRecord asFormer(JournalRecord record) {
+        byte[] first = record.parts().get(0).clone();
+        first[KIND_OFFSET] = FORMER_COMMIT;
+        return record.withFirstPart(first);
+    }
+
+    public static boolean isFormer(JournalRecord record) {
+        byte[] first = record.sizeBytes() > KIND_OFFSET ? record.parts().get(0) : Run.NO_VALUE;
+        return first.length > KIND_OFFSET && first[KIND_OFFSET] == FORMER_COMMIT;
     }
 
     private static List<byte[]> encode(JournalEntry entry, @Nullable Consumer<byte[]> sink) {
@@ -157,8 +173,18 @@ public final class CommitRecord {
 
     /** Decodes the record that follows a catalog, and spills a large write set. Also throws DISK_FULL or IO_ERROR. */
     public static JournalEntry decode(JournalRecord record, String source, Catalog catalog, SortSpace sorts) {
+        return decode(record, source, catalog, sorts, null);
+    }
+
+    /** Behaves like {@link #decode(JournalRecord, String, Catalog, SortSpace)}. A former record needs a substitution. */
+    public static JournalEntry decode(
+            JournalRecord record,
+            String source,
+            Catalog catalog,
+            SortSpace sorts,
+            @Nullable Substitution substitution) {
         ByteReader reader = new ByteReader(record.parts(), record.sizeBytes(), source);
-        JournalEntry header = readHeader(reader);
+        JournalEntry header = readHeader(reader, substitution);
         Changes changes = readChanges(reader, header.changes().catalogChanges(), catalog, sorts);
         reader.requireEnd();
         return new JournalEntry(header.id(), changes);
@@ -171,16 +197,24 @@ public final class CommitRecord {
 
     /** Returns the catalog changes of a record. Does not read the rows. */
     public static List<CatalogChange> catalogChanges(long csn, JournalRecord record) {
-        return readHeader(new ByteReader(record.parts(), record.sizeBytes(), "journal record at CSN " + csn))
+        return catalogChanges(csn, record, null);
+    }
+
+    /** Behaves like {@link #catalogChanges(long, JournalRecord)}. A former record needs a substitution. */
+    public static List<CatalogChange> catalogChanges(
+            long csn, JournalRecord record, @Nullable Substitution substitution) {
+        return readHeader(
+                        new ByteReader(record.parts(), record.sizeBytes(), "journal record at CSN " + csn),
+                        substitution)
                 .changes()
                 .catalogChanges();
     }
 
     /** Reads everything that precedes the rows. */
-    private static JournalEntry readHeader(ByteReader reader) {
+    private static JournalEntry readHeader(ByteReader reader, @Nullable Substitution substitution) {
         reader.requireVersion(VERSION);
         int kind = reader.getByte();
-        if (kind != COMMIT) {
+        if (kind != COMMIT && (kind != FORMER_COMMIT || substitution == null)) {
             throw reader.unsupportedError("record kind " + kind);
         }
         int flags = reader.getByte();
@@ -192,7 +226,7 @@ public final class CommitRecord {
         if ((flags & HAS_FIELDS) == 0) {
             return new JournalEntry(id, Changes.NONE);
         }
-        CommitFields fields = RecordCodec.read(reader, CommitFields.class);
+        CommitFields fields = RecordCodec.read(reader.substituting(substitution), CommitFields.class);
         return new JournalEntry(id, new Changes(fields.catalogChanges(), WriteSet.EMPTY, Map.of()));
     }
 

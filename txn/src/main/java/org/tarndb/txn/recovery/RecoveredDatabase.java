@@ -3,6 +3,7 @@ package org.tarndb.txn.recovery;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.tarndb.storage.checkpoint.Checkpoint;
 import org.tarndb.storage.checkpoint.CheckpointStore;
 import org.tarndb.storage.checkpoint.DatabaseFiles;
 import org.tarndb.storage.env.Env;
@@ -13,10 +14,12 @@ import org.tarndb.storage.lsm.StorageOptions;
 import org.tarndb.storage.lsm.StoreMaintenance;
 import org.tarndb.storage.lsm.StoreManager;
 import org.tarndb.storage.sort.SortFiles;
+import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.txn.commit.ConfirmedState;
 
 /**
- * A locked database directory with its recovered state. Recovering starts no threads and changes neither the journal
- * nor the checkpoints; that happens only when the database is started as the writer.
+ * A locked database directory with its recovered state. Recovering starts no threads. Except for an upgrade, it changes
+ * neither the journal nor the checkpoints; that happens only when the database is started as the writer.
  *
  * @param warnings harmless findings, such as a torn journal tail
  */
@@ -37,14 +40,21 @@ public record RecoveredDatabase(
         StoreMaintenance maintenance = null;
         try {
             StoreManager stores = StoreManager.inDirectory(env.files(), options, files.checkpointDirectory(), null);
-            CheckpointStore checkpoints = CheckpointStore.open(env.files(), stores.directory(), files.databaseId());
+            CheckpointStore checkpoints = CheckpointStore.open(
+                    env.files(), stores.directory(), files.databaseId(), FormatUpgrade::decodeCatalog);
             maintenance = new StoreMaintenance(stores, checkpoints);
-            Recovery.requireSupported(env, files, checkpoints);
+            boolean former = Recovery.requireSupported(env, files, checkpoints.latest());
+            if (former) {
+                checkpoints.removeLeftovers(); // An interrupted upgrade may have filled the disk.
+            }
             List<String> warnings = new ArrayList<>(SortFiles.deleteLeftovers(env.files(), files.temporaryDirectory()));
             SortFiles sorts = SortFiles.in(env.files(), files.temporaryDirectory());
             // Replay writes the runs of a spilled commit again, and needs the space of the orphaned ones.
             Recovery.RecoveredState recovered =
-                    Recovery.run(env, files, maintenance, sorts, checkpoints::removeLeftovers);
+                    Recovery.run(env, files, maintenance, sorts, former, checkpoints::removeLeftovers);
+            if (former) {
+                commitUpgrade(env, files, maintenance, recovered.state());
+            }
             recovered.journalEnd().tornTail().ifPresent(tail -> warnings.add(tail.describe()));
             warnings.addAll(ZonedIndexes.warnings(recovered.state().version().catalog()));
             return new RecoveredDatabase(files, checkpoints, maintenance, recovered, List.copyOf(warnings));
@@ -54,6 +64,16 @@ public record RecoveredDatabase(
                 throw e;
             }
         }
+    }
+
+    /** Writes the checkpoint after which no former run or journal record is needed. */
+    private static void commitUpgrade(
+            Env env, DatabaseFiles files, StoreMaintenance maintenance, ConfirmedState state) {
+        DatabaseVersion previous =
+                maintenance.latestCheckpoint().map(Checkpoint::version).orElseGet(DatabaseVersion::empty);
+        FormatUpgrade.get().archiveJournal(env, files, previous, state.version());
+        maintenance.checkpoint(state.version(), CheckpointProperties.encode(state), () -> {});
+        maintenance.sweep();
     }
 
     /**

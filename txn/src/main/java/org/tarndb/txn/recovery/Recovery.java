@@ -8,7 +8,6 @@ import org.tarndb.storage.catalog.AccessControl;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.checkpoint.Checkpoint;
-import org.tarndb.storage.checkpoint.CheckpointStore;
 import org.tarndb.storage.checkpoint.DatabaseFiles;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.TarnException;
@@ -60,12 +59,15 @@ public final class Recovery {
         Optional<Checkpoint> newest = maintenance.latestCheckpoint();
         this.maintenance = maintenance;
         this.properties = newest.map(Recovery::properties).orElseGet(CheckpointProperties::none);
-        this.replay =
-                new Replay(new SortSpace(sorts, new MemoryAccount(Long.MAX_VALUE), maintenance.stores()), follower);
-        this.version = newest.isPresent()
-                ? withRowsCsns(maintenance.load(newest.get()), properties.rowsCsns())
-                        .withSequencePositions(properties.sequencePositions())
-                : DatabaseVersion.empty();
+        SortSpace space = new SortSpace(sorts, new MemoryAccount(Long.MAX_VALUE), maintenance.stores());
+        this.replay = new Replay(space, follower);
+        this.version = DatabaseVersion.empty();
+        if (newest.isPresent()) {
+            DatabaseVersion loaded = isFormer(newest.get())
+                    ? FormatUpgrade.get().convert(newest.get().version(), space, follower)
+                    : maintenance.load(newest.get());
+            version = withRowsCsns(loaded, properties.rowsCsns()).withSequencePositions(properties.sequencePositions());
+        }
         maintenance.follow(() -> List.of(version));
         for (IndexEntries index : ZonedIndexes.outdated(version.catalog(), properties.zoneRules())) {
             version = follower
@@ -73,6 +75,11 @@ public final class Recovery {
                     : ZonedIndexes.rebuild(version, index, sorts, maintenance.stores());
             limitMemtables();
         }
+    }
+
+    /** Returns whether a checkpoint, and thus the journal that follows it, needs the {@link FormatUpgrade}. */
+    public static boolean isFormer(Checkpoint checkpoint) {
+        return FormatUpgrade.isFormer(checkpoint.version());
     }
 
     /** Returns a checkpoint's position in the replicated log, or null if it has none. */
@@ -88,26 +95,47 @@ public final class Recovery {
     /**
      * Throws FILE_FORMAT_UNKNOWN if the checkpoint or a later record requires a later release. Must precede every change
      * to the directory, because such a release may need files that this one takes for leftovers.
+     *
+     * @return whether the directory needs the {@link FormatUpgrade}
      */
-    static void requireSupported(Env env, DatabaseFiles files, CheckpointStore checkpoints) {
-        checkpoints.latest().ifPresent(Recovery::properties);
-        long csn = checkpoints.latest().map(Checkpoint::csn).orElse(0L);
-        try (JournalReader journal = JournalReader.open(env.files(), files.journalFiles(), csn)) {
+    public static boolean requireSupported(Env env, DatabaseFiles files, Optional<Checkpoint> latest) {
+        if (latest.isEmpty()) {
+            return FormatUpgrade.isFormer(action -> {
+                try (JournalReader journal = JournalReader.open(env.files(), files.journalFiles(), 0)) {
+                    while (journal.next()) {
+                        action.accept(journal.csn(), journal.record());
+                    }
+                }
+            });
+        }
+        properties(latest.get());
+        boolean former = isFormer(latest.get());
+        try (JournalReader journal = JournalReader.open(
+                env.files(), files.journalFiles(), latest.get().csn())) {
             while (journal.next()) {
-                CommitRecord.requireSupported(journal.csn(), journal.record());
+                if (!former) {
+                    CommitRecord.requireSupported(journal.csn(), journal.record());
+                }
             }
         }
+        return former;
     }
 
     /**
      * Loads the newest checkpoint and replays the later journal records.
      *
      * @param sorts temporary files for rebuilding indexes created since the checkpoint
+     * @param former the result of {@link #requireSupported}
      * @param beforeReplay runs before the first record, once the journal is known to continue the checkpoint
      * @throws TarnException FILE_CORRUPTED, with the file and offset
      */
     public static RecoveredState run(
-            Env env, DatabaseFiles files, StoreMaintenance maintenance, SortFiles sorts, Runnable beforeReplay) {
+            Env env,
+            DatabaseFiles files,
+            StoreMaintenance maintenance,
+            SortFiles sorts,
+            boolean former,
+            Runnable beforeReplay) {
         Recovery recovery = new Recovery(maintenance, sorts, false);
         long records = 0;
         try (JournalReader journal = JournalReader.open(env.files(), files.journalFiles(), recovery.version.csn())) {
@@ -115,7 +143,7 @@ public final class Recovery {
                 if (records++ == 0) {
                     beforeReplay.run();
                 }
-                recovery.apply(journal.csn(), journal.record());
+                recovery.apply(journal.csn(), former ? CommitRecord.asFormer(journal.record()) : journal.record());
             }
             JournalEnd end = journal.end();
             return new RecoveredState(
@@ -169,7 +197,10 @@ public final class Recovery {
     }
 
     private static CheckpointProperties properties(Checkpoint checkpoint) {
-        return CheckpointProperties.decode(checkpoint.properties(), "checkpoint properties at CSN " + checkpoint.csn());
+        byte[] bytes = isFormer(checkpoint)
+                ? FormatUpgrade.get().properties(checkpoint.properties())
+                : checkpoint.properties();
+        return CheckpointProperties.decode(bytes, "checkpoint properties at CSN " + checkpoint.csn());
     }
 
     /** Dumps only if the memtables exceed what a running database allows, so that recovery rarely needs disk space. */

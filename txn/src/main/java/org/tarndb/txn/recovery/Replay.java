@@ -52,6 +52,9 @@ public final class Replay {
      * @throws TarnException FILE_CORRUPTED, or INDEX_CORRUPTED if an index expression fails for a row
      */
     public Commit apply(DatabaseVersion version, long csn, JournalRecord record) {
+        if (CommitRecord.isFormer(record)) {
+            return FormatUpgrade.get().replay(version, csn, record, sorts, follower);
+        }
         JournalEntry commit = CommitRecord.decode(record, "journal record at CSN " + csn, version.catalog(), sorts);
         try {
             DatabaseVersion changed = follower

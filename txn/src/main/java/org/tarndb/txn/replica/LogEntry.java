@@ -25,6 +25,11 @@ record LogEntry(long term, long previousCsn, long previousEpoch, long offsetByte
     /** A record or fragment with its CSN. */
     record Item(long csn, JournalRecord record) {}
 
+    /** Returns whether an unencrypted entry needs the {@link org.tarndb.txn.recovery.FormatUpgrade}. */
+    static boolean isFormer(byte[] bytes) {
+        return bytes.length > 0 && bytes[0] == 1;
+    }
+
     long lastCsn() {
         return items.get(items.size() - 1).csn;
     }

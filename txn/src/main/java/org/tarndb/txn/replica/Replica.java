@@ -31,6 +31,7 @@ import org.tarndb.txn.commit.LogPosition;
 import org.tarndb.txn.commit.PendingCommit;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.recovery.Checkpointer;
+import org.tarndb.txn.recovery.FormatUpgrade;
 import org.tarndb.txn.recovery.Replay;
 import org.tarndb.txn.recovery.StateTransfer;
 import org.tarndb.txn.schema.TransientObjects;
@@ -205,9 +206,12 @@ public final class Replica {
             }
             DatabaseVersion before = pipeline.confirmed();
             LogPosition position = previous.at(term, index);
-            LogEntry entry = content == null ? null : LogEntry.decode(content, encryption, position.clusterId());
+            boolean former = content != null && encryption == null && LogEntry.isFormer(content);
+            byte[] bytes = former && content != null ? FormatUpgrade.get().logEntry(content, position, csn()) : content;
+            LogEntry entry = bytes == null ? null : LogEntry.decode(bytes, encryption, position.clusterId());
             if (entry != null && content != null && followsOn(entry, position)) {
-                position = entry.complete() ? position.withCommit() : position;
+                // A former checkpoint lacks the epoch of its commit, so former entries leave it unchanged on all nodes.
+                position = entry.complete() && !former ? position.withCommit() : position;
                 apply(entry, position);
                 journal.onApplied(entry, content.length);
             }
@@ -278,8 +282,10 @@ public final class Replica {
     private void execute(List<LogEntry.Item> items, LogPosition position) {
         context.awaitWriteCapacity(closing);
         if (!pipeline.runningSteps().isEmpty()) {
-            items.forEach(item ->
-                    CommitRecord.catalogChanges(item.csn(), item.record()).forEach(this::awaitCopyStep));
+            items.stream()
+                    .filter(item -> !CommitRecord.isFormer(item.record()))
+                    .forEach(item -> CommitRecord.catalogChanges(item.csn(), item.record())
+                            .forEach(this::awaitCopyStep));
         }
         try (Pin pin = context.stores.pin()) {
             DatabaseVersion before = pipeline.tip();

@@ -345,7 +345,7 @@ public record CreateRoutinePlan(
     }
 
     /** Analyzes a statement, and returns its result columns. Returns null for a statement that is not analyzed yet. */
-    private static @Nullable List<ResultColumn> analyze(Statement statement, QueryPlanner planner) {
+    static @Nullable List<ResultColumn> analyze(Statement statement, QueryPlanner planner) {
         if (statement instanceof Query query) {
             return planner.analyze(query);
         }
@@ -415,7 +415,7 @@ public record CreateRoutinePlan(
     }
 
     /** The converter for a body that runs under the caller's search path, so even built-in functions are qualified. */
-    private static final class BodyReferences extends QueryReferences {
+    static final class BodyReferences extends QueryReferences {
         /** The item that stands for the expression of RETURN, which cannot have an alias. */
         private final @Nullable SelectItem result;
 

@@ -17,7 +17,6 @@ import org.tarndb.parser.ast.statement.CreateTrigger;
 import org.tarndb.parser.ast.statement.DropTrigger;
 import org.tarndb.parser.ast.statement.ObjectType;
 import org.tarndb.parser.ast.statement.RenameTrigger;
-import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.Routines;
@@ -220,16 +219,10 @@ public final class TriggerCommands {
                     invalid,
                     "the WHEN condition of a BEFORE trigger cannot read the generated columns of NEW");
         });
-        ObjectReferences references = new ObjectReferences(context) {
-            @Override
-            protected SqlPrinter column(QualifiedName name) {
-                name(name.parts().get(0)).add(".");
-                // A whole row is written as old.*, which no later column can hide.
-                return name.isSimple() ? add("*") : columnOf(relation, relation.id(), name.last());
-            }
-        };
         return ddl.lockUses(
-                references.store(condition), relation.name(), context.names().catalog());
+                StoredForms.ofTriggerCondition(condition, relation, context),
+                relation.name(),
+                context.names().catalog());
     }
 
     private TriggerDef.@Nullable BuiltIn builtIn() {

@@ -1,0 +1,97 @@
+-- The changes after the backup. Finished jobs cause a checkpoint, so that only the archive has their records.
+CREATE TABLE migrated AS SELECT 1 AS id, 100::bigint AS customer_id;
+ALTER TABLE migrated ALTER id TYPE numeric ONLINE;
+CREATE INDEX ON migrated (id) ONLINE;
+ALTER TABLE migrated ADD FOREIGN KEY (customer_id) REFERENCES customer ONLINE;
+CREATE TABLE finished (LIKE rekeyed INCLUDING ALL);
+INSERT INTO finished SELECT * FROM rekeyed WHERE id < 20;
+ALTER TABLE finished ALTER id TYPE bigint USING -id, ALTER code TYPE text USING code || '!' ONLINE;
+CREATE INDEX finished_even ON finished (is_even(n)) ONLINE;
+REINDEX INDEX finished_even ONLINE;
+CHECKPOINT;
+
+-- The crashed database has the remaining changes only in its journal.
+CREATE ROLE format_scratch;
+GRANT format_readers TO format_user WITH ADMIN OPTION;
+GRANT SELECT, UPDATE ON customer TO format_user WITH GRANT OPTION;
+SET ROLE format_user;
+GRANT format_readers TO format_scratch;
+RESET ROLE;
+REVOKE EXECUTE ON FUNCTION plus FROM PUBLIC;
+ALTER DEFAULT PRIVILEGES IN SCHEMA sales GRANT SELECT ON TABLES TO format_readers;
+ALTER USER format_user SET statement_timeout = '1min';
+COMMENT ON ROLE format_user IS 'a user';
+COMMENT ON COLUMN customer.name IS 'a column';
+COMMENT ON CONSTRAINT has_rank ON customer IS 'a constraint';
+ALTER TYPE mood ADD VALUE 'calm' BEFORE 'happy';
+UPDATE every_type SET m = 'calm', wide = -0.00120 WHERE id = 70000;
+UPDATE customer SET name = 'renamed', document = repeat('journaled', 1000) WHERE rank = 2;
+DELETE FROM customer WHERE rank = 3;
+ALTER TABLE customer DISABLE TRIGGER updated;
+ALTER TABLE customer RENAME label TO title;
+ALTER TABLE customer RENAME CONSTRAINT customer_name_check TO has_name;
+ALTER INDEX computed RENAME TO by_name;
+ALTER INDEX by_name SET (fillfactor = 50);
+ALTER INDEX by_name ALTER COLUMN 1 SET STATISTICS 50;
+ALTER TABLE customer ALTER name SET STATISTICS 200, ALTER rank SET (n_distinct = -1);
+REINDEX INDEX by_name;
+SELECT setval('sales.countdown', 4, false);
+CREATE MATERIALIZED VIEW unfilled AS SELECT count(*) FROM regions WITH NO DATA;
+REFRESH MATERIALIZED VIEW regions WITH NO DATA;
+REFRESH MATERIALIZED VIEW regions;
+ALTER VIEW counted RENAME TO totals;
+
+ALTER TABLE item RENAME note TO remark;
+ALTER TABLE item RENAME name TO title;
+ALTER FUNCTION feeling RENAME TO emotion;
+CREATE INDEX item_twice ON item (twice(id));
+INSERT INTO item (id, title, document) VALUES (3000, 'journaled', 'xy' || repeat('large', 1000));
+UPDATE item SET title = 'updated' WHERE id = 2;
+UPDATE item SET e = 8 WHERE id IN (2, 4);
+DELETE FROM item WHERE id = 10;
+BEGIN;
+CREATE TABLE atomic (id serial, n int CHECK (is_even(n)));
+INSERT INTO atomic (n) VALUES (2), (4);
+CREATE UNIQUE INDEX ON atomic (twice(n));
+CREATE MATERIALIZED VIEW atoms AS SELECT n FROM atomic;
+ALTER TABLE atomic RENAME n TO number;
+COMMIT;
+CREATE TEMPORARY TABLE transient (n int CHECK (is_even(n)));
+CREATE INDEX ON transient (twice(n));
+INSERT INTO transient VALUES (2);
+
+CREATE SCHEMA scratch;
+CREATE TABLE scratch.draft (id int NOT NULL, dropped int, customer_id bigint);
+CREATE VIEW scratch.drafts AS SELECT 1;
+INSERT INTO scratch.draft VALUES (1);
+TRUNCATE scratch.draft;
+INSERT INTO scratch.draft VALUES (2, 2, 100);
+CREATE UNIQUE INDEX draft_id ON scratch.draft (id);
+ALTER TABLE scratch.draft ADD CONSTRAINT one UNIQUE USING INDEX draft_id;
+ALTER TABLE scratch.draft ADD added text DEFAULT 'missing', DROP dropped, SET (fillfactor = 90);
+ALTER TABLE scratch.draft ADD CONSTRAINT small CHECK (id < 0) NOT VALID, ADD CONSTRAINT known CHECK (id > 0),
+    ADD CONSTRAINT parent FOREIGN KEY (customer_id) REFERENCES customer;
+ALTER TABLE scratch.draft DROP CONSTRAINT known, DROP CONSTRAINT parent, DROP CONSTRAINT one;
+ALTER TABLE scratch.draft ALTER added TYPE varchar(9) USING upper(added), ADD PRIMARY KEY (id) INCLUDE (added);
+ALTER TABLE migrated DISABLE TRIGGER ALL;
+ALTER TABLE scratch.draft SET SCHEMA sales;
+CREATE TABLE scratch.dropped (id int);
+DROP SCHEMA scratch CASCADE;
+DROP ROLE format_scratch;
+
+ALTER TABLE referencing ALTER id TYPE text ONLINE NOWAIT WITH (max_rows_per_second = 2);
+ALTER JOB referencing CANCEL;
+REINDEX INDEX rebuilt ONLINE NOWAIT WITH (max_rows_per_second = 2);
+SET DATABASE retention INTERVAL '1' MINUTE;
+ALTER TABLE filled ADD ticket uuid DEFAULT gen_random_uuid() ONLINE NOWAIT WITH (max_rows_per_second = 2);
+ALTER TABLE referencing ADD CONSTRAINT referencing FOREIGN KEY (customer_id) REFERENCES customer ONLINE NOWAIT
+    WITH (max_rows_per_second = 2);
+UPDATE indexed SET code = 'changed ' || id WHERE id IN (1, 1500);
+UPDATE filled SET rank = 9 WHERE id = 1400;
+UPDATE rewritten SET amount = 7 WHERE id IN (2, 1500);
+DELETE FROM filled WHERE id IN (1, 1500);
+ALTER JOB indexed_code PAUSE;
+ALTER TABLE rekeyed ALTER id TYPE text ONLINE NOWAIT WITH (max_rows_per_second = 2);
+REINDEX INDEX recoded_code ONLINE NOWAIT WITH (max_rows_per_second = 2);
+UPDATE converted SET code = 'changed' WHERE id = 1;
+UPDATE coded SET code = 'changed' WHERE id = 1;
