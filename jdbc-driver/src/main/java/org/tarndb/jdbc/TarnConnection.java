@@ -45,7 +45,6 @@ import org.tarndb.planner.api.NotificationInbox;
 import org.tarndb.planner.api.NotificationListener;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.api.Session;
-import org.tarndb.planner.api.TableInfo;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.metrics.Metrics;
 import org.tarndb.storage.type.SqlType;
@@ -406,13 +405,13 @@ final class TarnConnection
     @Override
     public String getCatalog() throws SQLException {
         requireOpen();
-        return TableInfo.CATALOG;
+        return Session.CATALOG;
     }
 
     @Override
     public void setCatalog(String catalog) throws SQLException {
         requireOpen();
-        if (!TableInfo.CATALOG.equalsIgnoreCase(catalog)) {
+        if (!Session.CATALOG.equalsIgnoreCase(catalog)) {
             throw SqlErrors.of(ErrorCode.UNDEFINED_OBJECT, "catalog \"" + catalog + "\" does not exist");
         }
     }

@@ -8,6 +8,8 @@ import java.sql.SQLException;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.jdbc.convert.JdbcTypes;
+import org.tarndb.jdbc.metadata.CatalogRows;
+import org.tarndb.jdbc.metadata.CatalogRows.TableName;
 import org.tarndb.jdbc.metadata.MetadataColumns;
 import org.tarndb.jdbc.metadata.MetadataRows;
 import org.tarndb.planner.api.ConnectionProperty;
@@ -53,7 +55,7 @@ final class TarnDatabaseMetaData implements DatabaseMetaData, JdbcWrapper {
             String @Nullable [] types)
             throws SQLException {
 
-        return result(session -> MetadataRows.tables(session, catalog, schemaPattern, tablePattern, types));
+        return result(session -> CatalogRows.tables(session, catalog, schemaPattern, tablePattern, types));
     }
 
     @Override
@@ -73,7 +75,7 @@ final class TarnDatabaseMetaData implements DatabaseMetaData, JdbcWrapper {
 
     @Override
     public ResultSet getSchemas(@Nullable String catalog, @Nullable String schemaPattern) throws SQLException {
-        return result(session -> MetadataRows.schemas(session, catalog, schemaPattern));
+        return result(session -> CatalogRows.schemas(session, catalog, schemaPattern));
     }
 
     @Override
@@ -83,13 +85,13 @@ final class TarnDatabaseMetaData implements DatabaseMetaData, JdbcWrapper {
             @Nullable String tablePattern,
             @Nullable String columnPattern)
             throws SQLException {
-        return result(session -> MetadataRows.columns(session, catalog, schemaPattern, tablePattern, columnPattern));
+        return result(session -> CatalogRows.columns(session, catalog, schemaPattern, tablePattern, columnPattern));
     }
 
     @Override
     public ResultSet getPrimaryKeys(@Nullable String catalog, @Nullable String schema, @Nullable String table)
             throws SQLException {
-        return result(session -> MetadataRows.primaryKeys(session, catalog, schema, table));
+        return result(session -> CatalogRows.primaryKeys(session, new TableName(catalog, schema, table)));
     }
 
     /** Lists indexes. The cardinality is always the exact row count, so {@code approximate} is ignored. */
@@ -101,14 +103,15 @@ final class TarnDatabaseMetaData implements DatabaseMetaData, JdbcWrapper {
             boolean unique,
             boolean approximate)
             throws SQLException {
-        return result(session -> MetadataRows.indexInfo(session, catalog, schema, table, unique));
+        return result(session -> CatalogRows.indexInfo(session, new TableName(catalog, schema, table), unique));
     }
 
     @Override
     public ResultSet getBestRowIdentifier(
             @Nullable String catalog, @Nullable String schema, @Nullable String table, int scope, boolean nullable)
             throws SQLException {
-        return result(session -> MetadataRows.bestRowIdentifier(session, catalog, schema, table, nullable));
+        return result(
+                session -> CatalogRows.bestRowIdentifier(session, new TableName(catalog, schema, table), nullable));
     }
 
     @Override
@@ -119,13 +122,14 @@ final class TarnDatabaseMetaData implements DatabaseMetaData, JdbcWrapper {
     @Override
     public ResultSet getImportedKeys(@Nullable String catalog, @Nullable String schema, @Nullable String table)
             throws SQLException {
-        return result(session -> MetadataRows.importedKeys(session, MetadataRows.tableFilter(catalog, schema, table)));
+        return result(session -> CatalogRows.importedKeys(session, new TableName(catalog, schema, table)));
     }
 
     @Override
     public ResultSet getExportedKeys(@Nullable String catalog, @Nullable String schema, @Nullable String table)
             throws SQLException {
-        return result(session -> MetadataRows.exportedKeys(session, MetadataRows.tableFilter(catalog, schema, table)));
+        return result(
+                session -> CatalogRows.crossReference(session, new TableName(catalog, schema, table), TableName.ANY));
     }
 
     @Override
@@ -137,10 +141,10 @@ final class TarnDatabaseMetaData implements DatabaseMetaData, JdbcWrapper {
             @Nullable String foreignSchema,
             @Nullable String foreignTable)
             throws SQLException {
-        return result(session -> MetadataRows.crossReference(
+        return result(session -> CatalogRows.crossReference(
                 session,
-                MetadataRows.tableFilter(parentCatalog, parentSchema, parentTable),
-                MetadataRows.tableFilter(foreignCatalog, foreignSchema, foreignTable)));
+                new TableName(parentCatalog, parentSchema, parentTable),
+                new TableName(foreignCatalog, foreignSchema, foreignTable)));
     }
 
     @Override
@@ -189,14 +193,15 @@ final class TarnDatabaseMetaData implements DatabaseMetaData, JdbcWrapper {
     public ResultSet getColumnPrivileges(
             @Nullable String catalog, @Nullable String schema, @Nullable String table, @Nullable String columnPattern)
             throws SQLException {
-        return result(session -> MetadataRows.columnPrivileges(session, catalog, schema, table, columnPattern));
+        return result(
+                session -> CatalogRows.columnPrivileges(session, new TableName(catalog, schema, table), columnPattern));
     }
 
     @Override
     public ResultSet getTablePrivileges(
             @Nullable String catalog, @Nullable String schemaPattern, @Nullable String tablePattern)
             throws SQLException {
-        return result(session -> MetadataRows.tablePrivileges(session, catalog, schemaPattern, tablePattern));
+        return result(session -> CatalogRows.tablePrivileges(session, catalog, schemaPattern, tablePattern));
     }
 
     @Override
@@ -206,7 +211,7 @@ final class TarnDatabaseMetaData implements DatabaseMetaData, JdbcWrapper {
             @Nullable String typePattern,
             int @Nullable [] types)
             throws SQLException {
-        return result(session -> MetadataRows.userDefinedTypes(session, catalog, schemaPattern, typePattern, types));
+        return result(session -> CatalogRows.userDefinedTypes(session, catalog, schemaPattern, typePattern, types));
     }
 
     @Override

@@ -7,7 +7,7 @@ import java.util.List;
 import org.tarndb.jdbc.convert.JdbcTypes;
 import org.tarndb.jdbc.error.SqlErrors;
 import org.tarndb.planner.api.ResultColumn;
-import org.tarndb.planner.api.TableInfo;
+import org.tarndb.planner.api.Session;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.type.SqlType;
 
@@ -61,7 +61,7 @@ final class TarnResultSetMetaData implements JdbcWrapper, ResultSetMetaData {
 
     @Override
     public String getCatalogName(int column) throws SQLException {
-        return getTableName(column).isEmpty() ? "" : TableInfo.CATALOG;
+        return getTableName(column).isEmpty() ? "" : Session.CATALOG;
     }
 
     @Override

@@ -12,8 +12,8 @@ import javax.net.SocketFactory;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.ConnectionSettings;
 import org.tarndb.planner.api.RemoteSession;
+import org.tarndb.planner.api.Session;
 import org.tarndb.planner.api.SessionFactory;
-import org.tarndb.planner.api.TableInfo;
 import org.tarndb.storage.env.Waits;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -66,7 +66,7 @@ public final class InProcessSocketFactory extends SocketFactory {
      * and frameworks print the URL, so it has a reference in place of any secret, and is then valid only in this JVM.
      */
     public static String url(String database) {
-        return "jdbc:postgresql://localhost/" + TableInfo.CATALOG + "?socketFactory="
+        return "jdbc:postgresql://localhost/" + Session.CATALOG + "?socketFactory="
                 + InProcessSocketFactory.class.getName() + "&socketFactoryArg="
                 + URLEncoder.encode(ConnectionSettings.hideSecrets(database), UTF_8);
     }

@@ -17,12 +17,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.tarndb.jdbc.metadata.CatalogRows.TableName;
 import org.tarndb.planner.api.ConnectionSettings;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.api.Session;
 import org.tarndb.planner.api.SessionFactory;
-import org.tarndb.planner.api.TableInfo;
 import org.tarndb.storage.type.BuiltinTypes;
 
 class MetadataRowsTest {
@@ -82,7 +82,7 @@ class MetadataRowsTest {
     })
     void filtersTablesByPattern(@Nullable String schema, @Nullable String table, String expected) {
         List<@Nullable Object> names =
-                column(MetadataRows.tables(session, null, schema, table, new String[] {"TABLE"}), "TABLE_NAME");
+                column(CatalogRows.tables(session, null, schema, table, new String[] {"TABLE"}), "TABLE_NAME");
         assertEquals(
                 expected, String.join(",", names.stream().map(String::valueOf).toList()));
     }
@@ -90,21 +90,23 @@ class MetadataRowsTest {
     @Test
     void filtersTablesByCatalogAndType() {
         assertEquals(
-                3 + session.systemViews(TableInfo.Filter.ALL).size(),
-                read(MetadataRows.tables(session, "tarn", null, null, new String[] {"VIEW", "TABLE"}))
+                3
+                        + read(CatalogRows.tables(session, null, "information_schema", null, null))
+                                .size(),
+                read(CatalogRows.tables(session, "tarn", null, null, new String[] {"VIEW", "TABLE"}))
                         .size());
         assertEquals(
-                0, read(MetadataRows.tables(session, "OTHER", null, null, null)).size());
-        assertEquals(0, read(MetadataRows.tables(session, "", null, null, null)).size());
+                0, read(CatalogRows.tables(session, "OTHER", null, null, null)).size());
+        assertEquals(0, read(CatalogRows.tables(session, "", null, null, null)).size());
         assertEquals(
                 0,
-                read(MetadataRows.tables(session, null, "public", null, new String[] {"VIEW"}))
+                read(CatalogRows.tables(session, null, "public", null, new String[] {"VIEW"}))
                         .size());
     }
 
     @Test
     void describesColumnTypeSizeAndPosition() {
-        List<Map<String, @Nullable Object>> rows = read(MetadataRows.columns(session, null, null, "orders", null));
+        List<Map<String, @Nullable Object>> rows = read(CatalogRows.columns(session, null, null, "orders", null));
         assertEquals(5, rows.size());
         Map<String, @Nullable Object> line = rows.get(1);
         assertEquals("line", line.get("COLUMN_NAME"));
@@ -131,26 +133,29 @@ class MetadataRowsTest {
     void filtersColumnsByPattern() {
         assertEquals(
                 List.of("log_1", "orders"),
-                column(MetadataRows.columns(session, null, null, null, "lin_"), "TABLE_NAME"));
+                column(CatalogRows.columns(session, null, null, null, "lin_"), "TABLE_NAME"));
     }
 
     @Test
     void ordersPrimaryKeyByColumnName() {
-        List<Map<String, @Nullable Object>> rows = read(MetadataRows.primaryKeys(session, null, "public", "orders"));
+        List<Map<String, @Nullable Object>> rows =
+                read(CatalogRows.primaryKeys(session, new TableName(null, "public", "orders")));
         assertEquals(
                 List.of("id", "line"),
                 rows.stream().map(row -> row.get("COLUMN_NAME")).toList());
         assertEquals(
                 List.of(2L, 1L), rows.stream().map(row -> row.get("KEY_SEQ")).toList());
         assertEquals("orders_pk", rows.get(0).get("PK_NAME"));
-        assertTrue(
-                read(MetadataRows.primaryKeys(session, null, "audit", "log_1")).isEmpty());
-        assertTrue(read(MetadataRows.primaryKeys(session, null, null, "ord%")).isEmpty());
+        assertTrue(read(CatalogRows.primaryKeys(session, new TableName(null, "audit", "log_1")))
+                .isEmpty());
+        assertTrue(read(CatalogRows.primaryKeys(session, new TableName(null, null, "ord%")))
+                .isEmpty());
     }
 
     @Test
     void listsUniqueIndexesFirstAndOmitsUnfinishedOnes() {
-        List<Map<String, @Nullable Object>> rows = read(MetadataRows.indexInfo(session, null, null, "orders", false));
+        List<Map<String, @Nullable Object>> rows =
+                read(CatalogRows.indexInfo(session, new TableName(null, null, "orders"), false));
         // JDBC orders by NON_UNIQUE, then TYPE, so the clustered primary key comes first.
         assertEquals(
                 List.of("orders_pk", "orders_pk", "at_once", "at_once", "by_note"),
@@ -164,7 +169,7 @@ class MetadataRowsTest {
         assertEquals("D", rows.get(4).get("ASC_OR_DESC"));
         assertEquals(true, rows.get(4).get("NON_UNIQUE"));
         assertEquals(77L, rows.get(0).get("CARDINALITY"));
-        assertFalse(column(MetadataRows.indexInfo(session, null, null, "orders", true), "INDEX_NAME")
+        assertFalse(column(CatalogRows.indexInfo(session, new TableName(null, null, "orders"), true), "INDEX_NAME")
                 .contains("by_note"));
     }
 
@@ -172,17 +177,30 @@ class MetadataRowsTest {
     void usesPrimaryKeyAsBestRowIdentifier() {
         assertEquals(
                 List.of("line", "id"),
-                column(MetadataRows.bestRowIdentifier(session, null, null, "orders", false), "COLUMN_NAME"));
-        assertTrue(read(MetadataRows.bestRowIdentifier(session, null, null, "log_1", true))
+                column(
+                        CatalogRows.bestRowIdentifier(session, new TableName(null, null, "orders"), false),
+                        "COLUMN_NAME"));
+        assertTrue(read(CatalogRows.bestRowIdentifier(session, new TableName(null, null, "log_1"), true))
                 .isEmpty());
+    }
+
+    @Test
+    void leavesTransactionAsItWas() {
+        session.setAutoCommit(false);
+        CatalogRows.schemas(session, null, null);
+        assertFalse(session.inTransaction());
+
+        run("CREATE TABLE pending (codes varchar(9)[])");
+        assertEquals(List.of(9L), column(CatalogRows.columns(session, null, null, "pending", null), "COLUMN_SIZE"));
+        assertTrue(session.inTransaction());
     }
 
     @Test
     void includesInformationSchema() {
         assertEquals(
                 List.of("audit", "information_schema", "public"),
-                column(MetadataRows.schemas(session, null, null), "TABLE_SCHEM"));
-        assertEquals(List.of("public"), column(MetadataRows.schemas(session, "tarn", "p%"), "TABLE_SCHEM"));
+                column(CatalogRows.schemas(session, null, null), "TABLE_SCHEM"));
+        assertEquals(List.of("public"), column(CatalogRows.schemas(session, "tarn", "p%"), "TABLE_SCHEM"));
     }
 
     @Test

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.OnlineStatements;
+import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
@@ -22,6 +23,9 @@ import org.tarndb.storage.type.TextStyle;
  * <p>A session and its results must be used by one thread at a time, unless a method says otherwise.
  */
 public interface Session extends AutoCloseable {
+    /** The name of the only catalog in a database. */
+    String CATALOG = Catalog.SQL_NAME;
+
     /**
      * Parses and plans a statement, or finds it in the plan cache. Planning opens the table snapshots that the
      * statement reads, so it may perform I/O.
@@ -208,20 +212,8 @@ public interface Session extends AutoCloseable {
     /** Changes a configuration parameter as SET does. A null value restores the default. */
     void set(String name, @Nullable String value);
 
-    /** Returns the sorted names of all schemas visible to this session, including the system schema. */
-    List<String> schemas();
-
-    /** Describes the visible tables, views and sequences that pass a filter, in no particular order. */
-    List<TableInfo> tables(TableInfo.Filter filter);
-
-    /** Lists the same objects as {@link #tables}, without their columns, indexes, foreign keys and grants. */
-    List<TableInfo> tableNames(TableInfo.Filter filter);
-
-    /** Describes the visible tables that have a foreign key to a table that passes a filter. */
-    List<TableInfo> tablesReferencing(TableInfo.Filter filter);
-
-    /** Describes the views in {@link TableInfo#SYSTEM_SCHEMA} that pass a filter. */
-    List<TableInfo> systemViews(TableInfo.Filter filter);
+    /** Returns the type with an OID in {@code pg_type}, or the base type of a domain. It is unknown if there is none. */
+    SqlType typeWithOid(long oid);
 
     /** Returns the name of a type in {@code pg_type}. The name of an array type depends on the catalog. */
     String typeName(SqlType type);

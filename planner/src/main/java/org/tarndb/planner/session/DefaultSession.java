@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -34,8 +33,8 @@ import org.tarndb.planner.api.ScramVerifier;
 import org.tarndb.planner.api.ScrollableRows;
 import org.tarndb.planner.api.Session;
 import org.tarndb.planner.api.SessionSavepoint;
-import org.tarndb.planner.api.TableInfo;
 import org.tarndb.planner.catalog.PgRoutines;
+import org.tarndb.planner.catalog.PgType;
 import org.tarndb.planner.exec.ResultBuffer;
 import org.tarndb.planner.function.AvailableExtension;
 import org.tarndb.planner.function.SessionInfo;
@@ -652,17 +651,9 @@ public final class DefaultSession implements Session {
     }
 
     @Override
-    public List<String> schemas() {
-        Set<String> names = new TreeSet<>(currentView().catalog().schemas());
-        names.removeIf(name -> !searchPath().canAccess(name));
-        names.add(TableInfo.SYSTEM_SCHEMA);
-        return List.copyOf(names);
-    }
-
-    @Override
-    public List<TableInfo> tables(TableInfo.Filter filter) {
-        ReadView view = currentView();
-        return describe(view, TableDescriptions.find(view.catalog(), filter));
+    public SqlType typeWithOid(long oid) {
+        PgType type = engine().systemViews().describe(view().catalog()).type(oid);
+        return type == null ? SqlType.UNKNOWN : type.type();
     }
 
     @Override
@@ -677,20 +668,6 @@ public final class DefaultSession implements Session {
                         .name();
     }
 
-    @Override
-    public List<TableInfo> tablesReferencing(TableInfo.Filter filter) {
-        ReadView view = currentView();
-        return describe(view, TableDescriptions.findReferencing(view.catalog(), filter));
-    }
-
-    @Override
-    public List<TableInfo> tableNames(TableInfo.Filter filter) {
-        Catalog catalog = currentView().catalog();
-        return accessible(TableDescriptions.find(catalog, filter))
-                .map(table -> TableDescriptions.withoutParts(catalog, table))
-                .toList();
-    }
-
     /** Returns the {@link #view} once a cluster node has caught up as it does for a query. */
     private ReadView currentView() {
         requireOpen();
@@ -698,16 +675,6 @@ public final class DefaultSession implements Session {
             transaction.awaitCurrent(newCancellation());
         }
         return transaction.view();
-    }
-
-    private Stream<SchemaObject> accessible(Stream<SchemaObject> tables) {
-        return tables.filter(table -> searchPath().canAccess(table.name().schema()));
-    }
-
-    private List<TableInfo> describe(ReadView view, Stream<SchemaObject> tables) {
-        return accessible(tables)
-                .map(table -> TableDescriptions.describe(view, table))
-                .toList();
     }
 
     @Override
@@ -739,15 +706,6 @@ public final class DefaultSession implements Session {
     @Override
     public Set<String> reservedWords() {
         return Identifiers.keywords(true);
-    }
-
-    @Override
-    public List<TableInfo> systemViews(TableInfo.Filter filter) {
-        return engine().systemViews()
-                .standardViews()
-                .filter(view -> filter.condition().test(TableInfo.SYSTEM_SCHEMA, view.name()))
-                .map(TableDescriptions::describe)
-                .toList();
     }
 
     @Override

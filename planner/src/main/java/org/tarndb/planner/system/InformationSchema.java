@@ -17,7 +17,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.algebra.VirtualTable;
-import org.tarndb.planner.api.TableInfo;
 import org.tarndb.planner.catalog.PgObjects;
 import org.tarndb.planner.catalog.PgRelation;
 import org.tarndb.planner.catalog.SystemRelation;
@@ -64,7 +63,27 @@ public final class InformationSchema {
 
     private record Listed(ObjectName name, String type) {}
 
-    private record Privileged(SchemaObject table, TableInfo.Grant grant) {}
+    /** A privilege of a user, or of {@link #PUBLIC}. */
+    record Grant(
+            String grantor,
+            String grantee,
+            String privilege,
+            boolean grantable,
+            @Nullable String column) {
+        static final String PUBLIC = "PUBLIC";
+
+        /** Returns the privileges on a column, given those on its table and on all of the table's columns. */
+        static Stream<Grant> onColumn(List<Grant> grants, String name) {
+            return grants.stream()
+                    .filter(grant -> grant.column == null
+                            ? Privilege.ON_COLUMNS.contains(Privilege.valueOf(grant.privilege))
+                            : grant.column.equals(name))
+                    .map(grant -> new Grant(grant.grantor, grant.grantee, grant.privilege, grant.grantable, name))
+                    .distinct();
+        }
+    }
+
+    private record Privileged(SchemaObject table, Grant grant) {}
 
     /** @param sequence the sequence of an identity column, or null */
     private record TableColumn(
@@ -104,8 +123,7 @@ public final class InformationSchema {
                                 privileges(
                                                 "column_privileges",
                                                 (table, grants) -> table.columns().stream()
-                                                        .flatMap(column ->
-                                                                TableInfo.Grant.onColumn(grants, column.name())))
+                                                        .flatMap(column -> Grant.onColumn(grants, column.name())))
                                         .column("column_name", p -> p.grant.column())),
                         UsageViews.all(),
                         DomainViews.all(),
@@ -180,12 +198,6 @@ public final class InformationSchema {
                                 null)
                         .withDomain(column.domain())));
         return columns;
-    }
-
-    /** Returns the views of {@code information_schema}. */
-    public Stream<VirtualTable> standardViews() {
-        return tables.values().stream()
-                .filter(view -> view.qualifiedName().schema().equals(Catalog.INFORMATION_SCHEMA));
     }
 
     private static ViewBuilder<?> schemata() {
@@ -270,7 +282,7 @@ public final class InformationSchema {
     }
 
     private static ViewBuilder<Privileged> privileges(
-            String name, BiFunction<SchemaObject, List<TableInfo.Grant>, Stream<TableInfo.Grant>> selection) {
+            String name, BiFunction<SchemaObject, List<Grant>, Stream<Grant>> selection) {
         return view(name, scan -> listPrivileges(scan, selection))
                 .text("grantor", p -> p.grant.grantor())
                 .text("grantee", p -> p.grant.grantee())
@@ -281,9 +293,9 @@ public final class InformationSchema {
     }
 
     private static Stream<Privileged> listPrivileges(
-            ViewBuilder.Scan scan, BiFunction<SchemaObject, List<TableInfo.Grant>, Stream<TableInfo.Grant>> selection) {
+            ViewBuilder.Scan scan, BiFunction<SchemaObject, List<Grant>, Stream<Grant>> selection) {
         String user = scan.context().session().user();
-        List<String> users = List.of(user, TableInfo.Grant.PUBLIC);
+        List<String> users = List.of(user, Grant.PUBLIC);
         boolean all = scan.services().authorizer().isAdministrator();
         return scan.visible(SchemaObject.class)
                 .filter(InformationSchema::isListed)
@@ -294,19 +306,17 @@ public final class InformationSchema {
     }
 
     /** Returns the privileges on a table or view and its columns. Omits MAINTAIN, as PostgreSQL's views do. */
-    public static List<TableInfo.Grant> grants(Catalog catalog, SchemaObject object) {
+    private static List<Grant> grants(Catalog catalog, SchemaObject object) {
         AccessControl access = catalog.access();
-        List<TableInfo.Grant> grants = new ArrayList<>();
+        List<Grant> grants = new ArrayList<>();
         for (ObjectAddress address :
                 Lists.concat(List.of(ObjectAddress.of(object)), access.columnsWithAcl(object.id()))) {
             Acl acl = access.acl(address);
             acl.entries().stream()
                     .filter(entry -> object.kind().hasRows() && entry.privilege() != Privilege.MAINTAIN)
-                    .forEach(entry -> grants.add(new TableInfo.Grant(
+                    .forEach(entry -> grants.add(new Grant(
                             access.nameOf(entry.grantor()),
-                            entry.grantee() == UserDef.PUBLIC_ID
-                                    ? TableInfo.Grant.PUBLIC
-                                    : access.nameOf(entry.grantee()),
+                            entry.grantee() == UserDef.PUBLIC_ID ? Grant.PUBLIC : access.nameOf(entry.grantee()),
                             entry.privilege().name(),
                             entry.grantable() || entry.grantee() == acl.owner(),
                             address.kind().isPart() ? catalog.nameOf(address) : null)));
@@ -554,7 +564,7 @@ public final class InformationSchema {
                 .column("ordinal_position int4", IndexPart::position)
                 .text("ordering", optional(IndexPart::part, part -> part.descending() ? "DESC" : "ASC"))
                 .text("null_ordering", optional(IndexPart::part, part -> part.nullsFirst() ? "FIRST" : "LAST"))
-                .text("expression", optional(IndexPart::part, IndexColumn::expression))
+                .text("expression", optional(IndexPart::part, part -> StoredSql.display(part.expression())))
                 .yesNo("is_included", p -> p.part == null)
                 .key(Key.NAME, "table_name");
     }

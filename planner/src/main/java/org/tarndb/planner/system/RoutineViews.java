@@ -18,7 +18,6 @@ import org.tarndb.parser.ast.expression.FunctionCall;
 import org.tarndb.parser.ast.statement.AggregateBody;
 import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.planner.api.FunctionInfo;
-import org.tarndb.planner.api.TableInfo;
 import org.tarndb.planner.catalog.PgExpressions;
 import org.tarndb.planner.catalog.PgNames;
 import org.tarndb.planner.catalog.PgObjects;
@@ -410,7 +409,7 @@ final class RoutineViews {
 
     private static String userName(long id, ViewBuilder.Scan scan) {
         return id == UserDef.PUBLIC_ID
-                ? TableInfo.Grant.PUBLIC
+                ? InformationSchema.Grant.PUBLIC
                 : scan.catalog().access().nameOf(id);
     }
 }
