@@ -37,7 +37,6 @@ import org.tarndb.storage.type.SqlType;
 /**
  * Lossless conversion between Tarn's expressions and Calcite's. Logical operators and comparisons have the
  * kinds that Calcite understands. Every other node becomes a call of an opaque operator.
- * Calcite's own operators are not used, because their table loads 500 classes.
  */
 public final class Rexes {
     /** The empty conjunction. */

@@ -16,6 +16,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.codec.RowLayout;
 import org.tarndb.storage.env.Env;
+import org.tarndb.storage.error.ErrorCategory;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.format.Stored;
@@ -423,8 +424,7 @@ public final class RowConversion {
 
     /** Returns whether an error was caused by the values of a row. */
     public static boolean isRowError(TarnException error) {
-        String state = error.code().sqlState();
-        return state.startsWith("22") || state.startsWith("23");
+        return ErrorCategory.of(error).isOneOf(ErrorCategory.DATA, ErrorCategory.CONSTRAINT);
     }
 
     /** Returns an error that also names the row that caused it. */

@@ -31,6 +31,7 @@ import org.tarndb.storage.env.Encryption;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.env.UserPath;
+import org.tarndb.storage.error.ErrorCategory;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.format.FileErrors;
@@ -302,7 +303,7 @@ public final class Salvage {
                             table.id(), data.withIndex(new IndexVersion(index.id(), entries, BuildCursor.END)));
                 } catch (TarnException e) {
                     // An outdated row can make an index expression fail.
-                    if (!e.code().sqlState().startsWith("22")) {
+                    if (ErrorCategory.of(e) != ErrorCategory.DATA) {
                         throw e;
                     }
                     removeIndex(index, e.primaryMessage());

@@ -3,6 +3,7 @@ package org.tarndb.txn.recovery;
 import java.util.EnumSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.error.ErrorCategory;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.journal.JournalRecord;
@@ -63,7 +64,7 @@ public final class Replay {
             return new Commit(
                     changed.withCommit(csn, CommitRecord.commitMicros(record)), commit.id(), commit.changes());
         } catch (TarnException | IllegalArgumentException e) {
-            if (e instanceof TarnException error && error.code().sqlState().startsWith("22")) {
+            if (e instanceof TarnException error && ErrorCategory.of(error) == ErrorCategory.DATA) {
                 throw expressionError(csn, error);
             }
             if (e instanceof TarnException error

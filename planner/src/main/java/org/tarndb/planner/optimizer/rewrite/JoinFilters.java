@@ -25,8 +25,7 @@ import org.tarndb.storage.type.SqlType;
 
 /**
  * The rules that move conditions and join keys to the inputs of a join. Calcite's FilterJoinRule copies the row types
- * for each match, and infers equalities although equality is not transitive across types. Its JoinPushExpressionsRule
- * would load 600 classes for a join key that is only cast.
+ * for each match, and infers equalities although equality is not transitive across types.
  */
 final class JoinFilters {
     private final int leftWidth;

@@ -579,7 +579,7 @@ public final class Rels {
             return rowTypeOf(this, joinType);
         }
 
-        /** Calcite's assertion looks for a RexCorrelVariable, which Tarn never creates, and would load 500 classes. */
+        /** Calcite's assertion looks for a RexCorrelVariable, which Tarn never creates. */
         @Override
         public boolean isValid(Litmus litmus, @Nullable Context context) {
             return litmus.succeed();
