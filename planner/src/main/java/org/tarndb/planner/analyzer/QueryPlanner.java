@@ -34,8 +34,12 @@ public interface QueryPlanner {
      */
     List<ResultColumn> analyze(Query query);
 
-    /** Plans the source of a data-modifying statement: a SELECT whose select list is bound by the caller. */
-    Plan planSource(Select select, SourceColumns columns);
+    /**
+     * Plans the source of a data-modifying statement: a SELECT whose select list is bound by the caller.
+     *
+     * @param usesFirstMatch whether the result depends on which of a target row's matches comes first
+     */
+    Plan planSource(Select select, SourceColumns columns, boolean usesFirstMatch);
 
     /** Plans the subqueries of a recheck, without adding them to {@link #subPlans}. */
     void planRecheck(Recheck recheck);

@@ -5,6 +5,7 @@ import java.util.List;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Aggregate;
 import org.apache.calcite.rel.core.Project;
+import org.apache.calcite.rel.core.Sort;
 import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.util.ImmutableBitSet;
@@ -217,13 +218,18 @@ final class AggregatePlanner {
 
     /**
      * Plans each MIN or MAX as {@code ORDER BY x LIMIT 1} over non-NULL values, and aggregates the resulting rows.
-     * Returns null if one would need a sort.
+     * Returns null if one would need a sort. The order of a sorted input decides among equal values.
      */
     private @Nullable Candidate minMaxByIndex(Aggregate aggregate) {
         RelNode input = aggregate.getInput();
         List<AggregateCall> calls = AggregateRel.calls(aggregate);
         if (calls.isEmpty() || !Rels.isRepeatable(input)) {
             return null;
+        }
+        List<SortKey> ties = List.of();
+        if (input instanceof Sort sort && sort.offset == null && sort.fetch == null) {
+            ties = Rels.sortKeys(sort);
+            input = sort.getInput();
         }
         List<Plan> extremes = new ArrayList<>();
         double cost = 0;
@@ -236,9 +242,10 @@ final class AggregatePlanner {
                             Intrinsic.IS_NOT_NULL,
                             SqlType.BOOLEAN,
                             Rels.columns(input).get(column)));
+            List<SortKey> order = new ArrayList<>(List.of(new SortKey(column, max, max)));
+            ties.forEach(key -> order.add(new SortKey(key.column(), key.descending() ^ max, key.nullsFirst() ^ max)));
             Candidate first = planner.plan(
-                    Rels.sort(values, List.of(new SortKey(column, max, max)), null, new Literal(SqlType.BIGINT, 1L)),
-                    RequiredProperties.NONE);
+                    Rels.sort(values, order, null, new Literal(SqlType.BIGINT, 1L)), RequiredProperties.NONE);
             if (!(first.plan() instanceof Limit)) {
                 return null;
             }

@@ -30,7 +30,7 @@ final class OrderMatcher {
      * @param order the required order, whose column numbers are {@link TableTerms} numbers
      */
     static @Nullable ScanOrder match(KeyAccess access, TableTerms terms, BitSet fixed, List<SortKey> order) {
-        if (order.isEmpty() || access.isUniqueLookup()) {
+        if (order.isEmpty() || access.isUniqueLookup() || isByHiddenKey(access, order.get(0))) {
             return ScanOrder.FORWARD;
         }
         OrderMatcher matcher = new OrderMatcher(access, terms, fixed, order);
@@ -39,6 +39,15 @@ final class OrderMatcher {
             result = matcher.match(parts);
         }
         return result;
+    }
+
+    /** Returns whether a search follows the generated keys of a table without a primary key, as a sort key does. */
+    private static boolean isByHiddenKey(KeyAccess access, SortKey first) {
+        return access.index() == null
+                && access.bounds().isEmpty()
+                && !access.table().hasPrimaryKey()
+                && first.column() == access.table().columns().size()
+                && !first.descending();
     }
 
     private OrderMatcher(KeyAccess access, TableTerms terms, BitSet fixed, List<SortKey> order) {

@@ -5,6 +5,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -35,7 +37,9 @@ import org.tarndb.planner.exec.modify.TableModify.Operation;
 import org.tarndb.planner.exec.scan.PartitionScan;
 import org.tarndb.planner.exec.scan.ScanOrder;
 import org.tarndb.planner.exec.scan.TableScan;
+import org.tarndb.planner.exec.sort.ApproximateTopN;
 import org.tarndb.planner.exec.sort.Limit;
+import org.tarndb.planner.exec.sort.TopN;
 import org.tarndb.planner.expr.AnyElement;
 import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.expr.CastExpr;
@@ -96,6 +100,9 @@ public final class BackfillPlanner {
     /** The values of the target's columns, by ordinal. */
     private final SortedMap<Integer, Column> values = new TreeMap<>();
 
+    /** The usable links from each reference, by the reference that they restrict, in the order of the text. */
+    private final Map<Reference, Map<Reference, List<Link>>> children = new HashMap<>();
+
     private final List<Source> sources = new ArrayList<>();
     /** The reference of each source. It is null for the target of an INSERT. */
     private final List<@Nullable Reference> linked = new ArrayList<>();
@@ -138,6 +145,10 @@ public final class BackfillPlanner {
         if (links.blockingReason() != null) {
             throw new BlockingRequiredException(links.blockingReason());
         }
+        if (isApproximate(plan.operators(), Collections.newSetFromMap(new IdentityHashMap<>()))) {
+            throw new BlockingRequiredException("It searches an approximate index, whose result depends on all rows.");
+        }
+        groupLinks();
         if (plan.operation() == Operation.INSERT) {
             planInsert();
         } else if (target.primaryKey().stream().anyMatch(values::containsKey)) {
@@ -220,6 +231,11 @@ public final class BackfillPlanner {
                 .map(compiled -> compiled.source());
     }
 
+    private static boolean isApproximate(@Nullable Plan node, Set<Plan> seen) {
+        return node instanceof ApproximateTopN
+                || (node != null && seen.add(node) && Lists.anyMatch(node.inputs(), in -> isApproximate(in, seen)));
+    }
+
     /** Accepts only operators that pass on all rows of a block before they read the next. */
     private static boolean isOneScan(@Nullable Plan node) {
         return node instanceof TableScan scan
@@ -235,6 +251,7 @@ public final class BackfillPlanner {
         List<Source> expanded = new ArrayList<>(sources.subList(0, 1));
         List<List<Integer>> positions = new ArrayList<>(List.of(List.of(0)));
         for (Source source : sources.subList(1, sources.size())) {
+            links.throwIfCancelled();
             TableDef table = source.table();
             if (plan.operation() != Operation.INSERT
                     && table.isPartitioned()
@@ -533,7 +550,9 @@ public final class BackfillPlanner {
         }
         boolean stops = node instanceof Limit limit
                 ? limit.offset() == null && limit.fetch() != null && limit.estimatedRows() <= 1
-                : limited && node instanceof Project;
+                : node instanceof TopN top // It reads one group of ties.
+                        ? top.presorted() > 0 && top.offset() == null && top.estimatedRows() <= 1
+                        : limited && node instanceof Project;
         return node == null
                 || ((stops || node.estimatedRows() <= SMALL_ROWS)
                         && node.inputs().stream().allMatch(input -> isCheap(input, stops)));
@@ -552,30 +571,36 @@ public final class BackfillPlanner {
                         && !call.arguments().stream().allMatch(Exprs::usesColumns));
     }
 
-    private void linkChildren(int position) {
-        Reference parent = linked.get(position);
+    private void groupLinks() {
+        Map<Reference, List<Link>> byChild = links.links().stream()
+                .collect(Collectors.groupingBy(link -> link.to().reference()));
         for (Reference child : links.references()) {
-            List<Link> pairs = links.links().stream()
-                    .filter(link ->
-                            link.from().reference() == parent && link.to().reference() == child)
-                    .filter(link -> isIndexable(link.from().expr().type())
-                            && haveSameKeys(
-                                    link.from().expr().type(), link.to().expr().type()))
-                    .toList();
-            if (parent != null
-                    && !pairs.isEmpty()
-                    && !linked.contains(child)
-                    && (!child.isOptional || leadsOn(child))) {
-                addChild(position, parent, child, pairs);
+            for (Link link : byChild.getOrDefault(child, List.of())) {
+                SqlType type = link.from().expr().type();
+                if (isIndexable(type) && haveSameKeys(type, link.to().expr().type())) {
+                    children.computeIfAbsent(link.from().reference(), parent -> new LinkedHashMap<>())
+                            .computeIfAbsent(child, absent -> new ArrayList<>())
+                            .add(link);
+                }
             }
+        }
+    }
+
+    private void linkChildren(int position) {
+        links.throwIfCancelled();
+        Reference parent = linked.get(position);
+        if (parent != null) {
+            children.getOrDefault(parent, Map.of()).forEach((child, pairs) -> {
+                if (!linked.contains(child) && (!child.isOptional || leadsOn(child))) {
+                    addChild(position, parent, child, pairs);
+                }
+            });
         }
     }
 
     /** Returns whether a reference restricts another that has no source yet. */
     private boolean leadsOn(Reference reference) {
-        return links.links().stream()
-                .anyMatch(link -> link.from().reference() == reference
-                        && !linked.contains(link.to().reference()));
+        return children.getOrDefault(reference, Map.of()).keySet().stream().anyMatch(child -> !linked.contains(child));
     }
 
     private void addChild(int position, Reference parent, Reference child, List<Link> all) {

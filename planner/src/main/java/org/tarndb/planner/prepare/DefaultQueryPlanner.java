@@ -51,11 +51,11 @@ final class DefaultQueryPlanner implements QueryPlanner {
     }
 
     @Override
-    public Plan planSource(Select select, SourceColumns columns) {
+    public Plan planSource(Select select, SourceColumns columns, boolean usesFirstMatch) {
         Plan simple = useFastPath && !context.tree().isComplete()
                 ? SimpleSelectPlanner.planSource(select, columns, context)
                 : null;
-        return simple != null ? simple : compilation().planSource(select, columns);
+        return simple != null ? simple : compilation().planSource(select, columns, usesFirstMatch);
     }
 
     @Override

@@ -6,9 +6,14 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.tarndb.storage.catalog.TableEngine;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.lsm.StorageOptions;
+import org.tarndb.storage.testkit.Actor;
+import org.tarndb.storage.testkit.Call;
+import org.tarndb.storage.testkit.DeterministicScheduler;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.DatabaseOptions;
 
@@ -35,6 +40,61 @@ class BackfillCostTest {
             run(migrator, "COMMIT");
             assertEquals(before, db.database().stores().directory().writtenBytes());
             assertEquals("[[300]]", writer.outcome("SELECT sum(x) FROM t"));
+        }
+    }
+
+    /** Each query reads the previous one twice, so the number of paths to the table doubles with each. */
+    @ParameterizedTest
+    @CsvSource({"10, 1200", "40, error 0A000"})
+    void plansChainOfCommonTables(int length, String outcome) {
+        StringBuilder sql = new StringBuilder("WITH c0 AS (SELECT id, v FROM t)");
+        for (int i = 1; i <= length; i++) {
+            sql.append(
+                    ", c%d AS (SELECT id, greatest(a.v, b.v) v FROM c%d a JOIN c%<d b USING (id))".formatted(i, i - 1));
+        }
+        sql.append(" UPDATE t SET x = c.v FROM c").append(length).append(" c WHERE c.id = t.id");
+        try (InMemoryDatabase db = new InMemoryDatabase()) {
+            Client migrator = db.connect();
+            run(
+                    migrator,
+                    "CREATE TABLE t (id int PRIMARY KEY, v int)",
+                    "INSERT INTO t SELECT generate_series(1, 1200)");
+            run(migrator, "SET online_ddl = require", "BEGIN", "ALTER TABLE t ADD x int");
+            assertEquals(outcome, migrator.outcome(sql.toString()));
+        }
+    }
+
+    /** The statement is canceled just after its only wait. Each index that it goes on to define takes an ID. */
+    @Test
+    void onlineIndexOnPartitionsStopsWhenCanceled() {
+        try (DeterministicScheduler scheduler = new DeterministicScheduler(1);
+                InMemoryDatabase db = new InMemoryDatabase(scheduler)) {
+            Client migrator = db.connect();
+            Client other = db.connect();
+            Actor actor = scheduler.actor("other");
+            actor.call(() -> {
+                run(other, "CREATE TABLE p (id int) PARTITION BY LIST (id)");
+                for (int i = 0; i < 30; i++) {
+                    run(other, "CREATE TABLE p" + i + " PARTITION OF p FOR VALUES IN (" + i + ")");
+                }
+                run(other, "BEGIN", "LOCK TABLE ONLY p IN SHARE UPDATE EXCLUSIVE MODE");
+            });
+            Call<String> create = scheduler.actor("migrator").submit(() -> {
+                run(migrator, "SET online_ddl = prefer", "BEGIN");
+                return migrator.outcome("CREATE INDEX ON p (id)");
+            });
+            scheduler.runUntilIdle();
+            actor.call(() -> {
+                run(other, "COMMIT");
+                migrator.cancel();
+            });
+            scheduler.runUntilIdle();
+            assertEquals("error 57014", create.result());
+            actor.call(() -> {
+                run(other, "CREATE TABLE last ()");
+                String oids = "SELECT 'last'::regclass::bigint + 'p28'::regclass::bigint - 2 * 'p29'::regclass::bigint";
+                assertEquals("[[0]]", other.outcome(oids));
+            });
         }
     }
 }

@@ -86,6 +86,7 @@ public final class DdlRecorder {
         if (key.kind() != LockKey.Kind.TABLE) {
             return explains;
         }
+        statement.throwIfCancelled(); // DDL can record the changes of thousands of partitions without waiting.
         long id = key.objectId();
         locks.merge(id, mode, DeferredDdl::stronger);
         if (mode.excludesWriters() && isShared(id)) {

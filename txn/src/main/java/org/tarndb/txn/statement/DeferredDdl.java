@@ -42,6 +42,10 @@ public record DeferredDdl(
     }
 
     DeferredDdl withLock(long objectId, LockMode mode) {
+        LockMode held = locks.get(objectId);
+        if (held != null && held.covers(mode)) {
+            return this;
+        }
         SortedMap<Long, LockMode> changed = new TreeMap<>(locks);
         changed.merge(objectId, mode, DeferredDdl::stronger);
         return new DeferredDdl(changed, rewrites, stages, stageBytes);

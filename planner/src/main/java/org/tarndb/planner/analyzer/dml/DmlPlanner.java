@@ -347,7 +347,7 @@ public final class DmlPlanner {
             planner.context().setCursor(reference, cursor);
             return modify(operation, from, null, bindActions);
         }
-        Plan source = planner.planSource(Select.of(List.of(), from, where, reference.position()), (row, binder) -> {
+        QueryPlanner.SourceColumns columns = (row, binder) -> {
             Relation item = Lists.filter(row.relations(), each -> Objects.equals(reference, each.source()))
                     .get(0);
             ModifyScope scope =
@@ -363,7 +363,11 @@ public final class DmlPlanner {
             }
             recheck = scope.recheck(operation == Operation.MERGE);
             return scope.sourceColumns();
-        });
+        };
+        Plan source = planner.planSource(
+                Select.of(List.of(), from, where, reference.position()),
+                columns,
+                operation == Operation.UPDATE && from.size() > 1);
         if (recheck != null) {
             planner.planRecheck(recheck);
         }

@@ -258,8 +258,9 @@ final class CommonTableDefinition {
                         ? analyzeUnion(union, inner)
                         : new QueryAnalyzer(inner).analyzeTyped(body);
         environment.context().tree().record(node.query()).columns = query.columns();
+        AnalyzedQuery scoped = scope(query, outside, inner);
         result = AnalyzedQuery.of(
-                scope(query, outside, inner).toRel(environment.subqueries()),
+                environment.compilation().projectWithOrder(scoped.input(), OutputColumn.exprs(scoped.columns())),
                 OutputColumn.columns(RowScope.rename(query.columns(), node.columns())));
         correlated |= outerUses() != outerUses;
         boolean hasSideEffects = environment.context().sideEffects() != sideEffects;
@@ -320,7 +321,8 @@ final class CommonTableDefinition {
                         i, first.get(i).withExpr(value).withDomain(first.get(i).domain()));
             }
         }
-        AnalyzedQuery combined = new QueryAnalyzer(inner).combine(union, List.of(seed.withColumns(first), step));
+        AnalyzedQuery combined =
+                new QueryAnalyzer(inner).combine(union, List.of(seed.withColumns(first), step), recursive);
         if (!recursive) {
             return combined;
         }
@@ -340,7 +342,7 @@ final class CommonTableDefinition {
                     .withHint("Cast the output of the non-recursive term to the correct type.");
         }
         return AnalyzedQuery.of(
-                new OperatorRel(
+                compilation.numbered(new OperatorRel(
                         compilation.cluster(),
                         both.getInputs(),
                         both.getRowType(),
@@ -351,7 +353,7 @@ final class CommonTableDefinition {
                                 plans.get(1),
                                 id,
                                 !union.all(),
-                                plans.get(0).estimatedRows() + plans.get(1).estimatedRows() * ESTIMATED_ITERATIONS)),
+                                plans.get(0).estimatedRows() + plans.get(1).estimatedRows() * ESTIMATED_ITERATIONS))),
                 columns);
     }
 }

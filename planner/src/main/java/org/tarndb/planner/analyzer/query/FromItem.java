@@ -64,17 +64,14 @@ record FromItem(RelNode rel, RowScope row, boolean readsWorkTable) {
                 && Subqueries.isGuarded(query.input())) {
             row.joinTree().addHiddenGuard();
         }
-        TieBreaker tieBreaker = environment.compilation().tieBreaker();
         if (query.merged() != null) {
             values.addAll(Rels.columns(query.input()));
             row.addUnnamed(Rels.width(query.input()));
             row.joinTree().merge(query.merged(), OutputColumn.exprs(query.columns()), hidden.get(0));
-        } else if (tieBreaker != null) { // An enclosing query needs the row keys even if this one omits them.
-            List<Expr> keys = tieBreaker.columnsOf(query.input());
-            values.addAll(keys);
-            row.addUnnamed(keys.size());
         }
-        return new FromItem(environment.subqueries().project(query.input(), values), row, false);
+        RelNode rel = environment.compilation().projectWithOrder(query.input(), values);
+        row.addUnnamed(Rels.width(rel) - values.size());
+        return new FromItem(rel, row, false);
     }
 
     /** Returns an item's alias, which defaults to the last part of its name. */

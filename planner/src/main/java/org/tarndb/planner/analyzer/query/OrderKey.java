@@ -19,6 +19,10 @@ record OrderKey(Expr expr, boolean descending, boolean nullsFirst) {
                         : item.nullOrder() == SortItem.NullOrder.FIRST);
     }
 
+    OrderKey withExpr(Expr other) {
+        return new OrderKey(other, descending, nullsFirst);
+    }
+
     static List<Expr> exprs(List<OrderKey> keys) {
         return Lists.map(keys, OrderKey::expr);
     }

@@ -266,7 +266,7 @@ final class QueryAnalyzer implements QueryVisitor<AnalyzedQuery> {
                     .analyze(operand);
             // A later operand must not change the types in which the earlier ones are combined.
             if (inputs.size() > 1 && !commonTypes(types, typesOf(input)).equals(types)) {
-                AnalyzedQuery left = combine(node, inputs);
+                AnalyzedQuery left = combine(node, inputs, false);
                 environment.context().tree().record(((SetOperation) step).left()).columns = left.columns();
                 inputs = new ArrayList<>(List.of(left));
                 types = typesOf(left);
@@ -274,7 +274,7 @@ final class QueryAnalyzer implements QueryVisitor<AnalyzedQuery> {
             inputs.add(input);
             types = commonTypes(types, typesOf(input));
         }
-        return combine(node, inputs);
+        return combine(node, inputs, false);
     }
 
     private static List<SqlType> typesOf(AnalyzedQuery query) {
@@ -300,7 +300,7 @@ final class QueryAnalyzer implements QueryVisitor<AnalyzedQuery> {
     }
 
     /** Builds a set operation over its analyzed operands. */
-    AnalyzedQuery combine(SetOperation node, List<AnalyzedQuery> operands) {
+    AnalyzedQuery combine(SetOperation node, List<AnalyzedQuery> operands, boolean isRecursive) {
         List<OutputColumn> first = operands.get(0).columns();
         List<List<Expr>> rows = new ArrayList<>();
         for (AnalyzedQuery operand : operands) {
@@ -317,11 +317,23 @@ final class QueryAnalyzer implements QueryVisitor<AnalyzedQuery> {
                 rows,
                 i -> first.get(i).label(),
                 i -> operands.stream().map(operand -> operand.columns().get(i).domain()));
-        if (!node.all() || node.operator() != SetOperation.Operator.UNION) {
+        boolean isUnionAll = node.all() && node.operator() == SetOperation.Operator.UNION;
+        if (!isUnionAll) {
             rows.get(0).forEach(value -> coercer.comparable(value, node));
         }
+        QueryCompilation compilation = environment.compilation();
+        TieBreaker tieBreaker = compilation.tieBreaker();
+        List<RelNode> sources = Lists.map(operands, AnalyzedQuery::input);
+        if (tieBreaker != null && isUnionAll && !isRecursive) {
+            return AnalyzedQuery.of(tieBreaker.unionAll(sources, rows), columns);
+        }
+        // The rows of a recursion are numbered, and the first of several equal rows represents them.
+        boolean sorts = tieBreaker != null
+                && (isRecursive || Lists.anyMatch(columns, column -> TieBreaker.isInexact(column.type())));
         List<RelNode> inputs = IntStream.range(0, rows.size())
-                .mapToObj(i -> environment.subqueries().project(operands.get(i).input(), rows.get(i)))
+                .mapToObj(i -> environment
+                        .subqueries()
+                        .project(sorts ? compilation.inOrder(sources.get(i)) : sources.get(i), rows.get(i)))
                 .toList();
         RelNode rel = switch (node.operator()) {
             case UNION -> LogicalUnion.create(inputs, node.all());

@@ -50,11 +50,13 @@ import org.tarndb.planner.exec.scan.ValuesScan;
 import org.tarndb.planner.exec.subquery.CteScan;
 import org.tarndb.planner.exec.subquery.SubPlan;
 import org.tarndb.planner.exec.subquery.WithSubPlans;
+import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.optimizer.PhysicalPlanner;
 import org.tarndb.planner.optimizer.predicate.TableTerms;
+import org.tarndb.planner.optimizer.rewrite.ColumnFacts;
 import org.tarndb.planner.optimizer.rewrite.ColumnPruner;
 import org.tarndb.planner.optimizer.rewrite.ConstantConditions;
 import org.tarndb.planner.optimizer.rewrite.Decorrelator;
@@ -115,20 +117,29 @@ public final class QueryCompilation implements QueryPlanner {
     }
 
     @Override
-    public Plan planSource(Select select, SourceColumns columns) {
+    public Plan planSource(Select select, SourceColumns columns, boolean usesFirstMatch) {
         FromItem from = new FromAnalyzer(environment, LockClauses.forModification()).analyze(select.from());
         RelNode rows = select.where() == null
                 ? from.rel()
                 : subqueries.filter(
                         from.rel(),
                         from.row().where(environment.binder(from.row(), "WHERE").bindCondition(select.where())));
-        RelNode rel = subqueries.project(rows, columns.bind(from.row(), environment.binder(from.row(), "UPDATE")));
+        List<Expr> values = columns.bind(from.row(), environment.binder(from.row(), "UPDATE"));
+        if (usesFirstMatch && tieBreaker != null && !hasSingleMatches(rows, values.get(0))) {
+            rows = tieBreaker.sort(rows);
+        }
+        RelNode rel = subqueries.project(rows, values);
         Plan plan = optimize(rel, false);
         source = rel;
         return plan;
     }
 
-    /** Makes the plans choose among equal rows by their row keys, so that a repair agrees with the first run. */
+    private boolean hasSingleMatches(RelNode rows, Expr targetKey) {
+        return targetKey instanceof ColumnRef key
+                && ColumnFacts.isUnique(new LogicalRules(context.cancellation()).apply(rows), List.of(key.index()));
+    }
+
+    /** Makes the plans choose among equal rows in a total order, so that a repair agrees with the first run. */
     public void breakTies() {
         tieBreaker = new TieBreaker(this);
     }
@@ -137,6 +148,21 @@ public final class QueryCompilation implements QueryPlanner {
     @Nullable
     TieBreaker tieBreaker() {
         return tieBreaker;
+    }
+
+    /** Builds the last projection of a subquery. In a backfill, hidden columns follow, which hold its order. */
+    RelNode projectWithOrder(RelNode input, List<Expr> exprs) {
+        return tieBreaker == null ? subqueries.project(input, exprs) : tieBreaker.project(input, exprs);
+    }
+
+    /** Sorts the rows of a backfill's relation, whose columns keep their positions. Returns any other unchanged. */
+    RelNode inOrder(RelNode rel) {
+        return tieBreaker == null ? rel : tieBreaker.sort(rel);
+    }
+
+    /** Appends the positions to the rows of a function or a recursion, if the statement is a backfill. */
+    RelNode numbered(RelNode rel) {
+        return tieBreaker == null ? rel : tieBreaker.number(rel);
     }
 
     /** Returns the links in the source of the data statement that has been planned, which need not have a source. */

@@ -138,18 +138,22 @@ final class ResultClauses {
         List<OrderKey> resolved = pipeline.resolveOrder(order);
         Set<Expr> unclaimedKeys = new HashSet<>(OrderKey.exprs(resolved));
         columns = Lists.map(columns, column -> column.withExpr(project(column.expr(), unclaimedKeys, input)));
-        if (mayBreakTies() && !distinct) {
+        TieBreaker tieBreaker = environment.compilation().tieBreaker();
+        RowLimit limit = clauses.limit();
+        if (!distinct) {
             resolved = pipeline.withTieBreakers(resolved);
         }
         List<SortKey> keys = new ArrayList<>(OrderKey.toSortKeys(resolved, input::add));
-        if (mayBreakTies() && distinct && clauses.limit() != null) { // The values identify a distinct row.
+        if (tieBreaker != null && distinct && (limit != null || !keys.isEmpty())) { // The values identify a row.
             keys.addAll(SortKey.grouping(Lists.filter(
                     Lists.range(input.size()), column -> Lists.noneMatch(keys, key -> key.column() == column))));
         }
         LockRows.Locks locks = locking.resolve(row, environment.context(), input);
+        int width = input.size();
+        List<SortKey> inputOrder = distinct ? pipeline.inputOrder(input, Lists.range(width), List.of()) : List.of();
         RelNode rel = environment.subqueries().project(pipeline.rel(), input.expressions());
         if (distinct) {
-            rel = Rels.aggregate(rel, ImmutableBitSet.range(input.size()), List.of());
+            rel = Rels.aggregate(Rels.sort(rel, inputOrder, null, null), ImmutableBitSet.range(width), List.of());
         }
         if (!distinctOn.isEmpty()) {
             rel = firstOfEachGroup(Rels.sort(rel, keys, null, null), keys);
@@ -159,26 +163,16 @@ final class ResultClauses {
                     .withPartition(ImmutableBitSet.range(clauses.limit() == null ? input.size() : 0))
                     .asNonRepeatable();
         }
-        List<SortKey> pending = distinctOn.isEmpty() && locks == null ? keys : List.of();
-        RowLimit limit = clauses.limit();
+        boolean isSorted = !distinctOn.isEmpty()
+                || locks != null
+                || (tieBreaker != null && order.isEmpty() && tieBreaker.isInOrder(rel));
+        List<SortKey> pending = isSorted ? List.of() : keys;
+        if (tieBreaker != null && limit != null && order.isEmpty() && !pending.isEmpty()) {
+            tieBreaker.onSortForLimit(rel);
+        }
         return limit == null
                 ? new AnalyzedQuery(Rels.sort(rel, pending, null, null), columns)
                 : sortAndLimit(new AnalyzedQuery(rel, columns), keys, pending, limit);
-    }
-
-    /**
-     * Returns whether this is part of a backfill whose ties need further sort keys. An uncorrelated limit gets none,
-     * because it is cheap enough for a backfill only if an index supplies its order.
-     */
-    private boolean mayBreakTies() {
-        RowLimit limit = clauses.limit();
-        OuterRow outer = environment.outer();
-        return environment.compilation().tieBreaker() != null
-                && locking.isEmpty()
-                && (limit == null
-                        || (!limit.withTies()
-                                && (!distinctOn.isEmpty()
-                                        || (outer != null && !outer.values().isEmpty()))));
     }
 
     /**
@@ -234,8 +228,13 @@ final class ResultClauses {
                     limit, ErrorCode.INVALID_LIMIT, "row count cannot be null in FETCH FIRST ... WITH TIES clause");
         }
         List<SortKey> tieKeys =
-                keys.subList(0, Math.min(keys.size(), clauses.orderBy().size()));
-        return Rels.limitWithTies(input, tieKeys, offset, fetch);
+                keys.subList(0, Math.min(order.size(), clauses.orderBy().size()));
+        RelNode limited = Rels.limitWithTies(input, tieKeys, offset, fetch);
+        TieBreaker tieBreaker = environment.compilation().tieBreaker();
+        if (tieBreaker != null) {
+            tieBreaker.setOrder(limited, keys);
+        }
+        return limited;
     }
 
     private @Nullable Expr rowCount(@Nullable Expression node, String clause) {

@@ -73,10 +73,16 @@ final class SelectPipeline {
         return computed.isEmpty() ? columns : Lists.map(columns, column -> column.withExpr(resolve(column.expr())));
     }
 
-    /** Appends the row keys of the current relation to some resolved sort keys, if the statement is a backfill. */
+    /** Appends the order of the current relation to some resolved sort keys, if the statement is a backfill. */
     List<OrderKey> withTieBreakers(List<OrderKey> order) {
         TieBreaker tieBreaker = environment.compilation().tieBreaker();
         return tieBreaker == null ? order : tieBreaker.extend(order, rel);
+    }
+
+    /** Behaves like {@link #withTieBreakers}, but lets an aggregate stream the rows that already have their order. */
+    private List<OrderKey> aggregationOrder(List<OrderKey> order) {
+        TieBreaker tieBreaker = environment.compilation().tieBreaker();
+        return tieBreaker != null && order.isEmpty() && tieBreaker.isInOrder(rel) ? order : withTieBreakers(order);
     }
 
     /** Rewrites sort keys to read the current relation. */
@@ -114,8 +120,9 @@ final class SelectPipeline {
         List<AggregateCall> aggregates = Lists.map(
                 bound,
                 call -> call.mapInputs(this::resolve, this::evaluateOnce)
-                        .toAggregate(input::add, this::withTieBreakers));
-        rel = environment.subqueries().project(rel, input.expressions());
+                        .toAggregate(input::add, this::aggregationOrder));
+        List<SortKey> order = inputOrder(input, keys, aggregates);
+        rel = Rels.sort(environment.subqueries().project(rel, input.expressions()), order, null, null);
         boolean plain = grouping.sets().size() == 1;
         rel = plain
                 ? Rels.aggregate(rel, ImmutableBitSet.of(keys), aggregates)
@@ -130,6 +137,21 @@ final class SelectPipeline {
         for (int i = 0; i < bound.size(); i++) {
             setColumn(calls.column(bound.get(i)), keys.size() + i, bound.get(i).nullable());
         }
+    }
+
+    /**
+     * Returns the order in which a backfill must aggregate a projection of the current relation, and adds its keys to
+     * the projection. Returns none if every order has the same result.
+     */
+    List<SortKey> inputOrder(Projection input, List<Integer> keys, List<AggregateCall> aggregates) {
+        if (environment.compilation().tieBreaker() == null) {
+            return List.of();
+        }
+        List<SqlType> types = Exprs.types(input.expressions());
+        return Lists.anyMatch(keys, key -> TieBreaker.isInexact(types.get(key)))
+                        || Lists.anyMatch(aggregates, call -> TieBreaker.needsSortedInput(call, types))
+                ? OrderKey.toSortKeys(aggregationOrder(List.of()), input::add)
+                : List.of();
     }
 
     /** Builds an {@link OperatorRel}, because Calcite's aggregation cannot hold repeated grouping sets. */
@@ -229,6 +251,10 @@ final class SelectPipeline {
                 .withGroups(ImmutableBitSet.of(partition))
                 .withReadColumns(read.build())
                 .withNumbering(numbersRows ? new OperatorRel.Numbering(numbered, ranks) : null);
+        TieBreaker tieBreaker = environment.compilation().tieBreaker();
+        if (tieBreaker != null) {
+            tieBreaker.setOrder(rel, sortKeys);
+        }
     }
 
     /** Joins the rows of the set-returning calls in some expressions. Calls of equal nesting depth advance in lockstep. */
@@ -294,6 +320,7 @@ final class SelectPipeline {
             // A correlated join streams the function's rows in order, whereas a cross join would buffer them.
             outer.capture(Literal.TRUE);
         }
-        rel = outer.join(rel, TableFunctionAnalyzer.scan(rel.getCluster(), scans, false, true), JoinRelType.INNER);
+        RelNode sets = TableFunctionAnalyzer.scan(rel.getCluster(), scans, false, true);
+        rel = outer.join(rel, environment.compilation().numbered(sets), JoinRelType.INNER);
     }
 }

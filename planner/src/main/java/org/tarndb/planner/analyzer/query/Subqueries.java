@@ -728,13 +728,9 @@ final class Subqueries {
 
         @Override
         public Expr array() {
-            TieBreaker tieBreaker = compilation.tieBreaker();
-            List<OrderKey> order = tieBreaker == null ? List.of() : tieBreaker.extend(List.of(), query.input());
-            RelNode rows =
-                    Rels.sort(query.input(), OrderKey.toSortKeys(order, key -> ((ColumnRef) key).index()), null, null);
             return define(
                     Kind.ARRAY,
-                    project(rows, OutputColumn.exprs(query.columns())),
+                    project(compilation.inOrder(query.input()), OutputColumn.exprs(query.columns())),
                     SqlType.array(columns().get(0).type().baseType()),
                     List.of(),
                     Literal.TRUE);
@@ -745,7 +741,7 @@ final class Subqueries {
             Expr row = RowScope.rowOf(query.columns());
             return define(
                     Kind.ARRAY,
-                    project(query.input(), List.of(row)),
+                    project(compilation.inOrder(query.input()), List.of(row)),
                     SqlType.array(row.type()),
                     List.of(),
                     Literal.TRUE);

@@ -30,14 +30,28 @@ import org.tarndb.planner.algebra.AggregateRel;
 import org.tarndb.planner.algebra.CatalogTable;
 import org.tarndb.planner.algebra.OperatorRel;
 import org.tarndb.planner.algebra.Rexes;
+import org.tarndb.planner.exec.OneTimeFilter;
+import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.aggregate.AggregateCall;
+import org.tarndb.planner.exec.scan.FunctionScan;
+import org.tarndb.planner.exec.scan.ParameterScan;
+import org.tarndb.planner.exec.scan.UnpopulatedScan;
+import org.tarndb.planner.exec.scan.ValuesScan;
+import org.tarndb.planner.exec.setop.DistinctOn;
+import org.tarndb.planner.exec.setop.RecursiveUnion;
+import org.tarndb.planner.exec.setop.WorkTableScan;
+import org.tarndb.planner.exec.sort.TopN;
+import org.tarndb.planner.exec.subquery.CteScan;
 import org.tarndb.planner.exec.subquery.SubqueryRunner;
+import org.tarndb.planner.exec.window.Ordinality;
+import org.tarndb.planner.exec.window.Window;
 import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.expr.CastExpr;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.CorrelationRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.Subquery;
 import org.tarndb.planner.function.AggregateFunction;
@@ -54,7 +68,8 @@ import org.tarndb.txn.backfill.DataStatement.Source;
 /**
  * The equality conditions that link the table references of a query. A link from one reference to another means that a
  * row of the second can affect only the results that come from rows of the first with an equal value. That is the case
- * wherever the condition could be pushed down to the second reference. Not thread-safe.
+ * wherever the condition could be pushed down to the second reference. An operator that is not listed here makes the
+ * statement block. Not thread-safe.
  */
 public final class TableLinks {
     /** A reference to a table. Its expressions refer to the table's columns by ordinal. */
@@ -122,8 +137,7 @@ public final class TableLinks {
         }
 
         private Column asGroupKey() {
-            boolean isExact =
-                    terms.stream().allMatch(term -> term.expr.type().baseType().hasLosslessKey());
+            boolean isExact = Lists.noneMatch(terms, term -> TieBreaker.isInexact(term.expr.type()));
             return new Column(terms, inputs, isOuter, isVolatile, readsRows, !isExact, isUnique);
         }
     }
@@ -139,6 +153,12 @@ public final class TableLinks {
             "(?i)(int[248]?|integer|smallint|bigint|numeric|decimal|bool|boolean|uuid|date|timestamp|timestamptz|jsonb?)"
                     + "(\\([\\d, ]+\\))?");
 
+    /** The limit for the reads of WITH queries, each of which has its own links. They can double with each level. */
+    private static final int MAX_EXPANSIONS = 4_096;
+
+    /** The limit for the size of a term, which can double with each subquery. */
+    private static final int MAX_TERM_NODES = 100_000;
+
     private final QueryCompilation compilation;
     private final List<Reference> references = new ArrayList<>();
     private final List<Link> links = new ArrayList<>();
@@ -150,6 +170,7 @@ public final class TableLinks {
     private final boolean isOrdered;
     private boolean hasOrderDependentCall;
     private boolean isDistinct;
+    private int expansions;
     /** Whether the query has only filtered and projected one table so far, and its filters are all known. */
     private boolean isPlain = true;
 
@@ -239,8 +260,13 @@ public final class TableLinks {
         return sort.fetch != null || sort.offset != null;
     }
 
-    private List<Column> visit(RelNode rel) {
+    /** Throws QUERY_CANCELED if the statement has been canceled or has timed out. */
+    public void throwIfCancelled() {
         compilation.context().cancellation().throwIfCancelled();
+    }
+
+    private List<Column> visit(RelNode rel) {
+        throwIfCancelled();
         if (rel instanceof TableScan scan) {
             return scan(scan);
         }
@@ -252,13 +278,22 @@ public final class TableLinks {
             Rels.conjuncts(filter.getCondition()).forEach(condition -> restrict(condition, input, 0, false));
             return input;
         }
+        if (rel instanceof Sort sort && !limits(sort)) {
+            List<Column> input = visit(sort.getInput());
+            sort.getCollation().getKeys().forEach(key -> consume(input.get(key)));
+            return input;
+        }
         isPlain = false;
         if (rel instanceof Join || rel instanceof Correlate) {
             return join(rel);
         }
         CommonTableDefinition common = compilation.commonTableOf(rel);
         if (common != null) {
-            return visit(common.rel());
+            if (++expansions <= MAX_EXPANSIONS) {
+                return visit(common.rel());
+            }
+            blockingReason = "Its WITH queries read each other too often. Store one of them in a table first.";
+            return Collections.nCopies(Rels.width(rel), Column.OPAQUE);
         }
         List<Input> visited = rel.getInputs().stream().map(this::visitInput).toList();
         List<List<Column>> inputs = visited.stream().map(Input::columns).toList();
@@ -277,9 +312,10 @@ public final class TableLinks {
         if (rel instanceof Aggregate groups) {
             return aggregate(groups, inputs.get(0));
         }
-        if (rel instanceof Sort sort && !limits(sort)) {
-            sort.getCollation().getKeys().forEach(key -> consume(inputs.get(0).get(key)));
-            return inputs.get(0);
+        if (!isReproducible(rel)) {
+            blockingReason = rel instanceof Sort
+                    ? "Its LIMIT takes any rows of a table and of a recursion or a long series. Add ORDER BY."
+                    : "It has an operator whose rows a repair cannot reproduce, such as OFFSET with WITH TIES.";
         }
         List<Column> row = inputs.size() == 1 ? inputs.get(0) : List.of();
         Rels.expressions(rel).forEach(expr -> consume(column(expr, row)));
@@ -293,6 +329,34 @@ public final class TableLinks {
         }
         inputs.forEach(input -> input.forEach(this::consume));
         return Collections.nCopies(Rels.width(rel), Column.OPAQUE);
+    }
+
+    /**
+     * Returns whether the rows of an operator depend only on its expressions and on the set of its input rows. Those
+     * that choose among rows do so in the order of the {@link TieBreaker}.
+     */
+    private boolean isReproducible(RelNode rel) {
+        if (rel instanceof Sort limit) {
+            return !Objects.requireNonNull(compilation.tieBreaker()).sortsEndlessInput(limit);
+        }
+        if (!(rel instanceof OperatorRel operator)) {
+            return false;
+        }
+        Plan plan =
+                operator.implement(Lists.map(rel.getInputs(), input -> new ValuesScan(List.of(), Rels.types(input))));
+        return plan instanceof ValuesScan // Also an operator that returns its input.
+                || plan instanceof FunctionScan
+                || plan instanceof ParameterScan
+                || plan instanceof UnpopulatedScan
+                || plan instanceof WorkTableScan
+                || plan instanceof RecursiveUnion
+                || plan instanceof CteScan.Scope
+                || plan instanceof OneTimeFilter
+                || plan instanceof Window
+                || plan instanceof Ordinality
+                || plan instanceof DistinctOn
+                || plan instanceof org.tarndb.planner.exec.aggregate.Aggregate
+                || (plan instanceof TopN withTies && withTies.offset() == null);
     }
 
     private Input visitInput(RelNode rel) {
@@ -565,10 +629,13 @@ public final class TableLinks {
                 && (used.isEmpty() || !Exprs.contains(expr, this::mayChange))
                 && used.stream().allMatch(column -> originsOf(column).equals(origins) && !column.isInexact)
                 && (!isOuter || (expr instanceof CastExpr cast && cast.operand() instanceof ColumnRef));
+        List<Term> terms = IntStream.range(0, hasTerms ? origins.size() : 0)
+                .mapToObj(i -> new Term(origins.get(i), substitute(expr, row, i)))
+                .toList();
+        int[] nodes = {0};
+        boolean isHuge = Lists.anyMatch(terms, term -> Exprs.contains(term.expr, node -> ++nodes[0] > MAX_TERM_NODES));
         return new Column(
-                IntStream.range(0, hasTerms ? origins.size() : 0)
-                        .mapToObj(i -> new Term(origins.get(i), substitute(expr, row, i)))
-                        .toList(),
+                isHuge ? List.of() : terms,
                 inputsOf(used),
                 isOuter,
                 isVolatile,

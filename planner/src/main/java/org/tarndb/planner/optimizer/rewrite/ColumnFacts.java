@@ -176,7 +176,8 @@ public final class ColumnFacts {
     }
 
     private static boolean hasKey(TableDef table, List<Integer> columns, List<Integer> notNull) {
-        if (table.hasPrimaryKey() && columns.containsAll(table.primaryKey())) {
+        boolean hasEncodedKey = columns.contains(table.columns().size());
+        if (hasEncodedKey || (table.hasPrimaryKey() && columns.containsAll(table.primaryKey()))) {
             return true;
         }
         for (IndexDef index : table.indexes()) {

@@ -15,6 +15,7 @@ import org.apache.calcite.rel.core.Filter;
 import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.core.Project;
+import org.apache.calcite.rel.core.Sort;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +23,7 @@ import org.tarndb.planner.algebra.AggregateRel;
 import org.tarndb.planner.algebra.Rexes;
 import org.tarndb.planner.exec.aggregate.AggregateCall;
 import org.tarndb.planner.exec.scan.KeyBounds;
+import org.tarndb.planner.exec.sort.SortKey;
 import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.expr.Case;
 import org.tarndb.planner.expr.Coalesce;
@@ -309,7 +311,12 @@ public final class Decorrelator {
 
     private @Nullable RelNode groupAndJoin(Aggregate aggregate) {
         List<AggregateCall> calls = AggregateRel.calls(aggregate);
-        PullResult input = pull(aggregate.getInput());
+        RelNode rows = aggregate.getInput();
+        // One sort of all groups gives each of them its order.
+        List<SortKey> order = rows instanceof Sort sort && sort.offset == null && sort.fetch == null
+                ? Rels.sortKeys(sort)
+                : List.of();
+        PullResult input = pull(order.isEmpty() ? rows : rows.getInput(0));
         // An ordered call may be a hypothetical-set aggregate, whose result for no rows is neither NULL nor zero.
         if (input == null
                 || !Lists.allMatch(input.conditions, condition -> isKeyEquality(condition, false))
@@ -321,7 +328,7 @@ public final class Decorrelator {
         ImmutableBitSet keys = input.conditionColumns();
         RelNode join = Rels.join(
                 correlate.getLeft(),
-                Rels.aggregate(input.rel, keys, calls),
+                Rels.aggregate(Rels.sort(input.rel, order, null, null), keys, calls),
                 overJoin(Logical.and(input.conditions), keys::indexOf),
                 JoinRelType.LEFT);
         if (Lists.anyMatch(calls, Decorrelator::canFail) || Rels.canFailForSomeRows(input.rel)) {
