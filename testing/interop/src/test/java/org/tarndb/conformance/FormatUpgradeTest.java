@@ -71,6 +71,9 @@ class FormatUpgradeTest {
         try (FileSystem zip = FileSystems.newFileSystem(FIXTURES.resolve("databases.zip"))) {
             copy(zip.getPath("/"), files);
         }
+        try (FileSystem zip = FileSystems.newFileSystem(FIXTURES.resolve("cases.zip"))) {
+            copy(zip.getPath("/"), files.resolve("cases"));
+        }
     }
 
     @ParameterizedTest
@@ -115,6 +118,36 @@ class FormatUpgradeTest {
                 assertEquals(List.of("42"), query(connection, "TABLE v"));
                 assertAllOk(query(connection, "CHECK TABLE t"));
             }
+        }
+    }
+
+    @Test
+    void recognizesJournalByItsCollation() throws Exception {
+        Salvage.run(Env.system(), files.resolve("cases/collation"), files.resolve("salvaged"));
+
+        for (String name : List.of("cases/collation", "salvaged")) {
+            try (Connection connection = open(name)) {
+                assertEquals(List.of("A|pg_c_utf8"), query(connection, "SELECT upper(a), pg_collation_for(a) FROM t"));
+            }
+        }
+    }
+
+    @Test
+    void bindsIndexesBeforeRoutinesThatUseThem() throws Exception {
+        try (Connection connection = open("cases/planned")) {
+            assertEquals(List.of("1"), query(connection, "SELECT id FROM t WHERE words(body) @@ 'lake'"));
+            query(connection, "CALL purge()");
+            assertEquals(List.of(), query(connection, "TABLE t"));
+        }
+    }
+
+    @Test
+    void resumesJobThatChangesTypeOfIndexedResult() throws Exception {
+        try (Connection connection = open("cases/retyped")) {
+            query(connection, "ALTER JOB t SET (max_rows_per_second = DEFAULT)");
+            query(connection, "ALTER JOB t WAIT");
+            assertEquals(List.of("4"), query(connection, "SELECT id FROM t WHERE same(n) = 4.5"));
+            checkTables(connection);
         }
     }
 

@@ -17,6 +17,7 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.format.ByteReader;
 import org.tarndb.storage.format.Substitution;
 import org.tarndb.storage.journal.JournalRecord;
+import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.commit.CommitRecord;
 import org.tarndb.txn.commit.LogPosition;
@@ -99,7 +100,15 @@ public abstract class FormatUpgrade {
 
         @Override
         public Object read(ByteReader in, Class<?> type, Supplier<Object> standard) {
-            Object value = standard.get();
+            Object value;
+            try {
+                value = standard.get();
+            } catch (TarnException e) {
+                // The former format has a collation number that is now invalid.
+                throw type == SqlType.class && e.code() == ErrorCode.FILE_CORRUPTED
+                        ? e.wrap(ErrorCode.FILE_FORMAT_UNKNOWN, e.primaryMessage())
+                        : e;
+            }
             hasPlainSql |= value instanceof StoredSql sql && sql.mayLackReferences();
             return value;
         }
