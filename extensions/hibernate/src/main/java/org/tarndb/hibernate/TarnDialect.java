@@ -78,6 +78,9 @@ public class TarnDialect extends PostgreSQLDialect {
         functions.length_characterLength();
         functions.bitLength();
         functions.octetLength();
+        contributions
+                .getFunctionRegistry()
+                .register("timestampadd", new DurationAddFunction(this, contributions.getTypeConfiguration()));
     }
 
     @Override

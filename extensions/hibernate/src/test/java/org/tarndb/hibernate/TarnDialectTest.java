@@ -135,6 +135,25 @@ class TarnDialectTest {
         assertEquals(expected, query(hql[hql.length - 1]));
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiterString = "=>", textBlock = """
+            s.instant + s.duration                      => 2024-02-29T01:04:06.913578Z
+            s.instant - s.duration                      => 2024-02-29T01:00:00Z
+            s.instant + 2 * s.duration                  => 2024-02-29T01:06:10.370367Z
+            s.instant + s.span                          => 2024-02-29T01:03:33.956789Z
+            s.instant + 90 second + 1 day               => 2024-03-01T01:03:33.456789Z
+            s.duration by minute, s.span by minute      => 2, 1
+            (s.instant + 2 hour) - s.instant            => PT2H
+            s.offsetDateTime + (s.instant - s.instant)  => 2024-02-29T01:02:03.456789Z
+            s.duration + 1 second, 3 second             => PT2M4.456789012S, PT3S
+            s.instant + (s.day - date 2024-02-28)       => 2024-03-01T01:02:03.456789Z
+            s.instant + (s.duration + 1 second)         => 2024-02-29T01:04:07.913578Z
+            """)
+    void computesWithDurations(String expression, String expected) {
+        session.persist(new Sample());
+        assertEquals(expected, query("select " + expression + " from " + Sample.class.getName() + " s"));
+    }
+
     private String query(String hql) {
         return session.createQuery(hql, Object[].class)
                 .getResultStream()
