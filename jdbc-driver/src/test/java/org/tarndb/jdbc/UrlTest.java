@@ -5,6 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.util.List;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -85,6 +89,23 @@ class UrlTest {
         TarnException secret =
                 assertRejected("jdbc:tarn:mem:;password=hunter2;password=swordfish", ErrorCode.INVALID_PROPERTY);
         assertFalse(String.valueOf(secret.getMessage()).contains("hunter2"));
+    }
+
+    @Test
+    void appliesOptionsAsSessionDefaults() throws SQLException {
+        Properties properties = new Properties();
+        properties.setProperty("options", "-c search_path=app,\\ public --statement-timeout=5s -c app.tenant=Ab");
+        try (Connection connection = DriverManager.getConnection("jdbc:tarn:mem:", properties)) {
+            Sql.run(connection, "RESET ALL");
+            assertEquals(List.of("app, public"), Sql.column(connection, "SHOW search_path"));
+            assertEquals(List.of("5s"), Sql.column(connection, "SHOW statement_timeout"));
+            assertEquals(List.of("Ab"), Sql.column(connection, "SHOW app.tenant"));
+        }
+        assertRejected("jdbc:tarn:mem:;options=search_path=app", ErrorCode.SYNTAX_ERROR);
+        Sql.assertState(
+                "25006",
+                () -> DriverManager.getConnection(
+                        "jdbc:tarn:mem:;read_only=true;options=-c default_transaction_read_only=off"));
     }
 
     @Test

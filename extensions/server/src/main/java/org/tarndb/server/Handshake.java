@@ -11,9 +11,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.api.StartupOptions;
 import org.tarndb.server.protocol.MessageReader;
 import org.tarndb.server.protocol.MessageWriter;
 import org.tarndb.storage.error.ErrorCode;
@@ -26,8 +25,6 @@ final class Handshake {
     private static final int GSS_REQUEST = 80_877_104;
     private static final int VERSION_3_2 = (3 << 16) | 2;
     /** One setting in the {@code options} parameter, where a backslash escapes a space. */
-    private static final Pattern OPTION =
-            Pattern.compile("\\G(?:-c\\s*+|--)([^=\\s]++)=((?:[^\\s\\\\]++|\\\\.)*+)\\s*+");
 
     /** The user, database and configuration parameters that a client requested. */
     record Startup(String user, String database, Map<String, String> settings, int cancelKeyLength) {}
@@ -110,27 +107,12 @@ final class Handshake {
                 .contains(take(parameters, "replication").toLowerCase(Locale.ROOT))) {
             throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "replication connections are not supported");
         }
-        Map<String, String> settings = parseOptions(take(parameters, "options").strip());
+        Map<String, String> settings = StartupOptions.parse(take(parameters, "options"));
         settings.putAll(parameters);
         return new Startup(user, database, settings, cancelKeyLength);
     }
 
     private static String take(Map<String, String> parameters, String name) {
         return Objects.requireNonNullElse(parameters.remove(name), "");
-    }
-
-    private static Map<String, String> parseOptions(String text) {
-        Map<String, String> settings = new LinkedHashMap<>();
-        Matcher option = OPTION.matcher(text);
-        for (int end = 0; end < text.length(); end = option.end()) {
-            if (!option.find()) {
-                throw new TarnException(ErrorCode.SYNTAX_ERROR, "invalid startup option: " + text.substring(end))
-                        .withHint("Use -c name=value.");
-            }
-            settings.put(
-                    option.group(1).toLowerCase(Locale.ROOT).replace('-', '_'),
-                    option.group(2).replaceAll("\\\\(.)", "$1"));
-        }
-        return settings;
     }
 }

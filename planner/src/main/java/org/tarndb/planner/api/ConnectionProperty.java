@@ -14,6 +14,7 @@ public enum ConnectionProperty {
     PREVIOUS_ENCRYPTION_KEY(
             "previous_encryption_key", false, "", "Key that encryption_key replaces, if it is still in use"),
     SCHEMA("schema", false, "public", "Schema for unqualified names"),
+    OPTIONS("options", false, "", "Initial settings of the session, as in -c search_path=app -c statement_timeout=5s"),
     ISOLATION(
             "isolation",
             false,

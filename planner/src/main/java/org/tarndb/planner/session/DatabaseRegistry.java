@@ -22,6 +22,7 @@ import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.RemoteSession;
 import org.tarndb.planner.api.ServerSettings;
 import org.tarndb.planner.api.SessionFactory;
+import org.tarndb.planner.api.StartupOptions;
 import org.tarndb.storage.catalog.DatabaseProperty;
 import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.checkpoint.DatabaseFiles;
@@ -106,6 +107,10 @@ public final class DatabaseRegistry implements SessionFactory {
             session.setReadOnly(parsed.readOnly());
             session.settings().setDefaults(parsed.sessionDefaults(), "client");
             T opened = start.apply(session);
+            if (settings.isSet(ConnectionProperty.OPTIONS)) {
+                StartupOptions.parse(settings.value(ConnectionProperty.OPTIONS))
+                        .forEach((setting, value) -> session.settings().setDefault(setting, value, "client"));
+            }
             if (settings.isSet(ConnectionProperty.ISOLATION)) {
                 session.transaction().setSessionIsolation(parsed.isolation());
             }
