@@ -297,3 +297,29 @@ b: UPDATE t SET n = 2 WHERE id = 1
 --> b waits
 a: COMMIT
 --> b: 1
+
+-- LOCK TABLE makes queries wait only in ACCESS EXCLUSIVE mode, also those that read through a view or a parent.
+a: CREATE TABLE t (id int PRIMARY KEY, n int) PARTITION BY HASH (id); CREATE VIEW v AS TABLE t
+a: CREATE TABLE p PARTITION OF t FOR VALUES WITH (MODULUS 1, REMAINDER 0); INSERT INTO t VALUES (1, 1)
+--> a: 1
+a: BEGIN; LOCK t IN EXCLUSIVE MODE; UPDATE t SET n = 2
+--> a: 1
+b: SELECT n FROM t
+--> b: [[1]]
+a: SAVEPOINT s; LOCK p; SELECT n FROM t
+--> a: [[2]]
+b: SELECT n FROM p WHERE id = 1
+--> b waits
+a: ROLLBACK TO s
+--> b: [[1]]
+a: LOCK p
+b: SELECT count(*), max(n) FROM v
+--> b waits
+a: COMMIT
+--> b: [[1, 2]]
+a: BEGIN; LOCK t; UPDATE t SET n = 3
+--> a: 1
+b: BEGIN; SELECT n FROM t WHERE id = 1
+--> b waits
+a: COMMIT
+--> b: [[3]]

@@ -12,7 +12,9 @@ import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.commit.PendingCommit;
+import org.tarndb.txn.lock.ClosedRelations;
 import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.lock.LockOwner;
@@ -131,6 +133,9 @@ public final class SessionLocks {
                 }
                 awaitPreparedCommits(wait, cancellation);
             }
+            if (granted && key.kind() == LockKey.Kind.TABLE && mode == LockMode.ACCESS_EXCLUSIVE) {
+                closedRelations().add(key.objectId(), holder);
+            }
             holder.count += granted ? 1 : 0;
             return granted;
         } finally {
@@ -152,6 +157,11 @@ public final class SessionLocks {
         return advisoryLocks.get() > 0;
     }
 
+    /** Returns the relations whose queries must wait for a lock. */
+    public ClosedRelations closedRelations() {
+        return context.locks.closedRelations();
+    }
+
     private Holder newHolder() {
         Holder holder = new Holder(leader.id(), context.env.clock().nanoTime());
         holder.join(leader);
@@ -169,10 +179,34 @@ public final class SessionLocks {
 
     /** Waits for the outcome of all prepared commits, which no longer hold their locks but are not visible yet. */
     public void awaitPreparedCommits(LockWait wait, Cancellation cancellation) {
+        awaitCommitsUpTo(context.pipeline.tip().csn(), wait, cancellation);
+    }
+
+    /** Records that a client learns of the commits that a statement has read or followed, and returns the newest. */
+    public long reveal(StatementScope scope) {
+        DatabaseVersion prepared = scope.statement().transaction().minimumVersion();
+        long csn = Math.max(scope.view().version().csn(), prepared == null ? 0 : prepared.csn());
+        context.releasedLocks.reveal(csn);
+        return csn;
+    }
+
+    /** Returns the newest commit that any client has learned of, or 0 if that commit is confirmed. */
+    public long revealedCsn() {
+        return context.releasedLocks.revealedCsn();
+    }
+
+    /** Returns whether a prepared commit has changed a table. */
+    @SuppressWarnings("ReferenceEquality") // Versions share the unchanged tables.
+    public boolean hasPreparedChanges(long tableId) {
+        return context.pipeline.tip().table(tableId)
+                != context.pipeline.confirmed().table(tableId);
+    }
+
+    /** Waits for the outcome of the prepared commits up to a CSN. */
+    public void awaitCommitsUpTo(long csn, LockWait wait, Cancellation cancellation) {
         long deadlineNanos = context.env
                 .clock()
                 .deadlineAfter(wait.rule() == LockWait.Rule.AT_MOST ? wait.nanos() : context.lockTimeoutNanos);
-        long csn = context.pipeline.tip().csn();
         for (PendingCommit last; (last = context.pipeline.lastPendingUpTo(csn)) != null; ) {
             if (!last.awaitDecided(context.env.waits(), deadlineNanos, cancellation)) {
                 throw new TarnException(ErrorCode.LOCK_TIMEOUT, "canceling statement due to lock timeout")
@@ -226,6 +260,7 @@ public final class SessionLocks {
     private void release(Request request, Holder holder) {
         if (request.key.kind() == LockKey.Kind.TABLE && request.mode.excludesWriters()) {
             context.exclusiveCommits.addConfirmed();
+            closedRelations().remove(request.key.objectId(), holder);
         }
         if (request.key.kind() == LockKey.Kind.ADVISORY) {
             context.releasedAdvisoryLocks.add(holder, lastCsn);

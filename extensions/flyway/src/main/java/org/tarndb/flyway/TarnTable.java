@@ -17,7 +17,7 @@ final class TarnTable extends Table<TarnDatabase, TarnSchema> {
 
     @Override
     protected void doLock() throws SQLException {
-        jdbcTemplate.execute("LOCK TABLE " + this);
+        jdbcTemplate.execute("LOCK TABLE " + this + " IN EXCLUSIVE MODE");
     }
 
     @Override

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -42,6 +43,7 @@ import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.Savepoint;
 import org.tarndb.txn.SessionLocks;
+import org.tarndb.txn.StatementScope;
 import org.tarndb.txn.Transaction;
 import org.tarndb.txn.activity.SessionActivity;
 import org.tarndb.txn.ddl.BlockingRequiredException;
@@ -136,6 +138,9 @@ final class SessionTransaction {
     private @Nullable IsolationLevel nextIsolation;
     private @Nullable Boolean nextReadOnly;
     private @Nullable Durability nextDurability;
+
+    /** The newest commit that the open transaction has {@linkplain #reveal revealed}, and so reads without a wait. */
+    private long revealedCsn;
 
     private long rowsRead;
     private long effectCount;
@@ -318,6 +323,7 @@ final class SessionTransaction {
         Transaction transaction = open;
         open = null;
         startTime = null;
+        revealedCsn = 0;
         return transaction;
     }
 
@@ -458,6 +464,44 @@ final class SessionTransaction {
         }
         locks.awaitPreparedCommits(lockWait(), cancellation);
         return true;
+    }
+
+    /** Records that the client learns of a commit that may be unconfirmed, because a write has followed it. */
+    void reveal(StatementScope scope) {
+        revealedCsn = locks.reveal(scope);
+    }
+
+    /** Waits for the commits that any client has learned of, unless they cannot affect a statement (invariant I12). */
+    void awaitRevealedCommits(DefaultPreparedSql prepared, Cancellation cancellation) {
+        long csn = locks.revealedCsn();
+        if (csn <= revealedCsn) {
+            return;
+        }
+        Predicate<SchemaObject> mayHaveChanged = relation ->
+                relation instanceof TableDef table && (table.isPartitioned() || locks.hasPreparedChanges(table.id()));
+        Transaction started = writing();
+        if (usesSnapshot()
+                ? started == null || started.snapshot() == null
+                : prepared.privileges().callsRoutines()
+                        || prepared.planned().sources().stream().anyMatch(mayHaveChanged)
+                        || prepared.planned().targets().stream().anyMatch(mayHaveChanged)) {
+            locks.awaitCommitsUpTo(csn, lockWait(), cancellation);
+        }
+    }
+
+    /** Waits while LOCK TABLE keeps queries from reading a relation or its partitions. Keeps no lock. */
+    void awaitReadable(List<? extends SchemaObject> relations, Cancellation cancellation) {
+        for (int i = 0; i < relations.size() && !locks.closedRelations().isEmpty(); i++) {
+            SchemaObject relation = relations.get(i);
+            if (locks.closedRelations().contains(relation.id())) {
+                int before = locks.transactionLockCount();
+                lock(relation.id(), LockMode.ACCESS_SHARE, lockWait(), cancellation);
+                locks.releaseTransactionLocksAfter(before);
+            }
+            if (relation instanceof TableDef table) {
+                awaitReadable(sharedCatalog().partitionsOf(table), cancellation);
+            }
+        }
     }
 
     /** The signal that an action of {@link #withoutDdlWaits} needs a table that is being altered. */

@@ -450,6 +450,9 @@ final class StatementExecutor {
         if (engine.database().isReplicated() && context.view() == null && needsCurrentState(prepared, plan)) {
             transaction.awaitCurrent(context.cancellation());
         }
+        if (context.view() == null && !(plan instanceof CommandPlan)) {
+            transaction.awaitRevealedCommits(prepared, context.cancellation());
+        }
         FixedParameters fixed = prepared.fixedParameters();
         if (fixed != null && !fixed.accepts(context.parameters())) {
             fixed.convert(preparer.planningView(prepared.parsed()).catalog(), context);
@@ -536,6 +539,7 @@ final class StatementExecutor {
         if (context.view() != null) {
             return query(prepared, context.view(), context, mode, limit);
         }
+        transaction.awaitReadable(prepared.planned().sources(), context.cancellation());
         // The result of a query with side effects, or of a query in a DO block or volatile function, can be stored.
         if (calls > 0 || prepared.planned().executable() instanceof EagerQueryPlan) {
             return storableQuery(prepared, context, mode, limit);
@@ -596,6 +600,8 @@ final class StatementExecutor {
             // A count of zero also reveals another commit, which the client expects to read after a rollback.
             if ((result.rows() != null || result.updateCount() == 0) && !transaction.commitsEachStatement()) {
                 scope.awaitReadsConfirmed(); // A failed wait must still be able to undo the changes.
+            } else if (transaction.isInBlock()) {
+                transaction.reveal(scope);
             }
             return result;
         };

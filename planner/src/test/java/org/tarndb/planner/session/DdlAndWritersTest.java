@@ -44,7 +44,12 @@ class DdlAndWritersTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"ALTER TABLE t ADD x int", "CREATE INDEX ON t (n)", "LOCK t", "ALTER SEQUENCE t_id_seq CYCLE"})
+            strings = {
+                "ALTER TABLE t ADD x int",
+                "CREATE INDEX ON t (n)",
+                "LOCK t IN EXCLUSIVE MODE",
+                "ALTER SEQUENCE t_id_seq CYCLE"
+            })
     void waitingDdlLetsWritersPassAnIdleTransaction(String ddl) {
         first.run("BEGIN");
         first.run("INSERT INTO t (n) VALUES (1)");

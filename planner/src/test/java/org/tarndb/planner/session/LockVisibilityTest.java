@@ -96,6 +96,29 @@ class LockVisibilityTest {
     }
 
     @ParameterizedTest
+    @CsvSource({
+        "READ COMMITTED, SELECT count(*) FROM ledger, [[1]], true",
+        "READ COMMITTED, DELETE FROM ledger, 1, true",
+        "REPEATABLE READ, SELECT 1, [[1]], true",
+        "READ COMMITTED, SELECT count(*) FROM card WHERE false, [[0]], false"
+    })
+    void otherConnectionReadsCommitThatAnUpdateHasFollowed(String level, String sql, String result, boolean waits) {
+        String update = "UPDATE account SET n = n + 1 WHERE id = 1";
+        try (Race race = new Race(update)) {
+            assertEquals("[[0]]", race.start(next -> next.outcome(READ_LEDGER)).result());
+            assertEquals("1", race.start(next -> next.outcome(update)).result());
+            Call<String> other = race.start(next -> {
+                next.run("SET TRANSACTION ISOLATION LEVEL " + level);
+                return next.outcome(sql);
+            });
+            boolean waited = !other.isDone();
+            race.finish();
+            assertEquals(waits, waited);
+            assertEquals(result, other.result());
+        }
+    }
+
+    @ParameterizedTest
     @CsvSource({"'INSERT INTO card VALUES (1, 7)', 23505", "DELETE FROM account WHERE id = 2, 23503"})
     void violationDoesNotWaitForEveryUpdateOfConflictingRow(String sql, String state) {
         String update = "UPDATE card SET uses = uses + 1";

@@ -40,6 +40,7 @@ public final class LockTable {
     private final LockErrors errors;
     private final LockStripe[] stripes;
     private final WaitGraph graph = new WaitGraph();
+    private final ClosedRelations closedRelations = new ClosedRelations();
     private final List<Gate> gates = new CopyOnWriteArrayList<>();
     private volatile @Nullable LockedRanges ranges;
     private final LongAdder waitCount = new LongAdder();
@@ -62,6 +63,10 @@ public final class LockTable {
         for (int i = 0; i < stripes.length; i++) {
             stripes[i] = new LockStripe();
         }
+    }
+
+    public ClosedRelations closedRelations() {
+        return closedRelations;
     }
 
     /**

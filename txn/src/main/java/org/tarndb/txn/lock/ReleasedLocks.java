@@ -1,6 +1,7 @@
 package org.tarndb.txn.lock;
 
 import com.google.errorprone.annotations.ThreadSafe;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +22,8 @@ public final class ReleasedLocks {
     /** The newest commit in each slot, followed by the newest of all. Null while no commit has had to wait. */
     private volatile @Nullable AtomicLongArray csns;
 
+    private final AtomicLong revealedCsn = new AtomicLong();
+
     /** @param confirmedCsn returns the CSN of the confirmed version; must be thread-safe and must not block */
     public ReleasedLocks(LongSupplier confirmedCsn) {
         this.confirmedCsn = confirmedCsn;
@@ -36,6 +39,19 @@ public final class ReleasedLocks {
                 raise(slots, slot(grant.entry().key(), grant.mode()), csn);
             }
         }
+    }
+
+    /** Records that a client has learned of a commit, because its statement has taken over a released lock. */
+    public void reveal(long csn) {
+        if (csn > confirmedCsn.getAsLong()) {
+            revealedCsn.accumulateAndGet(csn, Math::max);
+        }
+    }
+
+    /** Returns the newest commit that a client has learned of, or 0 if that commit is confirmed. */
+    public long revealedCsn() {
+        long csn = revealedCsn.get();
+        return csn > confirmedCsn.getAsLong() ? csn : 0;
     }
 
     private synchronized AtomicLongArray allocate() {
