@@ -16,6 +16,7 @@ import org.tarndb.planner.optimizer.predicate.TableTerms;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 
 /**
@@ -53,6 +54,16 @@ public final class CheckProofs {
         violations.removeIf(violation -> Exprs.dependsOnSession(violation) || Exprs.isVolatile(violation));
         return new ImplicationProver(TableTerms.ofColumns(table))
                 .implies(List.of(condition), List.of(Logical.or(violations)));
+    }
+
+    /** Returns true if a check without stored functions certainly has the same result for a row at any time. */
+    public static boolean dependsOnlyOnRow(TableDef table, String sql) {
+        try {
+            Expr condition = bind(table, sql);
+            return !Exprs.dependsOnSession(condition) && !Exprs.isVolatile(condition);
+        } catch (TarnException e) {
+            return false; // A Java function may be missing.
+        }
     }
 
     private static Expr bind(TableDef table, String sql) {

@@ -73,7 +73,7 @@ final class ZonedIndexes {
             for (IndexDef index : table.indexes()) {
                 if (index.shape().hasOutdatedFill(catalog)) {
                     warnings.add("index \"" + index.name() + "\" of table \"" + table.name()
-                            + "\" was built with other time zone rules; queries ignore it until REINDEX");
+                            + "\" may follow other time zone rules; queries ignore it until REINDEX");
                 }
             }
         }

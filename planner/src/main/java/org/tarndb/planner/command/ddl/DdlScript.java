@@ -20,6 +20,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
+import org.tarndb.planner.constraint.CheckProofs;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.DatabaseProperty;
@@ -33,6 +34,7 @@ import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.Volatility;
 import org.tarndb.txn.sequence.Sequences;
 
 /** The statements that recreate a set of objects, in an order that the catalog's dependency graph determines. */
@@ -63,6 +65,15 @@ public final class DdlScript {
                         END;
                     END LOOP;
                 END LOOP;
+            END""";
+
+    /** Adds a check that the rows satisfied when they were written, but may not satisfy now. */
+    private static final String ADD_CHECK = """
+            BEGIN
+                %s;
+            EXCEPTION WHEN OTHERS THEN
+                %s NOT VALID;
+                RAISE WARNING 'added a constraint as NOT VALID: %%', sqlerrm;
             END""";
 
     final Catalog catalog;
@@ -253,6 +264,8 @@ public final class DdlScript {
                     + DdlGenerator.name(object) + " ADD " + clause;
             if (!check.validated()) {
                 addKey(address, true, statement + " NOT VALID"); // The rows may violate it.
+            } else if (sequences != null && object instanceof TableDef table && mayChangeResult(table, check)) {
+                addKey(address, true, block(ADD_CHECK.formatted(statement, statement)));
             } else if (mayCloseCycle(object, check.condition())) {
                 defer(address, statement);
             } else {
@@ -260,6 +273,20 @@ public final class DdlScript {
             }
         }
         return inline;
+    }
+
+    /** Returns whether a check depends on more than the row, such as the clock, a setting or another table. */
+    private boolean mayChangeResult(TableDef table, CheckDef check) {
+        StoredSql condition = check.condition();
+        return condition.callsRoutines()
+                ? condition.uses().stream()
+                        .anyMatch(used -> catalog.object(used.id()) instanceof RoutineDef routine
+                                && routine.volatility() != Volatility.IMMUTABLE)
+                : !check.notNull() && !CheckProofs.dependsOnlyOnRow(table, condition.text());
+    }
+
+    private static String block(String body) {
+        return "DO " + (body.contains("$$") ? quoteLiteral(body) : "$$" + body + "$$");
     }
 
     /**
@@ -374,8 +401,7 @@ public final class DdlScript {
         if (!unorderedViews.isEmpty()) {
             String names =
                     unorderedViews.stream().map(name -> quoteLiteral(name)).collect(Collectors.joining(", "));
-            String block = RETRY_REFRESHES.formatted(names, REFRESH);
-            statements.add("DO " + (block.contains("$$") ? quoteLiteral(block) : "$$" + block + "$$"));
+            statements.add(block(RETRY_REFRESHES.formatted(names, REFRESH)));
         }
     }
 
