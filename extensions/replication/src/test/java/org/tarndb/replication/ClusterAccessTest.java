@@ -96,19 +96,23 @@ class ClusterAccessTest {
     }
 
     private void startServer(String node) throws SQLException {
-        cluster.start(node, "abc", ";limbo_timeout=2s;listen=" + cluster.address("sql " + node));
+        cluster.start(node, "abcd", ";limbo_timeout=2s;listen=" + cluster.address("sql " + node));
     }
 
     @Test
     void cutOffNodeGrantsNothingFromItsOwnCopyOfTheRoles() throws Exception {
-        for (String node : List.of("a", "b", "c")) {
+        for (String node : List.of("a", "b", "c", "d")) {
             startServer(node);
+        }
+        for (String node : List.of("a", "b", "c", "d")) {
+            cluster.awaitLocal(node, "role IN ('LEADER', 'FOLLOWER')");
         }
         cluster.await(() ->
                 "1".equals(cluster.tryRun("a", "SELECT count(rolpassword) FROM pg_authid WHERE rolname = 'tarn'")));
         cluster.write("ALTER USER tarn PASSWORD 'old'; CREATE TABLE t AS SELECT 1; CREATE USER u PASSWORD 'old';"
                 + " GRANT SELECT ON t TO u; CREATE USER boss SUPERUSER PASSWORD 'old'");
-        String node = cluster.followers().get(0);
+        List<String> followers = cluster.followers();
+        String node = followers.get(0);
         try (Connection user = logIn(node, "u", "old");
                 Connection embeddedUser = DriverManager.getConnection(cluster.url(node), "u", "");
                 Connection boss = logIn(node, "boss", "old");
@@ -118,28 +122,32 @@ class ClusterAccessTest {
                 assertEquals("1", run(connection, "TABLE t"));
             }
             // This node cannot tell stopped nodes from those that continue without it.
-            for (String other : List.of("a", "b", "c")) {
-                if (!other.equals(node)) {
-                    cluster.stop(other);
-                }
-            }
+            cluster.stop(followers.get(1));
+            cluster.stop(followers.get(2));
+            cluster.await(() -> cluster.tryRun(node, "TABLE t") == null);
             assertFails("57P03", "quorum", () -> logIn(node, "u", "old"));
             assertFails("57P03", "quorum", () -> run(user, "TABLE t"));
             assertFails("57P03", "quorum", () -> run(embeddedUser, "TABLE t"));
             assertFails("57P03", "quorum", () -> run(boss, "SHOW CREATE DATABASE"));
             assertEquals("1", run(builtIn, "TABLE t"));
         }
-        for (String sql : List.of(
-                "TABLE t",
-                "SHOW CREATE DATABASE",
-                "TABLE information_schema.tarn_transactions",
-                "SELECT pg_terminate_backend(1)",
-                "SHUTDOWN")) {
-            try (Connection administrator = logIn(node, "tarn", "old")) {
-                run(administrator, "SET read_consistency = stale");
-                assertEquals("3", run(administrator, "SELECT count(*) FROM information_schema.tarn_cluster"));
+        try (Connection administrator = logIn(node, "tarn", "old");
+                Connection boss = logIn(node, "boss", "old")) {
+            run(administrator, "SET read_consistency = stale");
+            assertEquals("4", run(administrator, "SELECT count(*) FROM information_schema.tarn_cluster"));
+            for (String sql : List.of(
+                    "TABLE t",
+                    "SHOW CREATE DATABASE",
+                    "TABLE information_schema.tarn_transactions",
+                    "SELECT pg_terminate_backend(1)",
+                    "SHUTDOWN")) {
                 assertFails("57P03", "confirm the login", () -> run(administrator, sql));
             }
+            startServer(followers.get(1));
+            cluster.write("ALTER USER tarn PASSWORD 'new'");
+            cluster.assertReads("1", node, "TABLE t");
+            assertEquals("1", run(boss, "TABLE t"));
+            assertFails("28000", "no longer valid", () -> run(administrator, "TABLE t"));
         }
     }
 

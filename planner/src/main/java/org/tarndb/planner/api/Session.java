@@ -140,7 +140,7 @@ public interface Session extends AutoCloseable {
      */
     boolean catchUp();
 
-    /** Limits a session whose password was checked without a quorum. Other statements end it with NO_QUORUM. */
+    /** Limits a session whose password was checked without a quorum. Other statements wait for one. */
     void restrictToClusterStatus();
 
     /** Returns the verifier to present for a user who does not exist or has no password. Thread-safe. */

@@ -1,5 +1,6 @@
 package org.tarndb.planner.session;
 
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.statement.AlterUser;
@@ -34,7 +35,9 @@ final class SessionLogin {
     private @Nullable String unknownName;
 
     private boolean hasManagedRoles;
-    private boolean isUnconfirmed;
+
+    /** The user as this node knew it when it checked the password without a quorum, or null. */
+    private @Nullable UserDef unconfirmed;
 
     SessionLogin(DefaultSession session) {
         this.session = session;
@@ -51,7 +54,7 @@ final class SessionLogin {
     }
 
     private void resolve(String name) {
-        AccessControl access = database.confirmedVersion().catalog().access();
+        AccessControl access = access();
         UserDef user = access.user(name);
         if (user != null) {
             session.identity().logIn(user);
@@ -64,7 +67,29 @@ final class SessionLogin {
 
     /** Records that a node has checked the password without a quorum, so that it may have been an old one. */
     void markUnconfirmed() {
-        isUnconfirmed = true;
+        unconfirmed = Objects.requireNonNull(
+                access().user(session.identity().sessionUser().id()));
+    }
+
+    private void confirm(UserDef then, Cancellation cancellation) {
+        try {
+            database.awaitCurrent(cancellation);
+        } catch (TarnException e) {
+            throw e.code() != ErrorCode.NO_QUORUM
+                    ? e
+                    : e.wrap(ErrorCode.NO_QUORUM, "could not confirm the login with a quorum")
+                            .withHint("Retry, or use another node.");
+        }
+        UserDef now = access().user(then.id());
+        if (now == null || !now.canLogIn() || !Objects.equals(now.verifier(), then.verifier())) {
+            throw end(new TarnException(
+                    ErrorCode.INVALID_AUTHORIZATION, "the login of user \"" + then.name() + "\" is no longer valid"));
+        }
+        unconfirmed = null;
+    }
+
+    private AccessControl access() {
+        return database.confirmedVersion().catalog().access();
     }
 
     /**
@@ -75,10 +100,8 @@ final class SessionLogin {
     void admit(ParsedStatement parsed, boolean isOutermost, Cancellation cancellation) {
         Statement statement = parsed.statement();
         boolean needsPrivileges = database.isReplicated() && !controlsSession(statement) && !parsed.isClusterStatus();
-        if (needsPrivileges && isUnconfirmed) {
-            throw end(new TarnException(ErrorCode.NO_QUORUM, "could not confirm the login with a quorum")
-                    .withDetail("This connection can only read information_schema.tarn_cluster.")
-                    .withHint("Connect again, or use another node."));
+        if (needsPrivileges && unconfirmed != null) {
+            confirm(unconfirmed, cancellation);
         }
         String name = unknownName;
         if (name != null && isOutermost) {

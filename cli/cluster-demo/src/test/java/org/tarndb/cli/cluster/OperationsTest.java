@@ -152,7 +152,7 @@ class OperationsTest {
             recover(cluster, survivor, id, 0, "new cluster");
             survivor.start();
             third.start();
-            cluster.await("the new node", () -> third.role().equals("JOINING"));
+            cluster.await("the new node", () -> third.recentOutput().contains("has not been added"));
             tarnCluster(cluster, survivor, "add " + third + "=" + third.peerAddress(), 0, "Added");
             cluster.run("INSERT INTO t VALUES (2)");
             assertEquals(List.of("1", "2"), third.run("SELECT id FROM t ORDER BY id"));
