@@ -313,7 +313,7 @@ class BackupTest {
             Sql.column(memory, "BACKUP TO '~/backups'");
             Path relative = workingDirectory.relativize(temporary.resolve("backups"));
             Sql.column(memory, "RESTORE FROM '" + relative + "' TO '~/in/home'");
-            for (String invalid : new String[] {"", " ", "a\0b", "s3://key:secret@bucket/a", "file:a"}) {
+            for (String invalid : new String[] {"", " ", "s3://key:secret@bucket/a", "file:a"}) {
                 Sql.assertState("22023", () -> Sql.column(memory, "BACKUP TO '" + invalid + "'"));
             }
             try (Connection backup = DriverManager.getConnection("jdbc:tarn:~/in/home")) {

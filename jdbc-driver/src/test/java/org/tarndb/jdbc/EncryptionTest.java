@@ -250,14 +250,15 @@ class EncryptionTest {
     @Tag("slow")
     void restoredDatabaseOfServerSharesItsKey() throws SQLException {
         run("db", KEY, "CREATE DATABASE second; BACKUP TO '@main'");
-        run("other", KEY, CREATE + "; BACKUP TO '@second'");
         String name = "/databases/"
                 + FileSystem.local()
                         .list(temporary.resolve("db/databases"))
                         .get(0)
                         .getFileName();
-        run("mem:", KEY, "RESTORE FROM '@main' TO '@copy'; RESTORE FROM '@second' TO '@copy" + name + "'");
+        run("mem:", KEY, "RESTORE FROM '@main' TO '@copy'");
         assertFalse(Files.exists(temporary.resolve("copy" + name + "/tarn.key")));
+        run("db", CHANGE, "DROP DATABASE second; BACKUP TO '@main'");
+        assertRejected("28000", "wrong", () -> run("mem:", KEY, "SHOW BACKUPS FROM '@main" + name + "'"));
         run("copy", CHANGE, "SELECT 1");
         try (Connection connection = connect("copy", OTHER_KEY)) {
             assertNull(connection.getWarnings());

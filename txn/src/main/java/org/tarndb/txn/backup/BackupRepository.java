@@ -217,6 +217,14 @@ final class BackupRepository implements AutoCloseable {
         if (keys != null && !Arrays.equals(keys, storedKeys)) {
             byte[] content = KeyFile.encode(keys);
             if (completed(ENCRYPTION).isEmpty() || !Arrays.equals(content, readAll(KEY_FILE))) {
+                // The previous key must not remain in the repository of an idle or dropped database.
+                for (String oid : databases()) {
+                    try (BackupRepository other = openDatabase(oid)) {
+                        if (!other.completed(ENCRYPTION).isEmpty()) {
+                            other.store.put(KEY_FILE, content);
+                        }
+                    }
+                }
                 store.put(KEY_FILE, content);
             }
             storedKeys = keys;

@@ -271,6 +271,31 @@ class S3SqlTest {
     }
 
     @Test
+    void backsUpAllDatabases(@TempDir Path directory) throws Exception {
+        String location = "'" + S3Server.INSTANCE.newLocation() + "'";
+        String with = " WITH (object_store = 's3')";
+        Map<String, String> properties = S3SqlClient.stores("none", S3Server.INSTANCE.port());
+        try (SqlClient sql = new SqlClient("jdbc:tarn:" + directory.resolve("db"), properties)) {
+            sql.run(
+                    "CREATE TABLE t AS SELECT n FROM generate_series(1, 5000) n",
+                    "CREATE DATABASE dropped",
+                    "CREATE DATABASE kept TEMPLATE tarn",
+                    "BACKUP TO " + location + with,
+                    "DROP DATABASE dropped",
+                    "BACKUP TO " + location + " RETAIN 1 VERSIONS" + with);
+            assertEquals(
+                    List.of("backup 2", "backup 2 of database \"kept\""),
+                    sql.column("object", "CHECK BACKUPS FROM " + location + with));
+            sql.run("RESTORE FROM " + location + " TO '" + directory.resolve("copy") + "'" + with);
+        }
+        try (SqlClient sql = new SqlClient("jdbc:tarn:" + directory.resolve("copy"), properties)) {
+            assertEquals(
+                    List.of("1"),
+                    sql.query("SELECT count(*) FROM pg_database WHERE oid > 16384 AND pg_database_size(oid) > 0"));
+        }
+    }
+
+    @Test
     void backsUpArchivesAndRestores(@TempDir Path directory) throws Exception {
         String location = "'" + S3Server.INSTANCE.newLocation() + "'";
         String with = " WITH (object_store = 's3')";
