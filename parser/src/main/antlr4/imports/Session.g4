@@ -82,7 +82,7 @@ setDatabase
 
 // SHOW TABLES also matches showVariable. This rule wins because it comes first in the statement rule.
 showCatalog
-    : SHOW (TABLES | INDEXES | CREATE DATABASE selectedTables?)
+    : SHOW (TABLES | INDEXES | CREATE (DATABASE selectedTables? | SERVER))
     | (DESCRIBE | SHOW CREATE (TABLE | VIEW)) qualifiedName
     ;
 

@@ -1,7 +1,5 @@
 package org.tarndb.cli;
 
-import java.io.PrintWriter;
-import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -22,7 +20,6 @@ import org.tarndb.cli.support.BaseCommand;
 import org.tarndb.cli.support.Commands;
 import org.tarndb.cli.support.DatabaseUrl;
 import org.tarndb.parser.print.SqlPrinter;
-import org.tarndb.storage.checkpoint.DatabaseFiles;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
@@ -90,29 +87,6 @@ abstract class BackupCommand extends BaseCommand {
             }
         } finally {
             timer.shutdown();
-        }
-    }
-
-    /** Names the databases of the server that a backup or a dump omits. */
-    static void warnAboutOtherDatabases(Connection connection, PrintWriter err) throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet rows = statement.executeQuery(
-                        "SELECT datname, oid, (SELECT directory FROM information_schema.tarn_database),"
-                                + " datname = current_database() FROM pg_catalog.pg_database"
-                                + " WHERE oid > 16384 OR pg_database_size(oid) > 0 ORDER BY 1")) {
-            List<String> warnings = new ArrayList<>();
-            while (rows.next()) {
-                String path = DatabaseFiles.DATABASES_NAME + "/" + rows.getString(2);
-                String directory = rows.getString(3);
-                if (directory != null && DatabaseFiles.isOpenedDirectly(Path.of(directory), rows.getLong(2))) {
-                    return;
-                }
-                if (!rows.getBoolean(4)) {
-                    warnings.add("Warning: database \"" + rows.getString(1) + "\" is not included; its directory is "
-                            + path);
-                }
-            }
-            warnings.forEach(err::println);
         }
     }
 

@@ -18,12 +18,17 @@ import java.sql.SQLException;
 import java.sql.SQLWarning;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.cli.support.BaseCommand;
 import org.tarndb.cli.support.DatabaseUrl;
 import org.tarndb.cli.support.StandardStreams;
 import org.tarndb.jdbc.CopyStreams;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.checkpoint.DatabaseFiles;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
@@ -68,7 +73,7 @@ final class DumpCommand extends BaseCommand {
     @Override
     public Integer call() throws SQLException, IOException {
         requireOutputFile("--output", file);
-        try (Connection connection = DatabaseUrl.of(database).existing().connect()) {
+        try (Connection connection = url().connect()) {
             if (file == null) {
                 dump(connection, standardOutput);
             } else if (Files.exists(file) && !Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
@@ -78,11 +83,12 @@ final class DumpCommand extends BaseCommand {
             } else {
                 replace(file, connection);
             }
-            if (tables.isEmpty()) {
-                BackupCommand.warnAboutOtherDatabases(connection, commandLine().getErr());
-            }
         }
         return ExitCode.OK;
+    }
+
+    private DatabaseUrl url() {
+        return DatabaseUrl.of(database).existing();
     }
 
     /** Replaces a file atomically, so that a failure does not destroy the previous dump. */
@@ -100,6 +106,86 @@ final class DumpCommand extends BaseCommand {
     }
 
     private void dump(Connection connection, Writer out) throws SQLException, IOException {
+        if (tables.isEmpty() && !url().has(DatabaseUrl.DATABASE) && isMain(connection)) {
+            dumpServer(connection, out);
+        } else {
+            dumpDatabase(connection, sql -> true, out);
+        }
+        out.write("-- Dump complete\n");
+        out.flush();
+    }
+
+    /** Returns false if the directory of another database of a server was opened directly. */
+    private static boolean isMain(Connection connection) throws SQLException {
+        String directory = strings(connection, "SELECT directory FROM information_schema.tarn_database")
+                .get(0);
+        return directory == null
+                || strings(connection, "SELECT oid FROM pg_catalog.pg_database").stream()
+                        .noneMatch(oid -> DatabaseFiles.isOpenedDirectly(Path.of(directory), Long.parseLong(oid)));
+    }
+
+    private static List<String> strings(Connection connection, String query) throws SQLException {
+        List<String> values = new ArrayList<>();
+        try (Statement statement = connection.createStatement();
+                ResultSet rows = statement.executeQuery(query)) {
+            while (rows.next()) {
+                values.add(rows.getString(1));
+            }
+        }
+        return values;
+    }
+
+    /** Writes all databases. The settings and options of the others come last, because they can prevent loading. */
+    private void dumpServer(Connection main, Writer out) throws SQLException, IOException {
+        List<String> server = strings(main, "SHOW CREATE SERVER");
+        Set<String> shared = Set.copyOf(server);
+        Set<String> remaining = new LinkedHashSet<>(server);
+        dumpDatabase(
+                main,
+                sql -> {
+                    remaining.remove(sql);
+                    return true;
+                },
+                out);
+        for (String sql : server) {
+            if (sql.startsWith("CREATE DATABASE ") && remaining.remove(sql)) {
+                out.write(sql + "\n\n");
+            }
+        }
+        // The initial databases have no files until their first connection.
+        List<String> others = strings(
+                main,
+                "SELECT datname FROM pg_catalog.pg_database WHERE datname <> pg_catalog.current_database()"
+                        + " AND (oid > 16384 OR pg_catalog.pg_database_size(oid) > 0) ORDER BY 1");
+        for (String name : others) {
+            writeConnect(name, out);
+            try (Connection other = url().connectTo(name)) {
+                dumpDatabase(other, sql -> !shared.contains(sql), out);
+            } catch (SQLException e) {
+                throw new SQLException(
+                        "could not dump database \"" + name + "\": " + e.getMessage(), e.getSQLState(), e);
+            }
+        }
+        if (!others.isEmpty()) {
+            writeConnect(Catalog.SQL_NAME, out);
+        }
+        for (String sql : remaining) {
+            out.write(sql + "\n\n");
+        }
+    }
+
+    private static void writeConnect(String name, Writer out) throws SQLException, IOException {
+        if (name.codePoints().anyMatch(Character::isISOControl)) {
+            throw new SQLException("cannot dump a database whose name contains a control character", "0A000");
+        }
+        out.write("\\connect \"" + name.replace("\"", "\"\"") + "\"\n\n");
+        // The new session has the defaults that the script has given to its role.
+        out.write("SET default_transaction_read_only = off;\nSET statement_timeout = 0;\n");
+        out.write("SET search_path = \"$user\", public;\n\n");
+    }
+
+    private void dumpDatabase(Connection connection, Predicate<String> included, Writer out)
+            throws SQLException, IOException {
         try (Statement statement = connection.createStatement()) {
             // The defaults of the database or role could round numbers, or swap days and months.
             statement.execute("SET TIME ZONE 'UTC'");
@@ -111,7 +197,9 @@ final class DumpCommand extends BaseCommand {
                     "SHOW CREATE DATABASE" + (tables.isEmpty() ? "" : " FOR TABLE " + String.join(", ", tables)))) {
                 out.write("-- Tarn " + connection.getMetaData().getDriverVersion() + " database dump\n\n");
                 while (script.next()) {
-                    writeStatement(connection, script.getString(1), out);
+                    if (included.test(script.getString(1))) {
+                        writeStatement(connection, script.getString(1), out);
+                    }
                 }
                 for (SQLWarning warning = statement.getWarnings();
                         warning != null;
@@ -120,8 +208,6 @@ final class DumpCommand extends BaseCommand {
                 }
             }
         }
-        out.write("-- Dump complete\n");
-        out.flush();
     }
 
     private void writeStatement(Connection connection, String sql, Writer out) throws SQLException, IOException {

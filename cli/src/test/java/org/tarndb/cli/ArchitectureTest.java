@@ -24,7 +24,7 @@ class ArchitectureTest {
     void onlyFileCommandsAndFaultInjectionUseEngineInternals() {
         noClasses()
                 .that()
-                .haveNameNotMatching(".*\\.(BackupCommand|CheckCommand|SalvageCommand|FaultyJournal)")
+                .haveNameNotMatching(".*\\.(DumpCommand|MigrateCommand|CheckCommand|SalvageCommand|FaultyJournal)")
                 .should()
                 .dependOnClassesThat(resideInAPackage("org.tarndb..")
                         .and(resideOutsideOfPackages(

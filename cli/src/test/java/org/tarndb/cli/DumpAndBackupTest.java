@@ -445,10 +445,12 @@ class DumpAndBackupTest {
     }
 
     @Test
-    void missingDatabaseFailsBackup() throws Exception {
+    void missingDatabaseFailsBackupAndDump() throws Exception {
         Files.move(Path.of(path("a" + createDatabase("shop"))), Path.of(path("elsewhere")));
         String report = output(1, "backup", path("a"), path("backups"));
         assertTrue(report.contains("could not back up database \"shop\""), report);
+        report = output(1, "dump", path("a"), "-o", path("dump"));
+        assertTrue(report.contains("could not dump database \"shop\""), report);
         report = output(1, "backups", path("backups"), "--check");
         assertTrue(report.contains("database \"shop\": no backup exists"), report);
         report = output(0, "restore", path("backups"), path("new"));
@@ -456,25 +458,52 @@ class DumpAndBackupTest {
     }
 
     @Test
-    void warnsAboutOtherDatabases() {
-        csv("CREATE DATABASE shop", path("a"));
-        for (String command : List.of("dump " + path("a") + " -o")) {
-            StringWriter errors = new StringWriter();
-            String[] args = (command + " " + path(command.substring(0, 4))).split(" ", -1);
-            assertEquals(
-                    0,
-                    Commands.create(new TarnCommand())
-                            .setOut(new PrintWriter(Writer.nullWriter()))
-                            .setErr(new PrintWriter(errors))
-                            .execute(args));
-            assertEquals(
-                    List.of("shop"),
-                    errors.toString()
-                            .lines()
-                            .filter(line -> line.startsWith("Warning"))
-                            .map(line -> line.replaceAll(".*\"(.*)\".*", "$1"))
-                            .toList());
-        }
+    void dumpCoversAllDatabases() {
+        csv("""
+                CREATE USER app PASSWORD 'secret'; CREATE ROLE staff; GRANT staff TO app; CREATE TABLE t AS SELECT 1 AS n;
+                CREATE DATABASE shop OWNER app; REVOKE CONNECT ON DATABASE shop FROM PUBLIC;
+                CREATE DATABASE "It's; a \\ ""name\"\"\" IS_TEMPLATE true CONNECTION LIMIT 3;
+                CREATE DATABASE german LOCALE_PROVIDER icu ICU_LOCALE 'de' TEMPLATE template0;
+                \\connect shop
+                CREATE TABLE t AS SELECT 2 AS n; ALTER TABLE t OWNER TO app; GRANT SELECT ON t TO staff;
+                \\connect "It's; a \\ ""name\"\"\"
+                CREATE TABLE t AS SELECT 3 AS n;
+                \\connect template1
+                CREATE TABLE t AS SELECT 4 AS n;
+                \\connect tarn
+                ALTER DATABASE shop ALLOW_CONNECTIONS false; ALTER DATABASE shop SET default_transaction_read_only = on;
+                ALTER ROLE app IN DATABASE shop SET search_path = a, b; COMMENT ON DATABASE shop IS 'orders';
+                ALTER DATABASE postgres RENAME TO renamed; ALTER ROLE tarn SET default_transaction_read_only = on;
+                """, path("a"));
+        String queries = """
+                SELECT datname, datdba::regrole, datacl, datistemplate, datallowconn, datconnlimit,
+                    shobj_description(oid, 'pg_database') FROM pg_database ORDER BY 1;
+                SELECT setrole::regrole, setconfig FROM pg_db_role_setting ORDER BY setconfig::text, setrole = 0;
+                TABLE t;
+                \\connect shop
+                SELECT n, relowner::regrole, relacl FROM t, pg_class WHERE relname = 't';
+                \\connect "It's; a \\ ""name\"\"\"
+                TABLE t;
+                \\connect template1
+                TABLE t;
+                \\connect german
+                SELECT 'a' < 'B';
+                SHOW TABLES;
+                """;
+        String expected = csv(queries, path("a"));
+        assertTrue(expected.contains("\n2,app,") && expected.contains("n\n3\nn\n4\n"), expected);
+        csv(dump(new StringWriter(), path("a")), path("b"));
+        assertEquals(expected, csv(queries, path("b")));
+
+        csv(dump(new StringWriter(), path("a") + ";database=shop"), path("c"));
+        assertEquals("n\n2\n", csv("TABLE t", path("c")));
+        assertFalse(dump(new StringWriter(), path("a") + ";database=tarn").contains("shop"));
+    }
+
+    @Test
+    void failedConnectEndsScript() {
+        ShellRun.of("\\connect missing\nCREATE TABLE t ();", "--continue-on-error", path("a"));
+        assertEquals("schema,name,type\n", csv("SHOW TABLES", path("a")));
     }
 
     @ParameterizedTest

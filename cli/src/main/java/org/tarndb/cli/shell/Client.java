@@ -39,7 +39,11 @@ final class Client implements AutoCloseable {
 
     private final ShellDriver driver;
     private final Output output;
-    private final Connection connection;
+    private volatile Connection connection;
+
+    /** The database of the last {@link #switchTo}. */
+    @GuardedBy("this")
+    private @Nullable String database;
 
     private volatile CountDownLatch canceled = new CountDownLatch(1);
     private volatile @Nullable Statement running;
@@ -57,6 +61,21 @@ final class Client implements AutoCloseable {
 
     Connection connection() {
         return connection;
+    }
+
+    /** Replaces the connection. Keeps the old one after a failure. */
+    synchronized void switchTo(String name) throws SQLException {
+        if (inTransaction()) {
+            throw new SQLException("\\connect cannot run inside a transaction block", "25001");
+        }
+        Connection opened = driver.connectTo(name);
+        try (Connection first = connection;
+                Connection second = monitor) {
+            connection = opened;
+            monitor = null;
+            database = name;
+        }
+        printWarnings(opened.getWarnings());
     }
 
     ShellDriver driver() {
@@ -194,7 +213,7 @@ final class Client implements AutoCloseable {
             return null;
         }
         if (monitor == null) {
-            monitor = driver.connect();
+            monitor = database == null ? driver.connect() : driver.connectTo(database);
         }
         try (Statement statement = monitor.createStatement();
                 ResultSet run = statement.executeQuery(PUBLISH_PROGRESS)) {
@@ -244,7 +263,7 @@ final class Client implements AutoCloseable {
 
     @Override
     public synchronized void close() throws SQLException {
-        try (connection;
+        try (Connection first = connection;
                 Connection second = monitor) {
             if (inTransaction()) {
                 output.notice("WARNING: the open transaction was rolled back");

@@ -24,6 +24,11 @@ record EmbeddedDriver(DatabaseUrl url) implements ShellDriver {
     }
 
     @Override
+    public Connection connectTo(String database) throws SQLException {
+        return url.connectTo(database);
+    }
+
+    @Override
     public String describe(Connection connection) throws SQLException {
         return "Tarn " + connection.getMetaData().getDriverVersion()
                 + (url.isInMemory() ? ", in memory (nothing is saved)" : "");

@@ -17,6 +17,7 @@ enum MetaCommand {
     DI("[PATTERN]", "List indexes"),
     DF("[PATTERN]", "List functions and procedures"),
     JOBS("", "List online schema changes"),
+    CONNECT("DATABASE", "Switch to another database of the server"),
     CONNECTIONS("", "List the server's connections"),
     IMPORT("FILE TABLE [OPT...]", "Load a CSV file; options: delimiter=C, encoding=NAME"),
     I("FILE", "Run a script"),

@@ -91,7 +91,7 @@ final class Shell {
         });
         LineEditor editor = new LineEditor(
                 terminal,
-                client.connection(),
+                client::connection,
                 Arrays.stream(MetaCommand.values()).map(MetaCommand::spelling).toList());
         output.status(client.driver().describe(client.connection()) + ". Type \\? for help, \\q to quit.");
         interactive = true;
@@ -278,6 +278,7 @@ final class Shell {
             case DF -> catalog.listRoutines(first);
             case DI -> catalog.listIndexes(first);
             case JOBS -> catalog.listJobs();
+            case CONNECT -> connect(first);
             case CONNECTIONS -> catalog.listConnections();
             case IMPORT -> {
                 if (implicit != null) {
@@ -302,6 +303,21 @@ final class Shell {
             case SET -> continueOnError = !stopsOnError(call);
             case RESTRICT -> restrictKey = first;
             case UNRESTRICT -> unrestrict(first);
+        }
+    }
+
+    private void connect(String name) throws SQLException, IOException {
+        try {
+            if (implicit != null) {
+                implicit.end(true);
+            }
+            client.switchTo(
+                    name.matches("\".*\"")
+                            ? name.substring(1, name.length() - 1).replace("\"\"", "\"")
+                            : name);
+        } catch (SQLException e) {
+            continueOnError &= interactive; // The rest of a script must not run in the previous database.
+            throw e;
         }
     }
 

@@ -36,6 +36,9 @@ public interface ShellDriver {
 
     Connection connect() throws SQLException;
 
+    /** Connects to another database of the same server. */
+    Connection connectTo(String database) throws SQLException;
+
     /** Describes the database in the greeting. */
     String describe(Connection connection) throws SQLException;
 

@@ -14,6 +14,7 @@ public record DatabaseUrl(String url) {
     public static final String IN_MEMORY = "mem:";
 
     private static final String PREFIX = "jdbc:tarn:";
+    public static final String DATABASE = "database";
     public static final String KEY = "encryption_key";
     public static final String PREVIOUS_KEY = "previous_encryption_key";
 
@@ -58,14 +59,24 @@ public record DatabaseUrl(String url) {
 
     /** Opens a connection. DriverManager would delay it by loading every driver on the class path. */
     public Connection connect() throws SQLException {
-        Properties keys = new Properties();
+        return connect(new Properties());
+    }
+
+    /** Opens a connection to a database of the same server. */
+    public Connection connectTo(String database) throws SQLException {
+        Properties name = new Properties();
+        name.setProperty(DATABASE, database);
+        return new DatabaseUrl(url.replaceAll("(?i);\\s*" + DATABASE + "\\s*=[^;]*", "")).connect(name);
+    }
+
+    private Connection connect(Properties properties) throws SQLException {
         for (String property : List.of(KEY, PREVIOUS_KEY)) {
             String value = variable(property);
             if (value != null && !has(property)) {
-                keys.setProperty(property, value);
+                properties.setProperty(property, value);
             }
         }
-        Connection connection = new TarnDriver().connect(url, keys);
+        Connection connection = new TarnDriver().connect(url, properties);
         if (connection == null) {
             throw new SQLException("URL does not start with \"" + PREFIX + "\"", "08001");
         }

@@ -24,6 +24,7 @@ public enum ConnectionProperty {
             "repeatable_read",
             "serializable"),
     READ_ONLY("read_only", false, "false", "Whether the connection is read-only", "false", "true"),
+    DATABASE("database", false, "tarn", "Database of the server to connect to"),
     CREATE("create", false, "true", "Whether to create the database if it does not exist", "true", "false"),
     TEMPLATE("template", true, "", "Name of the in-memory database that a new in-memory database starts as a copy of"),
     ICU_LOCALE("icu_locale", false, "", "Language of the default collation of a new database, such as en-US"),

@@ -67,6 +67,11 @@ public final class DatabaseRegistry implements SessionFactory {
     @Override
     public RemoteSession openRemote(
             ConnectionSettings settings, String user, String database, Consumer<TarnException> onTerminate) {
+        if (settings.isSet(ConnectionProperty.DATABASE)
+                && !settings.value(ConnectionProperty.DATABASE).equals(database)) {
+            throw new TarnException(
+                    ErrorCode.INVALID_PROPERTY, "conflicting values for connection property \"database\"");
+        }
         return open(settings, database, session -> {
             session.executor().login().trust(chooseUser(settings.value(ConnectionProperty.USER), user));
             InetSocketAddress local = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
@@ -332,7 +337,11 @@ public final class DatabaseRegistry implements SessionFactory {
                 // The lock is not held here, because DROP DATABASE makes a login wait for other sessions to close.
                 Function<SqlEngine, T> login =
                         target -> start.apply(target.openSession(access, List.copyOf(warnings), releaseOnce));
-                return name == null ? login.apply(main) : main.server().logIn(name, login);
+                if (name == null && !settings.isSet(ConnectionProperty.DATABASE)) {
+                    return login.apply(main);
+                }
+                return main.server()
+                        .logIn(name == null ? settings.value(ConnectionProperty.DATABASE) : name, name == null, login);
             } catch (RuntimeException | Error e) {
                 releaseOnce.run();
                 throw e;

@@ -59,18 +59,23 @@ final class DatabaseServer {
 
     /** Runs a login. Waits for a concurrent DROP DATABASE to end first. */
     <T> T logIn(String name, Function<SqlEngine, T> login) {
+        return logIn(name, false, login);
+    }
+
+    /** @param isEmbedded whether to ignore ALLOW_CONNECTIONS, as a dump must, unless the database has no files yet */
+    <T> T logIn(String name, boolean isEmbedded, Function<SqlEngine, T> login) {
         DatabaseDef definition = definition(name);
         ReadWriteLock logins = loginLock(definition);
         logins.readLock().lock();
         try {
             DatabaseDef current = definition(name);
             if (current.oid() == definition.oid()) {
-                return login.apply(engine(current));
+                return login.apply(engine(current, isEmbedded));
             }
         } finally {
             logins.readLock().unlock();
         }
-        return logIn(name, login); // Another database now has the name.
+        return logIn(name, isEmbedded, login); // Another database now has the name.
     }
 
     /** Returns the lock whose write mode excludes {@link #logIn}. The holder must keep a reference to it. */
@@ -85,8 +90,8 @@ final class DatabaseServer {
         return found;
     }
 
-    private SqlEngine engine(DatabaseDef definition) {
-        if (!definition.allowsConnections()) {
+    private SqlEngine engine(DatabaseDef definition, boolean isEmbedded) {
+        if (!definition.allowsConnections() && !(isEmbedded && databases.find(definition.oid()) != null)) {
             throw new TarnException(
                     ErrorCode.OBJECT_NOT_IN_STATE,
                     "database \"" + definition.name() + "\" is not currently accepting connections");

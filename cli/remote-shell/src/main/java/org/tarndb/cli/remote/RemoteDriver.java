@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.Reader;
 import java.io.Writer;
 import java.net.URLDecoder;
+import java.net.URLEncoder;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
@@ -117,10 +118,19 @@ public final class RemoteDriver implements ShellDriver {
     }
 
     @Override
-    @SuppressWarnings("SystemConsoleNull")
     public Connection connect() throws SQLException {
+        return connect(url);
+    }
+
+    @Override
+    public Connection connectTo(String database) throws SQLException {
+        return connect("jdbc:postgresql://" + hosts + "/" + URLEncoder.encode(database, UTF_8));
+    }
+
+    @SuppressWarnings("SystemConsoleNull")
+    private Connection connect(String address) throws SQLException {
         try {
-            return Objects.requireNonNull(new Driver().connect(url, properties));
+            return Objects.requireNonNull(new Driver().connect(address, properties));
         } catch (SQLException e) {
             if (!CONNECTION_REJECTED.equals(e.getSQLState())
                     || properties.containsKey("password")
@@ -134,7 +144,7 @@ public final class RemoteDriver implements ShellDriver {
                         "a password is required; set PGPASSWORD or use ~/.pgpass", CONNECTION_REJECTED, e);
             }
             properties.setProperty("password", new String(password));
-            return connect();
+            return connect(address);
         }
     }
 

@@ -163,6 +163,19 @@ class RemoteShellTest {
     }
 
     @Test
+    void connectsToAnotherDatabase() throws Exception {
+        ShellDriver driver = new RemoteDriver.Factory().forAddress(address);
+        try (Connection main = driver.connect();
+                Statement statement = main.createStatement()) {
+            statement.execute("CREATE DATABASE \"a/b +?\"");
+            try (Connection other = driver.connectTo("a/b +?")) {
+                assertEquals("a/b +?", other.getCatalog());
+            }
+            statement.execute("DROP DATABASE \"a/b +?\"");
+        }
+    }
+
+    @Test
     void limitsMemoryOfAllSessionsTogether() throws Exception {
         ShellDriver driver = new RemoteDriver.Factory().forAddress(address);
         for (String sql : List.of(

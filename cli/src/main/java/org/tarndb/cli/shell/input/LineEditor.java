@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jline.reader.EOFError;
 import org.jline.reader.EndOfFileException;
 import org.jline.reader.LineReader;
@@ -46,7 +47,7 @@ public final class LineEditor {
      * @param connection the source of table and column names
      * @param commands the backslash commands to complete
      */
-    public LineEditor(Terminal terminal, Connection connection, List<String> commands) {
+    public LineEditor(Terminal terminal, Supplier<Connection> connection, List<String> commands) {
         reader = builder(terminal)
                 .parser(LineEditor::parse)
                 .highlighter((lineReader, text) -> highlight(text))

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -32,10 +33,10 @@ final class SqlCompleter implements Completer {
     private static final Pattern BEFORE_TABLE = Pattern.compile(
             "(?i)(\\b(from|join|into|update|table|view|describe|truncate|copy|references|index\\s+(\\S+\\s+)?on)|^\\\\.*)\\s+$");
 
-    private final Connection connection;
+    private final Supplier<Connection> connection;
     private final List<String> commands;
 
-    SqlCompleter(Connection connection, List<String> commands) {
+    SqlCompleter(Supplier<Connection> connection, List<String> commands) {
         this.connection = connection;
         this.commands = commands;
     }
@@ -98,8 +99,8 @@ final class SqlCompleter implements Completer {
 
     private Set<String> tables(boolean qualified) throws SQLException {
         Set<String> names = new TreeSet<>();
-        String currentSchema = connection.getSchema();
-        try (ResultSet tables = connection.getMetaData().getTables(null, null, "%", null)) {
+        String currentSchema = connection.get().getSchema();
+        try (ResultSet tables = connection.get().getMetaData().getTables(null, null, "%", null)) {
             while (tables.next()) {
                 if (tables.getString("TABLE_TYPE").endsWith("SEQUENCE")) {
                     continue;
@@ -125,8 +126,8 @@ final class SqlCompleter implements Completer {
                 .collect(Collectors.toSet());
         Set<String> mentioned = new TreeSet<>();
         Set<String> others = new TreeSet<>();
-        String currentSchema = connection.getSchema();
-        try (ResultSet columns = connection.getMetaData().getColumns(null, null, "%", "%")) {
+        String currentSchema = connection.get().getSchema();
+        try (ResultSet columns = connection.get().getMetaData().getColumns(null, null, "%", "%")) {
             while (columns.next()) {
                 String column = quote(columns.getString("COLUMN_NAME"));
                 if (words.contains(columns.getString("TABLE_NAME").toLowerCase(Locale.ROOT))) {

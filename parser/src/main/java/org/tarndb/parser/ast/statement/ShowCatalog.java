@@ -20,7 +20,8 @@ public record ShowCatalog(Kind kind, @Nullable QualifiedName name, List<Qualifie
         DESCRIBE,
         SHOW_CREATE_TABLE,
         SHOW_CREATE_VIEW,
-        SHOW_CREATE_DATABASE;
+        SHOW_CREATE_DATABASE,
+        SHOW_CREATE_SERVER;
 
         public String sql() {
             return name().replace('_', ' ');

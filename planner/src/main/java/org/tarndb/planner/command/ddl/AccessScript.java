@@ -37,26 +37,11 @@ final class AccessScript {
 
     static List<String> of(Catalog catalog) {
         AccessScript script = new AccessScript(catalog);
-        catalog.access().users().stream()
-                .filter(user -> !user.equals(UserDef.BUILT_IN))
-                .forEach(script::addUser);
-        MembershipExecutor.withoutAbandoned(catalog.access().shared().memberships())
-                .forEach(script::addMembership);
-        DatabaseDef database = catalog.access().database();
+        script.addRoles();
         // The script of another database must also load under another name.
+        DatabaseDef database = catalog.access().database();
         if (database.isMain()) {
-            script.addAcl(ObjectAddress.DATABASE);
-            script.addSettings("ALTER DATABASE " + quote(database.name()), database.settings());
-            script.addComment("DATABASE " + quote(database.name()), database.comment());
-        }
-        for (UserDef user : catalog.access().users()) {
-            String role = "ROLE " + quote(user.name());
-            script.addSettings("ALTER " + role, user.settingsIn(0));
-            if (database.isMain()) {
-                script.addSettings(
-                        "ALTER " + role + " IN DATABASE " + quote(database.name()), user.settingsIn(database.oid()));
-            }
-            script.addComment(role, user.comment());
+            script.addDatabase(database, DatabaseDef.MAIN);
         }
         catalog.schemas().stream()
                 .filter(schema -> !SearchPath.isTemporary(schema))
@@ -65,6 +50,61 @@ final class AccessScript {
         script.statements.addAll(ofObjects(catalog, catalog.objects()));
         catalog.access().defaultPrivileges().forEach(script::addDefaults);
         return script.statements;
+    }
+
+    static List<String> ofServer(Catalog catalog) {
+        AccessScript script = new AccessScript(catalog);
+        script.addRoles();
+        Map<String, DatabaseDef> initial = new TreeMap<>();
+        AccessControl.INITIAL.shared().databases().values().forEach(database -> initial.put(database.name(), database));
+        for (DatabaseDef database : catalog.access().shared().databases().values()) {
+            DatabaseDef existing = initial.remove(database.name());
+            if (existing == null) {
+                script.statements.add("CREATE DATABASE " + quote(database.name()) + " TEMPLATE template0");
+            }
+            if (!database.isMain()) {
+                script.addDatabase(database, existing == null ? DatabaseDef.of(0, database.name()) : existing);
+            }
+        }
+        for (String dropped : initial.keySet()) {
+            script.statements.add("ALTER DATABASE " + dropped + " IS_TEMPLATE false");
+            script.statements.add("DROP DATABASE " + dropped);
+        }
+        return script.statements;
+    }
+
+    private void addRoles() {
+        catalog.access().users().stream()
+                .filter(user -> !user.equals(UserDef.BUILT_IN))
+                .forEach(this::addUser);
+        MembershipExecutor.withoutAbandoned(catalog.access().shared().memberships())
+                .forEach(this::addMembership);
+        for (UserDef user : catalog.access().users()) {
+            addSettings("ALTER ROLE " + quote(user.name()), user.settingsIn(0));
+            addComment("ROLE " + quote(user.name()), user.comment());
+        }
+    }
+
+    private void addDatabase(DatabaseDef database, DatabaseDef initial) {
+        String object = "DATABASE " + quote(database.name());
+        Acl acl = database.acl();
+        if (acl.owner() != initial.acl().owner()) {
+            statements.add("ALTER " + object + " OWNER TO " + name(acl.owner()));
+        }
+        addPrivileges(object, initial.acl().withOwner(acl.owner()), acl);
+        addSettings("ALTER " + object, database.settings());
+        addComment(object, database.comment());
+        for (UserDef user : catalog.access().users()) {
+            addSettings("ALTER ROLE " + quote(user.name()) + " IN " + object, user.settingsIn(database.oid()));
+        }
+        if (!database.isMain() && !options(database).equals(options(initial))) {
+            statements.add("ALTER " + object + options(database));
+        }
+    }
+
+    private static String options(DatabaseDef database) {
+        return " IS_TEMPLATE " + database.isTemplate() + " ALLOW_CONNECTIONS " + database.allowsConnections()
+                + " CONNECTION LIMIT " + database.connectionLimit();
     }
 
     /** Returns the statements for the owners and privileges of some objects. */
@@ -112,9 +152,7 @@ final class AccessScript {
         if (acl.owner() != AccessControl.INITIAL.acl(address).owner() && !followsTable) {
             statements.add("ALTER " + object + " OWNER TO " + name(acl.owner()));
         }
-        Acl initial = AccessControl.INITIAL.acl(address).withOwner(acl.owner());
-        addDifference(initial, acl, "REVOKE ", " ON " + object + " FROM ");
-        addDifference(acl, initial, "GRANT ", " ON " + object + " TO ");
+        addPrivileges(object, AccessControl.INITIAL.acl(address).withOwner(acl.owner()), acl);
         for (ObjectAddress column : catalog.access().columnsWithAcl(address.id())) {
             for (Acl.Entry entry : catalog.access().acl(column).entries()) {
                 statements.add("GRANT " + entry.privilege() + " ("
@@ -122,6 +160,11 @@ final class AccessScript {
                         + name(entry.grantee()) + (entry.grantable() ? " WITH GRANT OPTION" : ""));
             }
         }
+    }
+
+    private void addPrivileges(String object, Acl initial, Acl acl) {
+        addDifference(initial, acl, "REVOKE ", " ON " + object + " FROM ");
+        addDifference(acl, initial, "GRANT ", " ON " + object + " TO ");
     }
 
     private void addDefaults(DefaultPrivileges scope) {

@@ -162,6 +162,11 @@ public final class DdlScript {
         return script.statements;
     }
 
+    /** Returns the script for the roles and for the definitions of the databases other than the main one. */
+    public static List<String> ofServer(Catalog catalog) {
+        return AccessScript.ofServer(catalog);
+    }
+
     /** Returns the script for all permanent objects. A COPY statement marks the place of each table's rows. */
     public static List<String> ofDatabase(DdlGenerator ddl, Sequences sequences) {
         Catalog catalog = ddl.catalog;

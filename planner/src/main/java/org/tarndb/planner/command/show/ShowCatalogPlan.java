@@ -38,7 +38,8 @@ public record ShowCatalogPlan(ShowCatalog node, SearchPath path, Database databa
             case SHOW_TABLES -> Stream.of("schema", "name", "type");
             case SHOW_INDEXES -> Stream.of("schema", "name", "table", "state", "definition");
             case DESCRIBE -> Stream.of("column", "type", "nullable", "default", "comment");
-            case SHOW_CREATE_TABLE, SHOW_CREATE_VIEW, SHOW_CREATE_DATABASE -> Stream.of("statement");
+            case SHOW_CREATE_TABLE, SHOW_CREATE_VIEW, SHOW_CREATE_DATABASE, SHOW_CREATE_SERVER ->
+                Stream.of("statement");
         };
         return labels.map(ListRows::text).toList();
     }
@@ -59,6 +60,7 @@ public record ShowCatalogPlan(ShowCatalog node, SearchPath path, Database databa
             case DESCRIBE -> describe(catalog, ddl);
             case SHOW_CREATE_TABLE, SHOW_CREATE_VIEW -> statements(DdlScript.ofRelation(ddl, relation(catalog)));
             case SHOW_CREATE_DATABASE -> statements(dump(catalog, ddl, context));
+            case SHOW_CREATE_SERVER -> statements(DdlScript.ofServer(catalog));
         };
         return new ListRows(columns(), rows);
     }
