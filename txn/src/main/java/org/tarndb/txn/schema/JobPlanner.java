@@ -99,14 +99,20 @@ final class JobPlanner {
     /** Returns the jobs that the tables of a recorded statement need. Fails like {@link DdlRecorder#requireStages}. */
     static List<Plan> plan(RunningStatement statement, DdlRecorder recorder) {
         List<Plan> plans = new ArrayList<>();
+        Set<Long> builtAfterCommit = statement.changes().catalogChanges().stream()
+                .flatMap(change -> change instanceof CatalogChange.CreateIndex create && create.background()
+                        ? Stream.of(create.index().id())
+                        : Stream.empty())
+                .collect(Collectors.toSet());
         for (long id : List.copyOf(recorder.locks().keySet())) {
+            statement.throwIfCancelled();
             TableDef committed = statement.tip().catalog().table(id);
             TableDef target = statement.catalog().table(id);
             if (committed != null
                     && target != null
                     && !target.isPartitioned()
                     && statement.transaction().deferred().covers(id)) {
-                Plan plan = new JobPlanner(statement, recorder, committed, target).plan();
+                Plan plan = new JobPlanner(statement, recorder, committed, target).plan(builtAfterCommit);
                 if (plan != null) {
                     plans.add(plan);
                 }
@@ -115,13 +121,15 @@ final class JobPlanner {
         return plans;
     }
 
-    private @Nullable Plan plan() {
+    /** @param builtAfterCommit the IDs of the indexes that need no job before the commit */
+    private @Nullable Plan plan(Set<Long> builtAfterCommit) {
         List<CheckDef> checks =
                 target.checks().stream().filter(this::needsCheck).toList();
         boolean rekeyed = steps.stream().anyMatch(Step::changesRowKey);
         boolean newKeys = newSteps.stream().anyMatch(Step::changesRowKey);
-        List<IndexDef> indexes =
-                target.indexes().stream().filter(this::hasNewKeys).toList();
+        List<IndexDef> indexes = target.indexes().stream()
+                .filter(index -> hasNewKeys(index, builtAfterCommit.contains(index.id())))
+                .toList();
         if (newKeys && !target.hasPrimaryKey()) {
             recorder.requireStages("The rows of a table that loses its primary key need new row IDs.");
             return null;
@@ -339,18 +347,11 @@ final class JobPlanner {
         return newSteps.stream().anyMatch(step -> step.rewrites((int) columnNumber));
     }
 
-    private boolean hasNewKeys(IndexDef index) {
+    private boolean hasNewKeys(IndexDef index, boolean isBuiltAfterCommit) {
         IndexEntries entries = target.entries(index);
-        return (committed.index(index.id()) == null && !stores.containsKey(index.id()) && !isBuiltAfterCommit(index))
+        return (committed.index(index.id()) == null && !stores.containsKey(index.id()) && !isBuiltAfterCommit)
                 || IntStream.range(0, target.columns().size())
                         .anyMatch(ordinal -> isRewritten(target.columnNumber(ordinal)) && entries.usesColumn(ordinal));
-    }
-
-    private boolean isBuiltAfterCommit(IndexDef index) {
-        return statement.changes().catalogChanges().stream()
-                .anyMatch(change -> change instanceof CatalogChange.CreateIndex create
-                        && create.background()
-                        && create.index().id() == index.id());
     }
 
     private boolean needsCheck(CheckDef check) {
