@@ -136,6 +136,18 @@ class VectorIndexTest {
         withManyRows("CREATE INDEX i ON t USING hnsw (v vector_l2_ops)");
     }
 
+    /** A repair would search an index with other rows, and could find other neighbors than the first run. */
+    @Test
+    void backfillThatSearchesIndexBlocks() throws SQLException {
+        createIndexed();
+        run(db, "CREATE TABLE u AS SELECT v FROM t WHERE id < 3");
+        run(db, "SET online_ddl = require", "BEGIN", "ALTER TABLE u ADD nearest int");
+        SQLException error = assertThrows(
+                SQLException.class,
+                () -> run(db, "UPDATE u SET nearest = (SELECT id FROM t ORDER BY t.v <-> u.v LIMIT 1)"));
+        assertTrue(error.getMessage().contains("approximate index"), error.getMessage());
+    }
+
     /** Runs statements while the table has enough rows for several lists. */
     private void withManyRows(String sql) throws SQLException {
         run(
