@@ -136,8 +136,8 @@ final class Rebinder {
                 : cause.wrap(
                                 ErrorCode.FILE_FORMAT_UNKNOWN,
                                 "could not upgrade " + subject + ": " + cause.primaryMessage())
-                        .withHint("Add the application's SQL functions to the class path, or change that object with"
-                                + " the version of Tarn that created the database, and run CHECKPOINT.");
+                        .withHint("Add the database's extensions and SQL functions to the class path, or change that"
+                                + " object with the version of Tarn that created the database, and run CHECKPOINT.");
     }
 
     /** Returns a copy of a stored value in which the SQL of the last {@link #bind} is replaced, at any depth. */
