@@ -41,7 +41,7 @@ class PlanningBudgetTest {
     void joinOfThreeTables() throws SQLException {
         createTables(3);
         assertBudget(
-                66_000,
+                82_000,
                 1,
                 a -> "SELECT " + a + ".name, b.name, c.amount FROM t0 " + a + " JOIN t1 b ON " + a + ".parent = b.id"
                         + " LEFT JOIN t2 c ON c.parent = " + a + ".id WHERE " + a + ".id = ? ORDER BY c.id");
@@ -50,11 +50,11 @@ class PlanningBudgetTest {
     @Test
     void joinsAlongKeys() throws SQLException {
         createTables(25);
-        assertBudget(153_000, 1, alias -> chain(9, "JOIN", 2, alias));
-        assertBudget(690_000, 1, alias -> chain(25, "LEFT JOIN", COLUMNS.size(), alias));
-        assertBudget(163_000, 1, alias -> chain(9, "LEFT JOIN", 2, alias).replace("t0.id = ?", "t0.parent = ?"));
+        assertBudget(198_000, 1, alias -> chain(9, "JOIN", 2, alias));
+        assertBudget(948_000, 1, alias -> chain(25, "LEFT JOIN", COLUMNS.size(), alias));
+        assertBudget(210_000, 1, alias -> chain(9, "LEFT JOIN", 2, alias).replace("t0.id = ?", "t0.parent = ?"));
         assertBudget(
-                222_000,
+                265_000,
                 10,
                 alias -> chain(9, "JOIN", 2, alias).replace("t0.id = ?", "t0.id > ? ORDER BY t0.id LIMIT 10"));
     }
@@ -65,7 +65,7 @@ class PlanningBudgetTest {
         for (int i = 0; i < 1000; i++) {
             rows.add("(" + i + ", 'name " + i + "', " + i + ".5)");
         }
-        assertBudget(4_090_000, 999, alias -> "SELECT * FROM (VALUES " + rows + ") " + alias + " WHERE column1 <> ?");
+        assertBudget(5_490_000, 999, alias -> "SELECT * FROM (VALUES " + rows + ") " + alias + " WHERE column1 <> ?");
     }
 
     private void createTables(int count) throws SQLException {

@@ -2,6 +2,7 @@ package org.tarndb.parser;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import org.antlr.v4.runtime.Token;
 import org.antlr.v4.runtime.WritableToken;
 import org.jspecify.annotations.Nullable;
@@ -18,9 +19,9 @@ import org.tarndb.parser.grammar.Tokenizer;
  */
 public final class SqlTokens {
 
-    /** Bounds the memory of the parse tree, which takes a few hundred bytes per token. */
+    /** Bounds the memory of the parse tree, which takes up to 900 bytes per token. */
     private static final int MAX_TOKENS =
-            (int) Math.min(1_000_000, Runtime.getRuntime().maxMemory() / 1024);
+            (int) Math.min(1_000_000, Runtime.getRuntime().maxMemory() / 2048);
 
     private static final int EXPECTED_TOKENS = 100;
 
@@ -62,7 +63,7 @@ public final class SqlTokens {
                 return ParseException.of(
                         "22021",
                         new Position(line, column, offset),
-                        String.format("invalid byte sequence for encoding \"UTF8\": U+%04X", c));
+                        String.format(Locale.ROOT, "invalid byte sequence for encoding \"UTF8\": U+%04X", c));
             }
             offset += Character.charCount(c);
         }

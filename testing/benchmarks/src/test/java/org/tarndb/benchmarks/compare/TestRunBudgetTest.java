@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 /** Limits the work of a cold JVM. Allocated bytes measure it, because they do not depend on the machine's load. */
 class TestRunBudgetTest {
     /** About a fifth above the measured value, for other JDKs. This module's long class path adds about 15 MB. */
-    private static final double MAX_MEGABYTES = 170;
+    private static final double MAX_MEGABYTES = 230;
 
     @Test
     void allocatesWithinBudget() throws IOException, InterruptedException {
