@@ -18,7 +18,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Limits on the bytes that preparing and running a new query allocates. They leave a margin of about 15 percent without
+ * Limits on the bytes that preparing and running a new query allocates. They leave a margin of about 10 percent without
  * escape analysis and with Calcite's assertions enabled, so an application allocates less.
  */
 class PlanningBudgetTest {
