@@ -14,6 +14,7 @@ import static org.tarndb.jdbc.Sql.run;
 
 import java.sql.BatchUpdateException;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -42,6 +43,26 @@ class StatementTest {
     @AfterEach
     void close() throws Exception {
         connection.close();
+    }
+
+    @Test
+    void executesTextWithoutStatements() throws SQLException {
+        for (String sql : List.of("", " \n", ";", "-- only a comment", "/* a; b */ ; ; -- c")) {
+            assertFalse(statement.execute(sql));
+            assertEquals(0, statement.getUpdateCount());
+            assertFalse(statement.getMoreResults());
+            assertEquals(-1, statement.getUpdateCount());
+            try (PreparedStatement prepared = connection.prepareStatement(sql, Statement.RETURN_GENERATED_KEYS)) {
+                assertEquals(0, prepared.executeUpdate());
+                prepared.addBatch();
+                assertArrayEquals(new int[] {0}, prepared.executeBatch());
+            }
+        }
+        assertTrue(statement.execute("-- a comment\nSELECT 1"));
+        assertEquals(
+                "42601",
+                assertThrows(SQLException.class, () -> statement.execute("/* open"))
+                        .getSQLState());
     }
 
     @Test

@@ -20,7 +20,10 @@ import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 
-/** A string of several statements. Each is planned just before it runs, because it may depend on the earlier ones. */
+/**
+ * A string of several statements, or of none. Each is planned just before it runs, because it may depend on the earlier
+ * ones.
+ */
 record PreparedScript(
         String sql, List<ScriptStatement> statements, List<ParameterRange> ranges, List<SqlType> parameterTypes)
         implements PreparedSql {
@@ -30,14 +33,14 @@ record PreparedScript(
      */
     record ParameterRange(int offset, int count) {}
 
-    /** Splits SQL text. Returns null if it has only one statement. */
+    /** Splits SQL text. Returns null if it has exactly one statement. */
     static @Nullable PreparedScript of(String sql) {
         int semicolon = sql.indexOf(';');
-        if (semicolon < 0 || sql.substring(semicolon + 1).isBlank()) {
+        if ((semicolon < 0 || sql.substring(semicolon + 1).isBlank()) && !mayBeEmpty(sql)) {
             return null;
         }
         List<ScriptStatement> statements = ScriptSplitter.split(sql);
-        if (statements.size() < 2) {
+        if (statements.size() == 1) {
             return null;
         }
         List<ParameterRange> ranges = new ArrayList<>();
@@ -50,6 +53,12 @@ record PreparedScript(
             total = Math.max(total, range.offset + range.count);
         }
         return new PreparedScript(sql, statements, ranges, Collections.nCopies(total, SqlType.TEXT));
+    }
+
+    /** Returns false if the text starts with a token other than a semicolon, which saves a pass of the lexer. */
+    private static boolean mayBeEmpty(String sql) {
+        String text = sql.stripLeading();
+        return text.isEmpty() || "-/;".indexOf(text.charAt(0)) >= 0;
     }
 
     /** Parses the statement, because only the grammar distinguishes a marker from the JSON operator. */
@@ -75,6 +84,9 @@ record PreparedScript(
     Result execute(DefaultSession session, Parameters parameters, long timeoutNanos, Cancellation cancellation) {
         session.requireOpen();
         cancellation.throwIfCancelled();
+        if (statements.isEmpty()) {
+            return new Result(null, 0, List.of());
+        }
         List<Result> results = new ArrayList<>();
         Cancellation timed = cancellation.newChild();
         Cancellation.Registration timer =
