@@ -63,6 +63,11 @@ public final class ParseException extends RuntimeException {
                 "Split the statement, or move subqueries into a WITH clause.");
     }
 
+    /** Returns a copy with a hint. */
+    public ParseException withHint(String newHint) {
+        return new ParseException(sqlState, position, primaryMessage, detail, newHint);
+    }
+
     /** Returns a copy with a position in an enclosing text. */
     public ParseException at(Position outer) {
         return new ParseException(sqlState, outer, primaryMessage, detail, hint);
