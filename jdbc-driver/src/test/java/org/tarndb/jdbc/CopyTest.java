@@ -1,6 +1,7 @@
 package org.tarndb.jdbc;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -26,6 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.tarndb.jdbc.error.SqlErrors;
+import org.tarndb.storage.error.TarnException;
 
 class CopyTest {
     @TempDir
@@ -112,6 +115,18 @@ class CopyTest {
         statement.execute("TRUNCATE TABLE t");
         assertEquals(2000, statement.executeUpdate("COPY t FROM" + target));
         assertEquals(before, export("COPY t TO STDOUT"));
+    }
+
+    @Test
+    void reportsLocationInContextField() {
+        for (String value : List.of("nope", "é".repeat(50), "é".repeat(51))) {
+            TarnException error = SqlErrors.unwrap(
+                            assertThrows(SQLException.class, () -> load("COPY t FROM STDIN CSV", value + ",a\n")))
+                    .orElseThrow();
+            String quoted = value.length() > 50 ? "é".repeat(50) + "..." : value;
+            assertEquals("COPY t, line 1, column id: \"" + quoted + "\"", error.context());
+            assertFalse(error.primaryMessage().contains("COPY"), error::primaryMessage);
+        }
     }
 
     @ParameterizedTest

@@ -204,6 +204,7 @@ final class RequestHandler implements HttpHandler {
         if (error != null) {
             json.writeStringField("detail", error.detail());
             json.writeStringField("hint", error.hint());
+            json.writeStringField("context", error.context());
             TarnException.Position position = error.position();
             if (position != null) {
                 json.writeNumberField("line", position.line());

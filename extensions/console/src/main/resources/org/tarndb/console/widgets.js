@@ -58,7 +58,8 @@ export const scroller = (label, ...children) =>
 
 export const errorBox = error => element('div.error', { role: 'alert' },
   element('strong', error.message), error.state && element('span.muted', ` SQLSTATE ${error.state}`),
-  error.detail && element('div', error.detail), error.hint && element('div', `Hint: ${error.hint}`));
+  error.detail && element('div', error.detail), error.hint && element('div', `Hint: ${error.hint}`),
+  error.context && element('div', `Where: ${error.context}`));
 
 const MODE = 'text/x-pgsql';
 const KEYWORDS = CodeMirror.resolveMode(MODE).keywords;

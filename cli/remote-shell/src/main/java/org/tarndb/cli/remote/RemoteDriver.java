@@ -266,6 +266,10 @@ public final class RemoteDriver implements ShellDriver {
         TarnException cause = new TarnException(code, String.valueOf(fields.getMessage()))
                 .withDetail(fields.getDetail())
                 .withHint(fields.getHint());
+        String context = fields.getWhere();
+        if (context != null) {
+            cause = cause.withContext(context);
+        }
         if (fields.getPosition() > 0) {
             String before = sql.substring(
                     0,

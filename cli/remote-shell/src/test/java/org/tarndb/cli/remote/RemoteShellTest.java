@@ -93,6 +93,9 @@ class RemoteShellTest {
                 COPY same_a (id, v) FROM STDIN;
                 1\tx
                 \\.
+                COPY same_a (id) FROM STDIN;
+                nope
+                \\.
                 COPY same_a TO STDOUT;
                 BEGIN;
                 \\import %s same_b

@@ -43,6 +43,9 @@ final class ErrorReport {
         if (error != null && error.hint() != null) {
             report.add("HINT: " + error.hint());
         }
+        if (error != null && error.context() != null) {
+            report.add("CONTEXT: " + error.context());
+        }
         return (file == null ? "" : file + ":" + line + ": ")
                 + screen.styled(AttributedStyle.BOLD.foreground(AttributedStyle.RED), "ERROR:") + " "
                 + Screen.printable(report.toString());

@@ -1,7 +1,11 @@
 package org.tarndb.planner.command.copy;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
 import java.io.Reader;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.CopyFormat;
@@ -39,6 +43,8 @@ record CopyFromPlan(
         implements DmlPlan {
     /** Bounds the memory that the client needs for the warnings about skipped rows. */
     private static final int MAX_WARNINGS = 1000;
+
+    private static final int MAX_QUOTED_BYTES = 100;
 
     @Override
     public TableDef table() {
@@ -92,6 +98,8 @@ record CopyFromPlan(
         /** The name of the column that is being converted, for errors. */
         private @Nullable String column;
 
+        private @Nullable Object field;
+
         private long skipped;
 
         Loader(RecordReader records, StatementContext context) {
@@ -112,7 +120,7 @@ record CopyFromPlan(
                     }
                 }
             } catch (TarnException e) {
-                throw e.wrap(e.code(), locate(e));
+                throw e.withContext(location());
             }
             if (skipped > 0 && !options.logVerbosity.equals("silent")) {
                 context.session()
@@ -126,9 +134,9 @@ record CopyFromPlan(
         /** Fills a row from the current record. Returns false if the record is skipped. */
         private boolean convert(@Nullable Object[] row) {
             for (int i = 0; i < ordinals.size(); i++) {
-                Object field = records.field(i);
+                field = records.field(i);
                 column = options.columns.get(i);
-                boolean valid = convertField(field, i, ordinals.get(i), row);
+                boolean valid = convertField(i, ordinals.get(i), row);
                 column = null;
                 if (!valid) {
                     return false;
@@ -140,7 +148,7 @@ record CopyFromPlan(
             return true;
         }
 
-        private boolean convertField(@Nullable Object field, int index, int ordinal, @Nullable Object[] row) {
+        private boolean convertField(int index, int ordinal, @Nullable Object[] row) {
             if (records.isDefault(index)) {
                 if (target.table().columns().get(ordinal).effectiveDefault() == null) {
                     throw RecordReader.badFormat("unexpected default marker for a column without a default");
@@ -175,13 +183,27 @@ record CopyFromPlan(
                                 + ") rows due to data type incompatibility");
             }
             if (skipped <= MAX_WARNINGS && options.logVerbosity.equals("verbose")) {
-                context.session().services().warn("skipping row: " + locate(error));
+                context.session().services().warn("skipping row: " + error.primaryMessage() + " (" + location() + ")");
             }
         }
 
-        private String locate(TarnException error) {
-            return error.primaryMessage() + " (COPY " + target.table().name().name() + ", line " + records.line()
-                    + (column == null ? "" : ", column " + column) + ")";
+        /** Returns the context of an error, in PostgreSQL's format. */
+        private String location() {
+            String line = "COPY " + target.table().name().name() + ", line " + records.line();
+            if (column == null) {
+                return line;
+            }
+            return line + ", column " + column + (options.binary ? "" : ": " + quote(field));
         }
+    }
+
+    private static String quote(@Nullable Object field) {
+        if (field == null) {
+            return "null input";
+        }
+        String text = field.toString();
+        CharBuffer rest = CharBuffer.wrap(text);
+        UTF_8.newEncoder().encode(rest, ByteBuffer.allocate(MAX_QUOTED_BYTES), true);
+        return '"' + text.substring(0, rest.position()) + (rest.hasRemaining() ? "..." : "") + '"';
     }
 }
