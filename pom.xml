@@ -56,6 +56,7 @@
     <module>extensions/flyway</module>
     <module>extensions/liquibase</module>
     <module>extensions/spring-boot</module>
+    <module>extensions/testcontainers</module>
     <module>examples</module>
     <module>examples/spring-boot</module>
     <module>testing/spring-boot-3</module>
@@ -122,6 +123,8 @@
     <hibernate.version>7.4.15.Final</hibernate.version>
     <liquibase.version>4.33.0</liquibase.version>
     <spring-boot.version>4.2.0</spring-boot.version>
+    <testcontainers.version>2.0.5</testcontainers.version>
+    <zonky.version>2.2.2</zonky.version>
 
     <archunit.version>1.4.1</archunit.version>
     <aws-sdk.version>2.57.8</aws-sdk.version>
@@ -132,6 +135,7 @@
     <langchain4j-pgvector.version>1.11.0-beta19</langchain4j-pgvector.version>
     <mybatis.version>3.6.0</mybatis.version>
     <quartz.version>2.5.2</quartz.version>
+    <r2dbc-postgresql.version>1.1.3.RELEASE</r2dbc-postgresql.version>
     <spring-ai.version>2.0.2</spring-ai.version>
     <spring-batch.version>6.1.0</spring-batch.version>
     <spring.version>7.1.0</spring.version>
@@ -246,6 +250,11 @@
       <dependency>
         <groupId>org.tarndb</groupId>
         <artifactId>tarn-junit</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.tarndb</groupId>
+        <artifactId>tarn-testcontainers</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -462,6 +471,11 @@
             <artifactId>checker-qual</artifactId>
           </exclusion>
         </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>org.testcontainers</groupId>
+        <artifactId>testcontainers-postgresql</artifactId>
+        <version>${testcontainers.version}</version>
       </dependency>
       <dependency>
         <groupId>com.zaxxer</groupId>
@@ -1084,6 +1098,10 @@
     <!-- The second tier: whole sweeps, slow tests, and tests against the programs of testing/install-programs. -->
     <profile>
       <id>extended</id>
+      <modules>
+        <!-- Quarkus builds its application even if a tag excludes the tests. -->
+        <module>testing/quarkus</module>
+      </modules>
       <properties>
         <test.excluded.groups>nightly | application</test.excluded.groups>
         <test.groups>interop | slow | both-tiers</test.groups>
@@ -1329,6 +1347,9 @@
                 <include>org/tarndb/storage/type/DataType.java</include>
                 <include>org/tarndb/storage/type/Interval.java</include>
                 <include>org/tarndb/storage/type/Json.java</include>
+                <include>org/tarndb/testcontainers/LegacyTarnContainer.java</include>
+                <include>org/tarndb/testcontainers/TarnContainer.java</include>
+                <include>org/tarndb/testcontainers/ZonkyBinaries.java</include>
               </sourceFileIncludes>
             </configuration>
             <executions>

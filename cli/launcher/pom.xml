@@ -189,6 +189,19 @@
       </dependencies>
     </profile>
     <profile>
+      <id>testcontainers</id>
+      <dependencies>
+        <dependency>
+          <groupId>org.tarndb</groupId>
+          <artifactId>tarn-testcontainers</artifactId>
+        </dependency>
+        <dependency>
+          <groupId>org.testcontainers</groupId>
+          <artifactId>testcontainers-postgresql</artifactId>
+        </dependency>
+      </dependencies>
+    </profile>
+    <profile>
       <id>postgresql</id>
       <dependencies>
         <dependency>

@@ -72,6 +72,11 @@
       </dependency>
       <dependency>
         <groupId>org.tarndb</groupId>
+        <artifactId>tarn-testcontainers</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.tarndb</groupId>
         <artifactId>tarn-jdbc-all</artifactId>
         <version>${project.version}</version>
       </dependency>

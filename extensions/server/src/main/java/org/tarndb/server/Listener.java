@@ -31,6 +31,16 @@ final class Listener implements Server, Gateway {
     private static final int BACKLOG = 1024;
     private static final int MAX_LOGGED_CHARS = 200;
 
+    /** The ways to admit clients. */
+    enum Authentication {
+        /** Passwords are checked, and the administrator receives one if it has none. */
+        INITIAL_PASSWORD,
+        /** Only the passwords that users already have are accepted. */
+        EXISTING_PASSWORDS,
+        /** Every client logs in without a password. */
+        TRUST
+    }
+
     private final Env env = Env.system();
     private final ServerSettings options;
     private final Server.Host host;
@@ -38,11 +48,18 @@ final class Listener implements Server, Gateway {
     private final ServerSocket socket;
     private final Session trusted;
     private final InitialPassword password;
+    private final Authentication authentication;
     private final BackendGroup backends;
     private final Signal closing = new Signal();
 
     private Listener(
-            ServerSettings options, Server.Host host, @Nullable Tls tls, Session trusted, InitialPassword password) {
+            ServerSettings options,
+            Server.Host host,
+            @Nullable Tls tls,
+            Session trusted,
+            InitialPassword password,
+            Authentication authentication) {
+        this.authentication = authentication;
         this.options = options;
         this.host = host;
         this.tls = tls;
@@ -53,25 +70,26 @@ final class Listener implements Server, Gateway {
                 Integer.toString(socket.getLocalPort()), options.maxConnections(), options.timeoutNanos());
     }
 
-    static Listener start(ServerSettings options, Server.Host host) {
+    static Listener start(ServerSettings options, Server.Host host, Authentication authentication) {
         Path certificate = options.certificate();
         Tls tls = certificate == null
                 ? null
                 : Tls.load(certificate, Objects.requireNonNullElse(options.key(), certificate));
         Session trusted = host.openSession();
         InitialPassword password = new InitialPassword(trusted, options.passwordFile());
-        boolean hasPassword;
+        boolean awaitsPassword;
         Listener listener;
         try {
-            hasPassword = password.ensure(); // A script may read the file as soon as the port is open.
-            listener = new Listener(options, host, tls, trusted, password);
+            // A script may read the file as soon as the port is open.
+            awaitsPassword = authentication == Authentication.INITIAL_PASSWORD && !password.ensure();
+            listener = new Listener(options, host, tls, trusted, password, authentication);
         } catch (RuntimeException | Error e) {
             password.close();
             trusted.close();
             throw e;
         }
         try {
-            if (!hasPassword) {
+            if (awaitsPassword) {
                 listener.backends.startThread("setup", listener::awaitPassword);
             }
             listener.backends.startThread("listener", listener::acceptAll);
@@ -148,6 +166,10 @@ final class Listener implements Server, Gateway {
         if (used == null && options.requireTls()) {
             throw new TarnException(ErrorCode.INVALID_AUTHORIZATION, "this server requires TLS")
                     .withHint("Connect with sslmode=verify-full.");
+        }
+        if (authentication == Authentication.TRUST) {
+            return host.openRemoteSession(
+                    user, startup.database(), transport.client(), transport.server(), onTerminate);
         }
         if (password.isPending()) {
             throw new TarnException(ErrorCode.NO_QUORUM, "this node has not joined its cluster yet")

@@ -7,6 +7,6 @@ import org.tarndb.planner.api.ServerSettings;
 public final class ServerProvider implements Server.Provider {
     @Override
     public Server start(ServerSettings settings, Server.Host host) {
-        return Listener.start(settings, host);
+        return Listener.start(settings, host, Listener.Authentication.INITIAL_PASSWORD);
     }
 }

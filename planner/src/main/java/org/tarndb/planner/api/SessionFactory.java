@@ -1,6 +1,7 @@
 package org.tarndb.planner.api;
 
 import java.util.Iterator;
+import java.util.Map;
 import java.util.ServiceLoader;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +43,13 @@ public interface SessionFactory {
      */
     RemoteSession openRemote(
             ConnectionSettings settings, String user, String database, Consumer<TarnException> onTerminate);
+
+    /**
+     * Returns the database of an open session, for a server that the caller starts and closes itself.
+     *
+     * @param sessionDefaults the initial configuration parameters of the clients' sessions
+     */
+    Server.Host host(Session session, Map<String, String> sessionDefaults);
 
     /**
      * Returns the metrics of a shared database, or null if it is not open. Never blocks.

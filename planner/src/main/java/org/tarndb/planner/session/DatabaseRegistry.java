@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
@@ -20,7 +21,9 @@ import org.tarndb.planner.api.ConnectionProperty;
 import org.tarndb.planner.api.ConnectionSettings;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.RemoteSession;
+import org.tarndb.planner.api.Server;
 import org.tarndb.planner.api.ServerSettings;
+import org.tarndb.planner.api.Session;
 import org.tarndb.planner.api.SessionFactory;
 import org.tarndb.planner.api.StartupOptions;
 import org.tarndb.storage.catalog.DatabaseProperty;
@@ -77,6 +80,12 @@ public final class DatabaseRegistry implements SessionFactory {
             InetSocketAddress local = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
             return DefaultRemoteSession.attach(session, local, local, onTerminate);
         });
+    }
+
+    @Override
+    public Server.Host host(Session session, Map<String, String> sessionDefaults) {
+        SqlEngine engine = ((DefaultSession) session).engine();
+        return new ServerHost(engine, engine.database().externalAccess(), sessionDefaults);
     }
 
     /** Lets the user of the embedded URL replace a default name of the client. Two chosen names must be the same. */

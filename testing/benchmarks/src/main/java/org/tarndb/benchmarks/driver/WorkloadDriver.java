@@ -10,6 +10,7 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.benchmarks.compare.BackupBenchmarkCommand;
 import org.tarndb.benchmarks.compare.CompareCommand;
+import org.tarndb.benchmarks.compare.ContainerCommand;
 import org.tarndb.benchmarks.compare.Engine;
 import org.tarndb.benchmarks.compare.PostgresPrograms;
 import org.tarndb.benchmarks.compare.PostgresPrograms.RunningServer;
@@ -42,6 +43,7 @@ import picocli.CommandLine.Option;
             BackupBenchmarkCommand.class,
             VectorBenchmarkCommand.class,
             CompareCommand.class,
+            ContainerCommand.class,
             ReplicationCommand.class,
             ScaleCommand.class,
             ServerBenchmarkCommand.class,

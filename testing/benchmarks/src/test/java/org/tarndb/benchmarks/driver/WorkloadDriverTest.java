@@ -34,6 +34,13 @@ class WorkloadDriverTest {
         return Commands.create(new WorkloadDriver()).setOut(out).setErr(out).execute(allArgs.toArray(String[]::new));
     }
 
+    @Test
+    @Tag("slow")
+    void measuresStartOfContainers() {
+        assertEquals(0, run("container", "--runs=1"), output::toString);
+        assertTrue(output.toString().matches("(?s).*\\n +2 +\\d+\\.\\d +\\d+\\.\\d\\R.*"), output::toString);
+    }
+
     @ParameterizedTest
     @CsvSource({
         "tarn_blocking, Tarn (blocking), 6",
