@@ -26,6 +26,9 @@ final class PsqlScript implements AutoCloseable {
     private static final Pattern IGNORED =
             Pattern.compile("\\\\(echo|restrict|unrestrict|timing|set\\s+ON_ERROR_STOP\\s+(on|1|true))\\b.*");
 
+    /** Avoids scanning a long statement again for each of its lines that has a semicolon in a string. */
+    private static final Pattern MAY_END_STATEMENT = Pattern.compile(";\\s*(--|/\\*|$)");
+
     private final TestServer server;
     private final String name;
     private final Iterator<String> lines;
@@ -53,7 +56,8 @@ final class PsqlScript implements AutoCloseable {
                     continue;
                 }
                 pending.append(line).append('\n');
-                if (line.contains(";") && Completeness.of(pending.toString()) == Completeness.COMPLETE) {
+                if (MAY_END_STATEMENT.matcher(line).find()
+                        && Completeness.of(pending.toString()) == Completeness.COMPLETE) {
                     execute(pending.toString());
                     pending.setLength(0);
                 }

@@ -35,9 +35,11 @@ public final class ContainerCommand extends BaseCommand {
         require(runs > 0, "--runs must be positive");
         Path ownClasses = Path.of(
                 getClass().getProtectionDomain().getCodeSource().getLocation().toURI());
+        List<String> options = new ArrayList<>(jvmOptions);
+        options.add("-Dslf4j.internal.verbosity=ERROR"); // The class path has no logging provider.
         List<List<String>> results = new ArrayList<>();
         for (int run = 0; run < runs; run++) {
-            Process child = Jvm.start(jvmOptions, classPath + File.pathSeparator + ownClasses, Child.class);
+            Process child = Jvm.start(options, classPath + File.pathSeparator + ownClasses, Child.class);
             results.add(child.inputReader().lines().toList());
             if (child.waitFor() != 0) {
                 throw new IOException("the child JVM failed");
