@@ -43,6 +43,7 @@
     <module>extensions/snapshots</module>
     <module>extensions/icu</module>
     <module>extensions/vector</module>
+    <module>extensions/import</module>
     <module>extensions/snapshots-dynamodb</module>
     <module>extensions/replication</module>
     <module>testing/interop</module>
@@ -235,6 +236,11 @@
       <dependency>
         <groupId>org.tarndb</groupId>
         <artifactId>tarn-icu</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.tarndb</groupId>
+        <artifactId>tarn-import</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -1303,6 +1309,7 @@
               <sourceFileIncludes>
                 <include>org/tarndb/console/TarnConsole.java</include>
                 <include>org/tarndb/hibernate/TarnDialect.java</include>
+                <include>org/tarndb/importer/TarnImport.java</include>
                 <include>org/tarndb/jdbc/CopyStreams.java</include>
                 <include>org/tarndb/jdbc/JobWatcher.java</include>
                 <include>org/tarndb/jdbc/Notifications.java</include>

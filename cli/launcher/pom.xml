@@ -202,6 +202,19 @@
       </dependencies>
     </profile>
     <profile>
+      <id>import</id>
+      <dependencies>
+        <dependency>
+          <groupId>com.h2database</groupId>
+          <artifactId>h2</artifactId>
+        </dependency>
+        <dependency>
+          <groupId>org.xerial</groupId>
+          <artifactId>sqlite-jdbc</artifactId>
+        </dependency>
+      </dependencies>
+    </profile>
+    <profile>
       <id>postgresql</id>
       <dependencies>
         <dependency>

@@ -57,6 +57,11 @@
       </dependency>
       <dependency>
         <groupId>org.tarndb</groupId>
+        <artifactId>tarn-import</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.tarndb</groupId>
         <artifactId>tarn-vector</artifactId>
         <version>${project.version}</version>
       </dependency>

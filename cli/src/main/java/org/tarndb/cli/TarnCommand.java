@@ -16,6 +16,7 @@ import picocli.CommandLine.Command;
             ServerCommand.class,
             ClusterCommand.class,
             MigrateCommand.class,
+            ImportCommand.class,
             DumpCommand.class,
             BackupCommand.Create.class,
             BackupCommand.Show.class,

@@ -30,6 +30,7 @@ class ArchitectureTest {
                         .and(resideOutsideOfPackages(
                                 "org.tarndb.cli..",
                                 "org.tarndb.console",
+                                "org.tarndb.importer",
                                 "org.tarndb.jdbc",
                                 "org.tarndb.jdbc.error",
                                 "org.tarndb.storage.error",

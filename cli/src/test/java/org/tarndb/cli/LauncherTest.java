@@ -39,6 +39,7 @@ class LauncherTest {
                 "shell",
                 "console",
                 "migrate",
+                "import",
                 "dump",
                 "backup",
                 "restore",

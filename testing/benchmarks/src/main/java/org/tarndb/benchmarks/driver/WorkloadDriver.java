@@ -12,6 +12,7 @@ import org.tarndb.benchmarks.compare.BackupBenchmarkCommand;
 import org.tarndb.benchmarks.compare.CompareCommand;
 import org.tarndb.benchmarks.compare.ContainerCommand;
 import org.tarndb.benchmarks.compare.Engine;
+import org.tarndb.benchmarks.compare.ImportBenchmarkCommand;
 import org.tarndb.benchmarks.compare.PostgresPrograms;
 import org.tarndb.benchmarks.compare.PostgresPrograms.RunningServer;
 import org.tarndb.benchmarks.compare.ReplicationCommand;
@@ -44,6 +45,7 @@ import picocli.CommandLine.Option;
             VectorBenchmarkCommand.class,
             CompareCommand.class,
             ContainerCommand.class,
+            ImportBenchmarkCommand.class,
             ReplicationCommand.class,
             ScaleCommand.class,
             ServerBenchmarkCommand.class,

@@ -1,0 +1,197 @@
+package org.tarndb.importer;
+
+import java.math.BigDecimal;
+import java.sql.Array;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.OffsetDateTime;
+import java.time.OffsetTime;
+import java.time.Period;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.Identifiers;
+
+/** The translation of H2's names, types and expressions. Anything unknown is left for Tarn to reject. */
+final class H2Dialect {
+    /** How to read the values of a type, and the ways to store them. */
+    record Type(Column.Reader reader, List<Mapping> mappings) {
+        static Type of(Mapping mapping) {
+            return of(List.of(mapping));
+        }
+
+        static Type of(List<Mapping> mappings) {
+            Class<?> javaClass = mappings.get(0).javaClass();
+            return new Type((rows, index) -> read(rows, index, javaClass), mappings);
+        }
+    }
+
+    private H2Dialect() {}
+
+    /** Converts a name in upper case to lower case, so that it still needs no quotes. */
+    static String fold(String name) {
+        return name.equals(name.toUpperCase(Locale.ROOT)) ? name.toLowerCase(Locale.ROOT) : name;
+    }
+
+    static String name(Tokens name) {
+        String last = Identifiers.quote(fold(name.unquoted(name.size() - 1)));
+        String schema = name.size() == 1 ? "public" : Identifiers.quote(fold(name.unquoted(0)));
+        return schema.equals("public") ? last : schema + "." + last;
+    }
+
+    /** Returns a built-in type. H2 1.4 keeps the alias with which a column was declared. */
+    static Type type(Tokens type) {
+        int array = type.list().lastIndexOf("ARRAY");
+        if (array > 0 && array == type.find("ARRAY") && !type.is(0, "ENUM")) {
+            Type element = type(type.slice(0, array));
+            return new Type(
+                    (rows, index) -> readArray(rows.getArray(index), element.reader),
+                    element.mappings.stream().map(Mapping::array).toList());
+        }
+        String name = type.toString().toUpperCase(Locale.ROOT).replaceAll(" \\(.*?\\)", "");
+        Tokens arguments = type.inside(type.firstGroup());
+        String size = arguments.get(0).matches("\\d{1,7}") ? "(" + arguments.get(0) + ")" : "";
+        String digits = size.matches("\\([0-5]\\)") ? size : "";
+        return switch (name) {
+            case "BOOLEAN", "BOOL", "BIT" -> Type.of(Mapping.BOOLEAN);
+            case "TINYINT", "SMALLINT", "INT2", "YEAR" -> Type.of(Mapping.BIGINT.as("smallint"));
+            case "INTEGER", "INT", "INT4", "MEDIUMINT", "SIGNED", "SERIAL" -> Type.of(Mapping.BIGINT.as("integer"));
+            case "BIGINT", "INT8", "LONG", "IDENTITY", "BIGSERIAL" -> Type.of(Mapping.BIGINT);
+            case "REAL", "FLOAT4" -> Type.of(Mapping.exact("real", Float.class));
+            case "DOUBLE", "DOUBLE PRECISION", "FLOAT", "FLOAT8" -> Type.of(Mapping.DOUBLE);
+            case "NUMERIC", "DECIMAL", "DEC", "NUMBER" ->
+                size.isEmpty()
+                        ? Type.of(Mapping.NUMERIC)
+                        : Type.of(Mapping.decimal(
+                                Integer.parseInt(arguments.get(0)),
+                                arguments.size() > 2
+                                        ? Integer.parseInt(
+                                                arguments.from(2).toString().replace(" ", ""))
+                                        : 0));
+            case "DECFLOAT" -> new Type(H2Dialect::readDecimalFloat, List.of(Mapping.NUMERIC));
+            case "CHARACTER VARYING", "VARCHAR", "VARCHAR2", "NVARCHAR", "NVARCHAR2", "VARCHAR_CASESENSITIVE" ->
+                Type.of(List.of(Mapping.TEXT.as("varchar" + size), Mapping.TEXT));
+            case "VARCHAR_IGNORECASE" -> Type.of(Mapping.ignoringCase(Mapping.TEXT.as("varchar" + size)));
+            case "CHARACTER", "CHAR", "NCHAR" ->
+                Type.of(Mapping.of(
+                        size.isEmpty() && name.equals("CHAR") ? "bpchar" : "char" + size,
+                        String.class,
+                        H2Dialect::unpad));
+            case "CHARACTER LARGE OBJECT",
+                    "CLOB",
+                    "NCLOB",
+                    "TEXT",
+                    "NTEXT",
+                    "TINYTEXT",
+                    "MEDIUMTEXT",
+                    "LONGTEXT",
+                    "LONGVARCHAR" -> Type.of(Mapping.TEXT);
+            case "BINARY",
+                    "BINARY VARYING",
+                    "BINARY LARGE OBJECT",
+                    "VARBINARY",
+                    "LONGVARBINARY",
+                    "RAW",
+                    "BYTEA",
+                    "BLOB",
+                    "TINYBLOB",
+                    "MEDIUMBLOB",
+                    "LONGBLOB",
+                    "IMAGE",
+                    "OID" -> Type.of(Mapping.BYTEA);
+            case "JAVA_OBJECT", "OTHER", "OBJECT" -> Type.of(Mapping.BYTEA); // The bytes are never deserialized.
+            case "UUID" -> Type.of(Mapping.exact("uuid", UUID.class));
+            case "JSON" -> Type.of(Mapping.TEXT.as("json"));
+            case "DATE" -> Type.of(Mapping.exact("date", LocalDate.class));
+            case "TIME", "TIME WITHOUT TIME ZONE" -> Type.of(Mapping.time("time" + digits, LocalTime.class));
+            case "TIME WITH TIME ZONE" -> Type.of(Mapping.time("timetz" + digits, OffsetTime.class));
+            case "TIMESTAMP", "TIMESTAMP WITHOUT TIME ZONE", "DATETIME", "DATETIME2", "SMALLDATETIME" ->
+                Type.of(Mapping.time("timestamp" + digits, LocalDateTime.class));
+            case "TIMESTAMP WITH TIME ZONE" -> Type.of(Mapping.time("timestamptz" + digits, OffsetDateTime.class));
+            case "INTERVAL YEAR", "INTERVAL MONTH", "INTERVAL YEAR TO MONTH" ->
+                Type.of(Mapping.of("interval", Period.class, value -> ((Period) value).normalized()));
+            // Tarn rejects the name of any other type, which reports it and selects the fallback.
+            default ->
+                name.startsWith("INTERVAL ")
+                        ? Type.of(Mapping.exact("interval", Duration.class))
+                        : Type.of(Mapping.TEXT.as(Identifiers.alwaysQuote(name)));
+        };
+    }
+
+    private static @Nullable Object read(ResultSet rows, int index, Class<?> javaClass) throws SQLException {
+        return javaClass == String.class
+                ? rows.getString(index)
+                : javaClass == byte[].class ? rows.getBytes(index) : rows.getObject(index, javaClass);
+    }
+
+    private static @Nullable Object readDecimalFloat(ResultSet rows, int index) throws SQLException {
+        String text = rows.getString(index);
+        return text == null || text.matches("NaN|-?Infinity") ? text : new BigDecimal(text);
+    }
+
+    private static @Nullable Object readArray(@Nullable Array array, Column.Reader reader) throws SQLException {
+        if (array == null) {
+            return null;
+        }
+        List<@Nullable Object> elements = new ArrayList<>();
+        try (ResultSet rows = array.getResultSet()) {
+            while (rows.next()) {
+                elements.add(reader.read(rows, 2));
+            }
+        }
+        array.free();
+        return elements.toArray();
+    }
+
+    private static @Nullable Object unpad(Object value) {
+        String text = (String) value;
+        int end = text.length();
+        while (end > 0 && text.charAt(end - 1) == ' ') {
+            end--;
+        }
+        return Mapping.TEXT.converter().convert(text.substring(0, end));
+    }
+
+    static String translate(Tokens tokens) {
+        List<String> result = new ArrayList<>();
+        for (int i = 0; i < tokens.size(); i++) {
+            String token = tokens.get(i);
+            if (tokens.isGroup(i)) {
+                result.add("(" + translate(tokens.inside(i)) + ")");
+            } else if (token.startsWith("\"") || token.startsWith("U&\"")) {
+                result.add(name(tokens.slice(i, i + 1)));
+            } else if (token.startsWith("X'")) {
+                result.add("'\\x" + token.substring(2) + "::bytea");
+            } else if (tokens.is(i, "STRINGDECODE") && tokens.get(i + 1).matches("\\('[^']*(''[^']*)*'\\)")) {
+                result.add("E" + tokens.inside(++i));
+            } else if (token.matches("CURRENT_(DATE|TIME|TIMESTAMP)|LOCALTIME(STAMP)?") && tokens.isGroup(i + 1)) {
+                result.add(token + (tokens.get(++i).matches("\\([0-6]\\)") ? tokens.get(i) : ""));
+            } else if (tokens.is(i, "CAST") && tokens.inside(i + 1).is(1, "AS", "ENUM")) {
+                result.add(translate(tokens.inside(++i).slice(0, 1)));
+            } else if (tokens.is(i, "CHARACTER", "LARGE", "OBJECT")) {
+                result.add("text");
+                i += 2;
+            } else {
+                result.add(tokens.isGroup(i + 1) ? function(token) : token);
+            }
+        }
+        return Tokens.join(result);
+    }
+
+    private static String function(String name) {
+        return switch (name) {
+            case "RANDOM_UUID", "UUID" -> "gen_random_uuid";
+            case "IFNULL", "NVL" -> "coalesce";
+            case "RAND" -> "random";
+            case "LCASE" -> "lower";
+            case "UCASE" -> "upper";
+            default -> name;
+        };
+    }
+}

@@ -1,0 +1,124 @@
+package org.tarndb.importer;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class H2ImportTest extends ImportFixture {
+    private String create(String script) throws SQLException {
+        execute("jdbc:h2:" + directory.resolve("app"), script);
+        return directory.resolve("app.mv.db").toString();
+    }
+
+    @Test
+    void copiesSchemaAndRowsWithoutChangingFile() throws Exception {
+        String file = create("""
+                CREATE SCHEMA app;
+                CREATE DOMAIN email AS VARCHAR(50) DEFAULT 'a@b' CHECK (VALUE LIKE '%@%');
+                CREATE DOMAIN address AS email;
+                CREATE SEQUENCE s START WITH 0 MINVALUE 0 INCREMENT BY 10;
+                CREATE TABLE app.person (
+                    id BIGINT AUTO_INCREMENT PRIMARY KEY, mail address, "Nämé" VARCHAR_IGNORECASE(9) DEFAULT
+                    'é' NOT NULL UNIQUE,
+                    size ENUM('small', 'large') DEFAULT 'small', n DECIMAL(9, 2) CHECK (n > 0), g INT AS (n * 2),
+                    q INT DEFAULT NEXT VALUE FOR s, u UUID DEFAULT RANDOM_UUID(), at TIMESTAMP DEFAULT NOW());
+                COMMENT ON TABLE app.person IS 'people';
+                CREATE TABLE pet (id INT GENERATED ALWAYS AS IDENTITY (START WITH 7),
+                    "OWNER" BIGINT REFERENCES app.person ON DELETE CASCADE);
+                CREATE UNIQUE INDEX by_id ON pet (id DESC);
+                COMMENT ON INDEX by_id IS 'sorted';
+                CREATE VIEW v AS SELECT p.id, IFNULL(n, 0) n FROM app.person p JOIN pet ON owner = p.id WHERE
+                    size = 'small';
+                INSERT INTO app.person (n) VALUES (1.5);
+                INSERT INTO pet (owner) VALUES (1);""");
+        byte[] before = Files.readAllBytes(Path.of(file));
+        assertImports(file);
+        assertArrayEquals(before, Files.readAllBytes(Path.of(file)));
+        assertEquals(List.of("app.mv.db", "copy"), files());
+        assertEquals("1|1.50", query("TABLE v"));
+        assertEquals("sorted", query("SELECT obj_description('by_id'::regclass)"));
+        assertEquals("people", query("SELECT obj_description('app.person'::regclass)"));
+        assertEquals(
+                "2|a@b|small|8|10",
+                query("INSERT INTO app.person (\"Nämé\", n) VALUES ('b', 4) RETURNING id, mail, size, g, q"));
+        assertEquals("8", query("INSERT INTO pet (owner) VALUES (2) RETURNING id"));
+        assertRejects("23505", "INSERT INTO app.person (\"Nämé\") VALUES ('B')");
+        assertRejects("23514", "INSERT INTO app.person (\"Nämé\", mail) VALUES ('c', 'none')");
+        assertRejects("23514", "INSERT INTO app.person (\"Nämé\", n) VALUES ('c', 0)");
+        assertRejects("23503", "INSERT INTO pet (owner) VALUES (9)");
+    }
+
+    @Test
+    void copiesEveryType() throws Exception {
+        assertImports(create("""
+                CREATE TABLE t (a BOOLEAN, b TINYINT, c REAL, d DOUBLE, e DECFLOAT, f CHAR(3), g CLOB, h BLOB,
+                    i BINARY(2),
+                    j DATE, k TIME(3), l TIME WITH TIME ZONE, m TIMESTAMP WITH TIME ZONE, n INTERVAL DAY TO SECOND,
+                    o INTERVAL YEAR TO MONTH, p JSON, q INT ARRAY, r VARCHAR(5) ARRAY[2], s JAVA_OBJECT,
+                    u NUMERIC(2000, 1));
+                INSERT INTO t DEFAULT VALUES;
+                INSERT INTO t VALUES (TRUE, -128, 0.1, CAST('NaN' AS DOUBLE), 1e20, 'a', 'x', X'01', X'02',
+                    '1500-01-01',
+                    '01:02:03.4', '01:00:00+02', '2024-01-01 01:00:00+01', INTERVAL '1 02:00:00' DAY TO SECOND,
+                    INTERVAL '1-2' YEAR TO MONTH, JSON '{"a":1}', ARRAY[1, NULL], ARRAY['a,b'], X'03', 0.5);"""));
+        assertEquals(
+                "t|-128|0.1|NaN|100000000000000000000|a  |x|\\x01|\\x0200|1500-01-01|01:02:03.4|01:00:00+02"
+                        + "|2024-01-01 00:00:00+00|26:00:00|1 year 2 mons|{\"a\":1}|{1,NULL}|{\"a,b\"}|\\x03|0.5",
+                query("SELECT * FROM t WHERE a"));
+    }
+
+    @Test
+    void reportsWhatItCannotCarryOver() throws Exception {
+        assertImports(
+                create("""
+                        CREATE TABLE t (at TIMESTAMP(9) ON UPDATE NOW(), r ROW(a INT));
+                        INSERT INTO t VALUES ('2024-01-01 00:00:00.123456789', ROW(1));
+                        CREATE ALIAS root FOR 'java.lang.Math.sqrt';
+                        CREATE VIEW v AS SELECT root(4) r;
+                        CREATE USER bob PASSWORD 'secret';"""),
+                "column t.at: truncated to microseconds",
+                "clause ON UPDATE of column t.at: omitted",
+                "column t.r: stored as text",
+                "alias public.root: omitted",
+                "view v: omitted",
+                "user bob: omitted");
+    }
+
+    @Test
+    void readsOneStateOfDatabaseInUse() throws Exception {
+        String url = "jdbc:h2:" + directory.resolve("app") + ";USER=me;PASSWORD=secret";
+        try (Connection writer = DriverManager.getConnection(url)) {
+            query(writer, "CREATE TABLE a (n INT); CREATE TABLE b (n INT)");
+            TarnImport.Result result = TarnImport.from(url)
+                    .progress(message -> assertDoesNotThrow(() -> query(writer, "INSERT INTO b VALUES (2)")))
+                    .into(target());
+            assertEquals(Map.of("a", 0L, "b", 0L), result.rows());
+        }
+    }
+
+    @Test
+    void loadsDriverOnlyFromGivenJar() throws Exception {
+        String file = create("CREATE TABLE t AS SELECT 1 n");
+        TarnImport wrong = TarnImport.from(file).driver(jarOf(Test.class));
+        assertTrue(assertThrows(SQLException.class, () -> wrong.into(target()))
+                .getMessage()
+                .contains("com.h2database:h2"));
+        TarnImport.from(file).driver(jarOf(Class.forName("org.h2.Driver"))).into(target());
+        assertEquals("1", query("TABLE t"));
+    }
+
+    private static Path jarOf(Class<?> type) throws Exception {
+        return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
+    }
+}
