@@ -78,12 +78,12 @@ public final class Latencies {
     }
 
     /** Returns the latencies of a phase in nanoseconds. */
-    Histogram histogram(Phase phase) {
+    public Histogram histogram(Phase phase) {
         return Objects.requireNonNull(histograms.get(phase));
     }
 
     /** Returns the rate at which writes completed in a finished phase other than the warm-up. */
-    double writesPerSecond(Phase phase) {
+    public double writesPerSecond(Phase phase) {
         Phase previous = PHASES.get(PHASES.indexOf(phase) - 1);
         return completedIn(phase).sum() * 1e9 / Math.max(1, endOf(phase) - endOf(previous));
     }

@@ -24,6 +24,8 @@ public final class BackupBenchmarkCommand extends BaseCommand {
     @Option(names = "--rate", paramLabel = "N", description = "Synced updates per second in total (default: 500).")
     int rate = 500;
 
+    private final Comparison results = new Comparison();
+
     @Override
     public Integer call() throws Exception {
         require(
@@ -42,19 +44,24 @@ public final class BackupBenchmarkCommand extends BaseCommand {
                                 rows, Runtime.getRuntime().maxMemory() >> 20);
                 Items.load(target, rows);
                 statement.execute("SET DATABASE archive " + location);
-                withWriters(target, "No backup", () -> Thread.sleep(BASELINE_MILLIS));
-                withWriters(target, "Full backup", () -> backUp(statement, location));
+                FixedRateWriters.Result idle = withWriters(target, () -> Thread.sleep(BASELINE_MILLIS));
+                results.add(Engine.TARN, "No backup, writers' rate", "%", idle.percent());
+                measureBackup("Full backup", target, statement, location);
                 append(target);
-                withWriters(target, "Backup after appending 1%", () -> backUp(statement, location));
+                measureBackup("Backup after appending 1%", target, statement, location);
             }
             long startNanos = System.nanoTime();
             try (Connection tool = DriverManager.getConnection("jdbc:tarn:mem:;allowed_locations=" + copies.path());
                     Statement statement = tool.createStatement()) {
                 statement.execute("RESTORE FROM " + location + " TO '" + restored + "' WITH (backup = 1)");
             }
-            console().println("Restore of the full backup and the archive: %.1f s", secondsSince(startNanos));
+            results.add(Engine.TARN, "Restore the full backup and the archive", "s", secondsSince(startNanos));
+            console().println("%n%s", results.table());
             boolean equal = summary(target.url()).equals(summary("jdbc:tarn:" + restored));
             console().println("The row count and the sum of the restored table are %s", equal ? "right" : "WRONG");
+            if (equal) {
+                new ResultsPage(commandLine()).record(results.table());
+            }
             return equal ? 0 : 1;
         }
     }
@@ -86,26 +93,23 @@ public final class BackupBenchmarkCommand extends BaseCommand {
         }
     }
 
-    private void backUp(Statement statement, String location) throws SQLException {
-        try (ResultSet row = statement.executeQuery("BACKUP TO " + location)) {
-            row.next();
-            double copied = row.getLong("copied_bytes");
-            double total = row.getLong("bytes");
-            console().println("Copied %.1f of %.1f MB (%.1f%%)", copied / 1e6, total / 1e6, 100 * copied / total);
-        }
+    private void measureBackup(String name, Target target, Statement statement, String location) throws Exception {
+        FixedRateWriters.Result result = withWriters(target, () -> {
+            try (ResultSet row = statement.executeQuery("BACKUP TO " + location)) {
+                row.next();
+                results.add(Engine.TARN, name + ", copied", "MB", row.getLong("copied_bytes") / 1e6);
+            }
+        });
+        results.add(Engine.TARN, name + ", time", "s", result.seconds());
+        results.add(Engine.TARN, name + ", writers' rate", "%", result.percent());
     }
 
-    /** Runs an operation beside the writers, and prints their throughput during it. */
-    private void withWriters(Target target, String name, FixedRateWriters.Task operation) throws Exception {
+    private FixedRateWriters.Result withWriters(Target target, FixedRateWriters.Task operation) throws Exception {
         FixedRateWriters writers = new FixedRateWriters(target, rate, Items.UPDATE, (update, random) -> {
             update.setLong(1, random.nextLong(1_000_000_000));
             update.setLong(2, random.nextLong(rows));
             update.executeUpdate();
         });
-        FixedRateWriters.Result result = writers.measure(BASELINE_MILLIS, operation);
-        console()
-                .println(
-                        "%s: %.1f s; writers reached %.1f%% of %d updates/s",
-                        name, result.seconds(), result.percent(), rate);
+        return writers.measure(BASELINE_MILLIS, operation);
     }
 }

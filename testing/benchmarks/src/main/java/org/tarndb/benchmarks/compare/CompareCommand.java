@@ -4,6 +4,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
@@ -29,8 +30,8 @@ public final class CompareCommand extends BaseCommand {
             names = "--engine",
             split = ",",
             paramLabel = "NAME",
-            description =
-                    "Any of TARN, H2, HSQLDB, SQLITE, DUCKDB (default: all), TARN_ENCRYPTED, and POSTGRESQL for some suites.")
+            description = "Any of TARN, H2, HSQLDB, SQLITE, DUCKDB (default: all), TARN_ENCRYPTED, TARN_ONLINE_DDL,"
+                    + " and POSTGRESQL for some suites.")
     List<Engine> engines = List.of(Engine.TARN, Engine.H2, Engine.HSQLDB, Engine.SQLITE, Engine.DUCKDB);
 
     @Option(
@@ -60,6 +61,9 @@ public final class CompareCommand extends BaseCommand {
     @Mixin
     PostgresPrograms postgres = new PostgresPrograms();
 
+    private final List<String> tables = new ArrayList<>();
+    private final Comparison charted = new Comparison();
+
     @Override
     public Integer call() throws IOException, InterruptedException {
         require(rows >= 1_000, "--rows must be at least 1000");
@@ -74,33 +78,51 @@ public final class CompareCommand extends BaseCommand {
                 "no selected suite supports a selected engine");
         require(!Files.isRegularFile(output), "--output must be a directory");
         Files.createDirectories(output);
-        Comparison comparison = new Comparison(engines);
-        Comparison patterns =
-                new Comparison(engines.stream().filter(Suite.PATTERNS::includes).toList());
-        boolean completed = true;
+        boolean succeeded = true;
         for (Suite suite : suites) {
-            for (Engine engine : engines.stream().filter(suite::includes).toList()) {
-                completed &= runTrial(suite, engine, suite == Suite.PATTERNS ? patterns : comparison);
-            }
+            succeeded &= runSuite(suite);
         }
-        if (suites.contains(Suite.PATTERNS)) {
-            console().println("%n%s", patterns.patternTable());
-            Files.writeString(output.resolve("patterns.md"), patterns.patternTable());
+        if (!tables.isEmpty()) {
+            Files.writeString(output.resolve("comparison.md"), String.join("\n", tables));
         }
-        if (!suites.equals(List.of(Suite.PATTERNS))) {
-            report(comparison);
-        }
-        return completed && comparison.answersAgree() && patterns.answersAgree() ? 0 : 1;
-    }
-
-    private void report(Comparison comparison) throws IOException {
-        console().println("%n%s", comparison.table());
-        Files.writeString(output.resolve("comparison.md"), comparison.table());
-        if (engines.contains(Engine.TARN) && engines.size() > 1) {
-            comparison.writeChart(
+        if (charted.hasPeers()) {
+            charted.writeChart(
                     String.format(Locale.ROOT, "Everyday workloads through JDBC (%,d rows)", rows),
                     output.resolve("comparison.png"));
         }
+        return succeeded ? 0 : 1;
+    }
+
+    /** Runs a suite on each engine and prints its table. If the suite succeeds, it also records the table. */
+    private boolean runSuite(Suite suite) throws IOException, InterruptedException {
+        List<Engine> included = engines.stream().filter(suite::includes).toList();
+        if (included.isEmpty()) {
+            return true;
+        }
+        Comparison comparison = new Comparison();
+        boolean succeeded = true;
+        for (Engine engine : included) {
+            succeeded &= runTrial(suite, engine, comparison);
+        }
+        succeeded &= comparison.answersAgree();
+        String table;
+        String summary;
+        if (suite == Suite.PATTERNS) {
+            Comparison.PatternReport report = comparison.patternReport();
+            summary = report.summary();
+            table = report.table() + "\n" + summary;
+            Files.writeString(output.resolve("patterns.md"), table);
+        } else {
+            summary = comparison.summary();
+            table = comparison.table();
+            tables.add(table);
+            charted.addAll(comparison);
+        }
+        console().println("%n%s", table);
+        if (succeeded) {
+            new ResultsPage(commandLine()).with("--suite", suite.name()).record(summary);
+        }
+        return succeeded;
     }
 
     private boolean runTrial(Suite suite, Engine engine, Comparison comparison)
@@ -119,10 +141,7 @@ public final class CompareCommand extends BaseCommand {
                     patternFilter,
                     postgres.programs);
             try (BufferedReader reader = process.inputReader()) {
-                // Lines without a tab come from the JVM, for example from a profiler.
-                reader.lines()
-                        .filter(line -> line.contains("\t"))
-                        .forEach(line -> comparison.add(engine, Measurement.decode(line)));
+                reader.lines().forEach(comparison::addEncoded);
             }
             boolean completed = process.waitFor() == 0;
             console()

@@ -11,28 +11,55 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
 import javax.imageio.ImageIO;
 
-/** The measurements of several databases, presented as a Markdown table and a chart. */
-final class Comparison {
+/**
+ * The measurements of several databases, presented as a Markdown table and a chart. Rows and columns are in the order
+ * of their first measurement, and ratios compare the first column of Tarn with the others.
+ */
+public final class Comparison {
     private static final double TOLERATED_RATIO = 3;
+    private static final String TPCH_QUERY = "TPC-H Q";
     private static final int LABEL_WIDTH = 460;
     private static final int CELL_HEIGHT = 36;
 
-    private final List<Engine> engines;
+    private final Set<Engine> engines = new LinkedHashSet<>();
     private final Map<String, Map<Engine, Measurement>> workloads = new LinkedHashMap<>();
 
-    Comparison(List<Engine> engines) {
-        this.engines = engines;
+    public void add(Engine engine, String workload, String unit, double value) {
+        add(engine, new Measurement(workload, unit, value));
+    }
+
+    /** Adds a line of {@link Measurement#encode}. Returns false for other output, such as that of a profiler. */
+    boolean addEncoded(String line) {
+        String[] fields = line.split("\t", 2);
+        if (fields.length == 2) {
+            add(Engine.valueOf(fields[0]), Measurement.decode(fields[1]));
+        }
+        return fields.length == 2;
+    }
+
+    void addAll(Comparison other) {
+        engines.addAll(other.engines);
+        other.workloads.values().forEach(results -> results.forEach(this::add));
     }
 
     void add(Engine engine, Measurement measurement) {
+        engines.add(engine);
         workloads
                 .computeIfAbsent(measurement.workload(), name -> new EnumMap<>(Engine.class))
                 .put(engine, measurement);
+    }
+
+    /** Returns whether there are results of Tarn and of another engine. */
+    boolean hasPeers() {
+        return engines.contains(Engine.TARN) && engines.size() > 1;
     }
 
     /** Returns whether every answer from Tarn is also the answer of a majority of the databases. */
@@ -49,31 +76,39 @@ final class Comparison {
                 && 2 * all.stream().filter(measurement::agreesWith).count() <= answers;
     }
 
-    /** Returns the tables of the warm and of the cold results. */
-    String table() {
-        return (table(false) + "\n" + table(true)).strip() + "\n";
+    /** Returns the table. A peer's cell also shows how many times better Tarn is, in bold if Tarn loses. */
+    public String table() {
+        return table(name -> true);
     }
 
-    /** A peer's cell also shows how many times better Tarn is, in bold if Tarn loses. */
-    private String table(boolean cold) {
-        Map<String, Map<Engine, Measurement>> lines = new LinkedHashMap<>(workloads);
-        lines.keySet().removeIf(name -> name.startsWith(Measurement.COLD) != cold);
-        if (lines.isEmpty()) {
-            return "";
-        }
-        StringBuilder table = new StringBuilder(cold ? "| Cold workload | Unit |" : "| Warm workload | Unit |");
+    /** Returns the table without the individual TPC-H queries. */
+    String summary() {
+        return table(name -> !name.startsWith(TPCH_QUERY));
+    }
+
+    private String table(Predicate<String> included) {
+        StringBuilder table = new StringBuilder("| Workload | Unit |");
         engines.forEach(engine -> table.append(" " + engine.label() + " |"));
         table.append("\n|---|---|").append("--:|".repeat(engines.size()));
-        lines.forEach((name, results) -> {
-            table.append("\n| " + name.replace(Measurement.COLD, "") + " | "
-                    + results.values().iterator().next().unit() + " |");
-            engines.forEach(engine -> table.append(" " + cell(engine, results) + " |"));
+        workloads.forEach((name, results) -> {
+            if (included.test(name)) {
+                table.append("\n| " + name + " | "
+                        + results.values().iterator().next().unit() + " |");
+                engines.forEach(engine -> table.append(" " + cell(engine, results) + " |"));
+            }
         });
         return table.append('\n').toString();
     }
 
-    /** Returns the table of {@link Patterns}, which has one line for both sizes, and a summary of Tarn's results. */
-    String patternTable() {
+    /**
+     * The results of {@link Patterns}.
+     *
+     * @param table one line for each pattern, with both sizes
+     * @param summary a table of Tarn's worst results
+     */
+    record PatternReport(String table, String summary) {}
+
+    PatternReport patternReport() {
         StringBuilder table = new StringBuilder("| Pattern |");
         engines.forEach(engine -> table.append(" " + engine.label() + " |"));
         table.append(" Ratio, small | Ratio, large | Growth |\n|---|").append("--:|".repeat(engines.size() + 3));
@@ -110,21 +145,19 @@ final class Comparison {
                         "\n\nTimes are microseconds of CPU time on the large tables. A ratio is Tarn's time divided by the")
                 .append(
                         " better peer's.\nGrowth is Tarn's time on the large tables divided by its time on the small ones.\n");
-        ratios.entrySet().stream()
-                .max(Map.Entry.comparingByValue())
-                .ifPresent(worst -> table.append(String.format(
-                        Locale.ROOT,
-                        "\nWithin 3x at both sizes: %d of %d patterns. Beyond 30x: %d. Worst: %s (%sx).\n"
-                                + "Growing over 3x more than the better peer: %s.\n",
-                        ratios.values().stream()
-                                .filter(ratio -> ratio <= TOLERATED_RATIO)
-                                .count(),
-                        ratios.size(),
-                        ratios.values().stream().filter(ratio -> ratio > 30).count(),
-                        worst.getKey(),
-                        format(worst.getValue()),
-                        growing.isEmpty() ? "none" : String.join("; ", growing))));
-        return table.toString();
+        List<String> slow = ratios.entrySet().stream()
+                .filter(ratio -> ratio.getValue() > TOLERATED_RATIO)
+                .map(ratio -> ratio.getKey() + " (**" + format(ratio.getValue()) + "x**)")
+                .toList();
+        String summary = "| Compared with the better peer | Patterns |\n|---|---|\n"
+                + "| Within 3x at both sizes | " + (ratios.size() - slow.size()) + " of " + ratios.size() + " |\n"
+                + "| Slower | " + listOrNone(slow) + " |\n"
+                + "| Growing over 3x more with the table | " + listOrNone(growing) + " |\n";
+        return new PatternReport(table.toString(), summary);
+    }
+
+    private static String listOrNone(List<String> names) {
+        return names.isEmpty() ? "none" : String.join("; ", names);
     }
 
     /** Returns the time of Tarn or of the fastest peer, or NaN if there is none. */
@@ -141,14 +174,18 @@ final class Comparison {
         return Double.isNaN(ratio) ? " |" : " " + emphasis + format(ratio) + "x" + emphasis + " |";
     }
 
-    private static String cell(Engine engine, Map<Engine, Measurement> results) {
+    private String cell(Engine engine, Map<Engine, Measurement> results) {
         Measurement result = results.get(engine);
         if (result == null) {
             return "";
         }
-        String text = (result.timedOut() ? "> " : "") + format(result.value());
-        Measurement tarn = results.get(Engine.TARN);
-        if (tarn != null && engine != Engine.TARN) {
+        String value = result.unit().equals("count")
+                ? String.format(Locale.ROOT, "%,.0f", result.value())
+                : format(result.value());
+        String text = (result.timedOut() ? "> " : "") + value;
+        Engine subject = engines.stream().filter(Engine::isTarn).findFirst().orElse(Engine.TARN);
+        Measurement tarn = results.get(subject);
+        if (tarn != null && engine != subject) {
             double advantage = tarn.advantageOver(result);
             String ratio = format(advantage) + "x";
             if (Double.isFinite(advantage)) {
@@ -172,7 +209,7 @@ final class Comparison {
             Measurement tarn = line.getValue().get(Engine.TARN);
             return tarn == null
                     || !tarn.unit().matches("ms|.*/s")
-                    || line.getKey().startsWith("TPC-H Q")
+                    || line.getKey().startsWith(TPCH_QUERY)
                     || (line.getKey().startsWith(Measurement.COLD)
                             && tarn.unit().endsWith("/s"));
         });

@@ -13,6 +13,7 @@ public enum Engine {
     TARN("Tarn"),
     TARN_BLOCKING("Tarn (blocking)"),
     TARN_ENCRYPTED("Tarn (encrypted)"),
+    TARN_ONLINE_DDL("Tarn (online_ddl=prefer)"),
     H2("H2"),
     HSQLDB("HSQLDB"),
     DERBY("Derby"),
@@ -43,7 +44,7 @@ public enum Engine {
     }
 
     public boolean isTarn() {
-        return this == TARN || this == TARN_BLOCKING || this == TARN_ENCRYPTED;
+        return this == TARN || this == TARN_BLOCKING || this == TARN_ENCRYPTED || this == TARN_ONLINE_DDL;
     }
 
     /**
@@ -56,7 +57,7 @@ public enum Engine {
         // In SQLite, an INTEGER key is the row ID and needs no separate index. Its driver reports no SQLSTATEs.
         return this == SQLITE
                 ? new Target(label, url, false, "INTEGER", error -> error.getErrorCode() == SQLITE_CONSTRAINT)
-                : new Target(label, url, this == TARN || this == TARN_ENCRYPTED);
+                : new Target(label, url, isTarn() && this != TARN_BLOCKING);
     }
 
     private String url(Path directory, Storage storage) {
@@ -65,10 +66,11 @@ public enum Engine {
         boolean memory = storage == Storage.MEMORY;
         boolean sync = storage == Storage.SYNCED_FILE;
         return switch (this) {
-            case TARN, TARN_BLOCKING, TARN_ENCRYPTED ->
+            case TARN, TARN_BLOCKING, TARN_ENCRYPTED, TARN_ONLINE_DDL ->
                 "jdbc:tarn:" + (memory ? "mem:" + name : file + (sync ? "" : ";sync=interval"))
                         + ";lock_timeout=600s;allowed_locations=*"
-                        + (this == TARN_ENCRYPTED ? ";encryption_key=" + "5a".repeat(32) : "");
+                        + (this == TARN_ENCRYPTED ? ";encryption_key=" + "5a".repeat(32) : "")
+                        + (this == TARN_ONLINE_DDL ? ";online_ddl=prefer" : "");
             // By default, H2 answers a repeated query from its previous result.
             case H2 ->
                 "jdbc:h2:" + (memory ? "mem:" + name : file + (sync ? ";WRITE_DELAY=0" : ""))
@@ -95,7 +97,7 @@ public enum Engine {
 
     private String cacheOption(int megabytes) {
         return switch (this) {
-            case TARN, TARN_BLOCKING, TARN_ENCRYPTED -> ";cache_size=" + megabytes + "MB";
+            case TARN, TARN_BLOCKING, TARN_ENCRYPTED, TARN_ONLINE_DDL -> ";cache_size=" + megabytes + "MB";
             case H2 -> ";CACHE_SIZE=" + megabytes * 1024;
             case SQLITE -> "&cache_size=-" + megabytes * 1024;
             case HSQLDB, DERBY, DUCKDB, POSTGRESQL -> "";

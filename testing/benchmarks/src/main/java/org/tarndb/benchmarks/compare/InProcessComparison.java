@@ -8,10 +8,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
-import java.util.Locale;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import org.tarndb.benchmarks.compare.PostgresPrograms.RunningServer;
@@ -22,15 +19,17 @@ import org.tarndb.server.InProcessSocketFactory;
  * with {@code fsync=off}. It must be the first user of Tarn in the JVM, because it reports the time of a cold start.
  */
 final class InProcessComparison {
+    private static final String FIRST_DATABASE = "pgjdbc: first database";
     private static final int TABLES = 30;
     private static final int ROWS = 10_000;
     private static final int COPIES = 21;
 
-    private final List<String> report = new ArrayList<>();
+    private final Comparison results;
     private final int seconds;
     private final int warmupSeconds;
 
-    InProcessComparison(int seconds, int warmupSeconds) {
+    InProcessComparison(Comparison results, int seconds, int warmupSeconds) {
+        this.results = results;
         this.seconds = seconds;
         this.warmupSeconds = warmupSeconds;
     }
@@ -39,35 +38,28 @@ final class InProcessComparison {
         Connection copyAndConnect(String name) throws SQLException;
     }
 
-    /** Returns the lines of the report. */
-    List<String> run(PostgresPrograms postgres, Path directory) throws IOException, InterruptedException, SQLException {
+    void run(PostgresPrograms postgres, Path directory) throws IOException, InterruptedException, SQLException {
         long start = System.nanoTime();
         try (Connection template = connectInProcess("migrated")) {
             migrate(template);
-            add("Tarn through pgjdbc in process");
-            add("  first migrated database: %,.0f ms", Trial.millisSince(start));
-            measure(name -> connectInProcess(name + ";template=migrated"));
+            results.add(Engine.TARN, FIRST_DATABASE, "ms", Trial.millisSince(start));
+            measure(Engine.TARN, name -> connectInProcess(name + ";template=migrated"));
         }
 
         start = System.nanoTime();
         try (RunningServer server = postgres.startPrimary(directory, "--fsync=off");
                 Connection maintenance = server.connect();
                 Statement statement = maintenance.createStatement()) {
-            double startupMillis = Trial.millisSince(start);
             statement.execute("CREATE DATABASE migrated");
             try (Connection template = server.connect("migrated")) {
                 migrate(template);
             }
-            add("PostgreSQL through pgjdbc over loopback");
-            add(
-                    "  first migrated database: %,.0f ms, including %,.0f ms for initdb and startup",
-                    Trial.millisSince(start), startupMillis);
-            measure(name -> {
+            results.add(Engine.POSTGRESQL, FIRST_DATABASE, "ms", Trial.millisSince(start));
+            measure(Engine.POSTGRESQL, name -> {
                 statement.execute("CREATE DATABASE " + name + " TEMPLATE migrated");
                 return server.connect(name);
             });
         }
-        return report;
     }
 
     private static Connection connectInProcess(String name) throws SQLException {
@@ -85,7 +77,7 @@ final class InProcessComparison {
         }
     }
 
-    private void measure(Copier copier) throws SQLException {
+    private void measure(Engine engine, Copier copier) throws SQLException {
         double[] millis = new double[COPIES];
         for (int i = 0; i < COPIES; i++) {
             long start = System.nanoTime();
@@ -96,18 +88,18 @@ final class InProcessComparison {
             }
         }
         Arrays.sort(millis);
-        add("  each further database, until its first row: %,.1f ms", millis[COPIES / 2]);
+        results.add(engine, "pgjdbc: each further database", "ms", millis[COPIES / 2]);
         try (Connection copy = copier.copyAndConnect("workload")) {
-            measure(copy, "read by key", "SELECT name FROM t0 WHERE id = ?", 1);
-            measure(copy, "read 100 rows", "SELECT name FROM t0 WHERE id >= ? ORDER BY id LIMIT 100", 100);
-            measure(copy, "update by key", "UPDATE t0 SET amount = amount + 1 WHERE id = ? RETURNING name", 1);
+            measure(engine, copy, "read by key", "SELECT name FROM t0 WHERE id = ?", 1);
+            measure(engine, copy, "read 100 rows", "SELECT name FROM t0 WHERE id >= ? ORDER BY id LIMIT 100", 100);
+            measure(engine, copy, "update by key", "UPDATE t0 SET amount = amount + 1 WHERE id = ? RETURNING name", 1);
         }
     }
 
-    private void measure(Connection connection, String label, String sql, int rows) throws SQLException {
+    private void measure(Engine engine, Connection connection, String label, String sql, int rows) throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(sql)) {
             throughput(statement, rows, warmupSeconds);
-            add("  %-13s %,9.0f statements/s", label, throughput(statement, rows, seconds));
+            results.add(engine, "pgjdbc: " + label, "statements/s", throughput(statement, rows, seconds));
         }
     }
 
@@ -132,9 +124,5 @@ final class InProcessComparison {
         if (count != expectedRows) {
             throw new SQLException("expected " + expectedRows + " rows, but received " + count);
         }
-    }
-
-    private void add(String format, Object... arguments) {
-        report.add(String.format(Locale.ROOT, format, arguments));
     }
 }

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The result of one workload on one database.
  *
- * @param unit a unit that ends in "/s" if larger values are better
+ * @param unit a unit that is "%" or ends in "/s" if larger values are better
  * @param timedOut whether the value is only a lower bound
  * @param answer a digest of the query results, or an empty list if the workload has none; see {@link #digest}
  */
@@ -65,16 +65,17 @@ record Measurement(String workload, String unit, double value, boolean timedOut,
 
     /** Returns how many times better this result is than another. */
     double advantageOver(Measurement other) {
-        return unit.endsWith("/s") ? value / other.value : other.value / value;
+        return unit.endsWith("/s") || unit.equals("%") ? value / other.value : other.value / value;
     }
 
     /** Returns the line that passes this measurement to the parent process. */
-    String encode() {
-        return Stream.concat(Stream.of(workload, unit, value, timedOut), answer.stream())
+    String encode(Engine engine) {
+        return Stream.concat(Stream.of(engine, workload, unit, value, timedOut), answer.stream())
                 .map(String::valueOf)
                 .collect(Collectors.joining("\t"));
     }
 
+    /** Decodes the part of a line that follows the engine. */
     static Measurement decode(String line) {
         String[] fields = line.split("\t", -1);
         return new Measurement(

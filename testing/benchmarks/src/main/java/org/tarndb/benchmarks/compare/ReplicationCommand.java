@@ -54,6 +54,7 @@ public final class ReplicationCommand extends BaseCommand {
             description = "Tarn's election timeout (default: 1000).")
     int electionMillis = 1000;
 
+    private final Comparison results = new Comparison();
     private int tables;
 
     @FunctionalInterface
@@ -74,6 +75,10 @@ public final class ReplicationCommand extends BaseCommand {
             } else {
                 console().println("PostgreSQL not found; run testing/install-programs or set --programs");
             }
+        }
+        console().println("%n%s", results.table());
+        if (results.hasPeers()) {
+            new ResultsPage(commandLine()).record(results.table());
         }
         return 0;
     }
@@ -96,7 +101,7 @@ public final class ReplicationCommand extends BaseCommand {
                     "the elections",
                     () -> ratis.leader().isPresent() && !leader.run("SELECT 1").isEmpty());
             compareLatency(leader, ratis);
-            measureThroughput(leader, seconds);
+            measureThroughput(Engine.TARN, ", one JVM", leader, seconds);
         } finally {
             for (Connection connection : nodes.values()) {
                 connection.close();
@@ -134,31 +139,23 @@ public final class ReplicationCommand extends BaseCommand {
                 }
             }
         }
-        double commit = commits.getValueAtPercentile(50) / 1e6;
-        double append = appends.getValueAtPercentile(50) / 1e6;
-        console()
-                .println(
-                        "  median lone commit: %.2f ms; bare Ratis append: %.2f ms (%.2f times)",
-                        commit, append, commit / append);
+        results.add(Engine.TARN, "Median commit, one JVM", "ms", commits.getValueAtPercentile(50) / 1e6);
+        results.add(Engine.TARN, "Median append of bare Ratis", "ms", appends.getValueAtPercentile(50) / 1e6);
     }
 
     private void measureServers(Path directory) throws IOException, SQLException, InterruptedException {
         console().println("Tarn, three server processes, pgjdbc");
         try (LocalCluster cluster = cluster(directory)) {
             cluster.start();
-            measureThroughput(cluster, warmupSeconds);
-            measureBuild(cluster);
+            measureThroughput(Engine.TARN, "", cluster, warmupSeconds);
+            measureBuild(Engine.TARN, cluster);
             try (Writers writers = new Writers(cluster, insertInto(createTable(cluster)), 1, 100)) {
                 cluster.await("the first commit", writers.nextCommit());
                 LocalNode leader = cluster.start();
                 long start = System.nanoTime();
                 leader.kill();
                 cluster.await("writes to resume", writers.nextCommit());
-                double millis = (System.nanoTime() - start) / 1e6;
-                console()
-                        .println(
-                                "  writes resume %,.0f ms after the leader is killed (%.1f election timeouts)",
-                                millis, millis / electionMillis);
+                results.add(Engine.TARN, "Pause after killing the leader", "s", Trial.millisSince(start) / 1000);
             }
         }
     }
@@ -173,18 +170,17 @@ public final class ReplicationCommand extends BaseCommand {
                     "the standby",
                     () -> primary.run("SELECT sync_state FROM pg_stat_replication")
                             .contains("sync"));
-            measureThroughput(primary, 1);
-            measureBuild(primary);
+            measureThroughput(Engine.POSTGRESQL, "", primary, 1);
+            measureBuild(Engine.POSTGRESQL, primary);
         }
     }
 
-    private void measureThroughput(Endpoint database, int warmup) throws SQLException, InterruptedException {
+    private void measureThroughput(Engine engine, String setting, Endpoint database, int warmup)
+            throws SQLException, InterruptedException {
         double many = throughput(database, MANY_WRITERS, warmup);
         double one = throughput(database, 1, 1);
-        console()
-                .println(
-                        "  1 writer: %,.0f commits/s; %d writers: %,.0f commits/s (%.1f times)",
-                        one, MANY_WRITERS, many, many / one);
+        results.add(engine, "1 writer" + setting, "commits/s", one);
+        results.add(engine, MANY_WRITERS + " writers" + setting, "commits/s", many);
     }
 
     private double throughput(Endpoint database, int count, int warmup) throws SQLException, InterruptedException {
@@ -196,7 +192,7 @@ public final class ReplicationCommand extends BaseCommand {
         }
     }
 
-    private void measureBuild(Endpoint database) throws SQLException, InterruptedException {
+    private void measureBuild(Engine engine, Endpoint database) throws SQLException, InterruptedException {
         String table = createTable(database);
         database.run("INSERT INTO " + table + " SELECT -n, md5(n::text) FROM generate_series(1, " + rows + ") n");
         try (Writers writers =
@@ -210,10 +206,8 @@ public final class ReplicationCommand extends BaseCommand {
                     writers,
                     () -> database.run(
                             "CREATE UNIQUE INDEX CONCURRENTLY by_reference ON " + table + " (reference, id)"));
-            console()
-                    .println(
-                            "  unique index on %,d rows in %,.0f ms: %,.0f commits/s before, %,.0f during (%.0f%%)",
-                            rows, (System.nanoTime() - start) / 1e6, before, during, 100 * during / before);
+            results.add(engine, "Unique index", "s", Trial.millisSince(start) / 1000);
+            results.add(engine, "Commit rate during that build", "%", 100 * during / before);
         }
     }
 

@@ -18,6 +18,8 @@ public final class ScaleCommand extends BaseCommand {
     @Option(names = "--heap", paramLabel = "SIZE", description = "Maximum heap of the database's JVM (default: 256m).")
     String heap = "256m";
 
+    private final Comparison results = new Comparison();
+
     @Override
     public Integer call() throws IOException, InterruptedException {
         require(rows >= 1_000, "--rows must be at least 1000");
@@ -26,14 +28,15 @@ public final class ScaleCommand extends BaseCommand {
             if (!runPhase("load", directory.path()) || !runPhase("recover", directory.path())) {
                 return 1;
             }
-            console()
-                    .println(
-                            "Disk use with the index: %,d MB",
-                            Workloads.sizeOf(directory.path().toFile()) / 1_000_000);
-            console()
-                    .println(
-                            "JVM start to open: %.0f ms; with an empty database: %.0f ms",
-                            openMillis(directory.path()), openMillis(empty.path()));
+            results.add(
+                    Engine.TARN,
+                    "Disk use with the index",
+                    "MB",
+                    Workloads.sizeOf(directory.path().toFile()) / 1e6);
+            results.add(Engine.TARN, "JVM start to open", "ms", openMillis(directory.path()));
+            results.add(Engine.TARN, "The same with an empty database", "ms", openMillis(empty.path()));
+            console().println("%n%s", results.table());
+            new ResultsPage(commandLine()).record(results.table());
             return 0;
         }
     }
@@ -52,7 +55,9 @@ public final class ScaleCommand extends BaseCommand {
                 rows);
         try (BufferedReader reader = process.inputReader()) {
             for (String line; (line = reader.readLine()) != null; ) {
-                console().println("%s", line);
+                if (!results.addEncoded(line)) {
+                    console().println("%s", line);
+                }
                 if (line.startsWith(ScaleTrial.KILL_REQUEST)) {
                     process.destroyForcibly().waitFor();
                     return true;

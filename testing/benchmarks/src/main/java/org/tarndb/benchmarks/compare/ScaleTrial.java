@@ -9,7 +9,6 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Locale;
 import java.util.SplittableRandom;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -65,7 +64,7 @@ final class ScaleTrial {
     private void loadAndStartBuild(ExecutorService executor)
             throws SQLException, InterruptedException, ExecutionException {
         Items.load(target, rows);
-        report("Loaded " + rows + " rows");
+        report("Load", "Loaded " + rows + " rows");
         List<Future<Boolean>> tasks = new ArrayList<>(startWriters(executor));
         tasks.add(executor.submit(() -> {
             target.execute("CREATE UNIQUE INDEX item_code ON item (code) ONLINE");
@@ -74,12 +73,14 @@ final class ScaleTrial {
         while (queryLong("SELECT max(rows_done)" + BUILDS) < rows / 2) {
             pauseAndCheck(tasks);
         }
-        report(KILL_REQUEST + " with the build at row " + queryLong("SELECT max(rows_done)" + BUILDS));
+        report(
+                "Build half of a unique index",
+                KILL_REQUEST + " with the build at row " + queryLong("SELECT max(rows_done)" + BUILDS));
         Thread.currentThread().join();
     }
 
     private void finishBuild(ExecutorService executor) throws SQLException, InterruptedException, ExecutionException {
-        report("Reopened with the build at row " + queryLong("SELECT max(rows_done)" + BUILDS));
+        report("Reopen after a kill", "Reopened with the build at row " + queryLong("SELECT max(rows_done)" + BUILDS));
         List<Future<Boolean>> writers = startWriters(executor);
         while (queryLong("SELECT count(*)" + BUILDS + " WHERE ended IS NULL") > 0) {
             pauseAndCheck(writers);
@@ -88,7 +89,7 @@ final class ScaleTrial {
         for (Future<Boolean> writer : writers) {
             writer.get();
         }
-        report("Finished the build during " + writes + " updates");
+        report("Finish the build", "Finished the build during " + writes + " updates");
     }
 
     private void verify() throws SQLException {
@@ -99,7 +100,7 @@ final class ScaleTrial {
             }
         }
         Workloads.expectRows(2, completeObjects);
-        report("Checked the table and the index");
+        report("CHECK TABLE", "Checked the table and the index");
 
         long ordered = 0;
         try (ResultSet result = statement.executeQuery("SELECT * FROM item ORDER BY amount")) {
@@ -108,7 +109,7 @@ final class ScaleTrial {
             }
         }
         Workloads.expectRows(rows, ordered);
-        report("Sorted the table");
+        report("Sort the table", "Sorted the table");
     }
 
     private List<Future<Boolean>> startWriters(ExecutorService executor) {
@@ -149,8 +150,9 @@ final class ScaleTrial {
         }
     }
 
-    private void report(String step) {
-        System.out.printf(Locale.ROOT, "%s (%.1f s)%n", step, Trial.millisSince(stepStart) / 1000);
+    private void report(String step, String message) {
+        System.out.println(new Measurement(step, "s", Trial.millisSince(stepStart) / 1000).encode(Engine.TARN));
+        System.out.println(message);
         stepStart = System.nanoTime();
     }
 }

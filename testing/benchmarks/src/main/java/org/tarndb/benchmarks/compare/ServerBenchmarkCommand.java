@@ -49,55 +49,49 @@ public final class ServerBenchmarkCommand extends BaseCommand {
     @Option(names = "--skip-pgbench", description = "Compare only pgjdbc in process and over loopback.")
     boolean skipPgbench;
 
+    private final Comparison results = new Comparison();
+
     @Override
     public Integer call() throws IOException, InterruptedException, SQLException {
         require(postgres.areInstalled(), "pgbench not found; run testing/install-programs or set --programs");
         require(scale > 0 && seconds > 0 && connections > 0, "--scale, --seconds and --connections must be positive");
         try (TemporaryDirectory directory = TemporaryDirectory.create()) {
-            new InProcessComparison(seconds, warmupSeconds)
-                    .run(postgres, directory.path().resolve("tests"))
-                    .forEach(line -> console().println("%s", line));
-            if (skipPgbench) {
-                return 0;
-            }
-            try (RunningServer server = postgres.startPrimary(directory.path().resolve("postgres"))) {
-                measure("PostgreSQL", server.address());
-            }
-            try (RunningServer server = startTarn(directory.path().resolve("tarn"), heap)) {
-                measure("Tarn", server.address());
-            }
-            try (RunningServer server = startTarn(directory.path().resolve("small"), "256m")) {
-                finish(postgres.start("pgbench", "-iq", server.address()));
-                console()
-                        .println(
-                                "Tarn, 256 MB heap, %d clients, simple-update: %,.0f transactions/s",
-                                connections,
-                                finishPgbench(postgres.start(
-                                        "pgbench",
-                                        "-n",
-                                        "-Mprepared",
-                                        "-bsimple-update",
-                                        "-c" + connections,
-                                        "-t20",
-                                        server.address())));
+            console().println("Measuring pgjdbc in process and over loopback");
+            new InProcessComparison(results, seconds, warmupSeconds)
+                    .run(postgres, directory.path().resolve("tests"));
+            if (!skipPgbench) {
+                runPgbench(directory.path());
             }
         }
+        console().println("%n%s", results.table());
+        new ResultsPage(commandLine()).record(results.table());
         return 0;
     }
 
-    private void measure(String name, String address) throws IOException, InterruptedException {
+    private void runPgbench(Path directory) throws IOException, InterruptedException {
+        try (RunningServer server = postgres.startPrimary(directory.resolve("postgres"))) {
+            measure(Engine.POSTGRESQL, server.address());
+        }
+        try (RunningServer server = startTarn(directory.resolve("tarn"), heap)) {
+            measure(Engine.TARN, server.address());
+        }
+        try (RunningServer server = startTarn(directory.resolve("small"), "256m")) {
+            finish(postgres.start("pgbench", "-iq", server.address()));
+            double rate = finishPgbench(postgres.start(
+                    "pgbench", "-n", "-Mprepared", "-bsimple-update", "-c" + connections, "-t20", server.address()));
+            results.add(Engine.TARN, "simple-update, " + connections + " clients, 256 MB heap", "transactions/s", rate);
+        }
+    }
+
+    private void measure(Engine engine, String address) throws IOException, InterruptedException {
+        console().println("Running pgbench on %s", engine.label());
         finish(postgres.start("pgbench", "-iq", "-s" + scale, address));
-        console().println("%s", name);
         for (String script : List.of("select-only", "tpcb-like")) {
             throughput(address, script, 1, Math.max(1, warmupSeconds));
-            for (int clients : List.of(1, 8)) {
-                console()
-                        .println(
-                                "  %-11s %d clients: %,9.0f transactions/s",
-                                script, clients, throughput(address, script, clients, seconds));
-            }
+            results.add(engine, script + ", 1 client", "transactions/s", throughput(address, script, 1, seconds));
+            results.add(engine, script + ", 8 clients", "transactions/s", throughput(address, script, 8, seconds));
         }
-        measureBuild(address);
+        measureBuild(engine, address);
     }
 
     private double throughput(String address, String script, int clients, int durationSeconds)
@@ -107,7 +101,7 @@ public final class ServerBenchmarkCommand extends BaseCommand {
     }
 
     /** Measures latency from each transaction's scheduled start, so that a stall counts for every transaction it delays. */
-    private void measureBuild(String address) throws IOException, InterruptedException {
+    private void measureBuild(Engine engine, String address) throws IOException, InterruptedException {
         try (TemporaryDirectory logs = TemporaryDirectory.create()) {
             Path prefix = logs.path().resolve("log");
             Process writers = postgres.start(
@@ -126,14 +120,14 @@ public final class ServerBenchmarkCommand extends BaseCommand {
                 // This signal is how pgbench's own timer ends a run.
                 finish(PostgresPrograms.start(List.of("sh", "-c", "kill -ALRM " + writers.pid())));
                 finishPgbench(writers);
-                reportLatency(Path.of(prefix + "." + writers.pid()), fromMicros, toMicros);
+                reportLatency(engine, Path.of(prefix + "." + writers.pid()), fromMicros, toMicros);
             } finally {
                 writers.destroyForcibly();
             }
         }
     }
 
-    private void reportLatency(Path log, long fromMicros, long toMicros) throws IOException {
+    private void reportLatency(Engine engine, Path log, long fromMicros, long toMicros) throws IOException {
         Histogram micros = new Histogram(3);
         for (String line : Files.readAllLines(log)) {
             String[] fields = line.split(" ", -1);
@@ -143,13 +137,9 @@ public final class ServerBenchmarkCommand extends BaseCommand {
                 micros.recordValue(latency);
             }
         }
-        console()
-                .println(
-                        "  unique index in %,d ms; latency at 500 transactions/s: p50 %.1f ms, p99 %.1f ms, max %.1f ms",
-                        (toMicros - fromMicros) / 1000,
-                        micros.getValueAtPercentile(50) / 1e3,
-                        micros.getValueAtPercentile(99) / 1e3,
-                        micros.getMaxValue() / 1e3);
+        results.add(engine, "Unique index", "ms", (toMicros - fromMicros) / 1e3);
+        results.add(engine, "Writers' p99 during that build", "ms", micros.getValueAtPercentile(99) / 1e3);
+        results.add(engine, "Slowest write during that build", "ms", micros.getMaxValue() / 1e3);
     }
 
     private static RunningServer startTarn(Path directory, String maxHeap) throws IOException {

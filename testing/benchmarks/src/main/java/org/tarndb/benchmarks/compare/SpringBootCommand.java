@@ -4,8 +4,9 @@ import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import org.tarndb.cli.support.BaseCommand;
 import picocli.CommandLine.Command;
@@ -31,15 +32,17 @@ public final class SpringBootCommand extends BaseCommand {
                 .getCodeSource()
                 .getLocation()
                 .toURI());
-        for (String engine : List.of("tarn", "h2")) {
-            long[] millis = new long[runs];
+        Comparison results = new Comparison();
+        for (Engine engine : List.of(Engine.TARN, Engine.H2)) {
+            List<Double> seconds = new ArrayList<>();
             for (int i = 0; i < runs; i++) {
-                millis[i] = startMillis(engine, exampleClassPath + File.pathSeparator + h2);
+                String scheme = engine.name().toLowerCase(Locale.ROOT);
+                seconds.add(startMillis(scheme, exampleClassPath + File.pathSeparator + h2) / 1e3);
             }
-            Arrays.sort(millis);
-            console()
-                    .println("%-4s  median %,d ms (%,d to %,d)", engine, millis[runs / 2], millis[0], millis[runs - 1]);
+            results.add(engine, "Median start", "s", Trial.median(seconds));
         }
+        console().println("%n%s", results.table());
+        new ResultsPage(commandLine()).record(results.table());
         return 0;
     }
 

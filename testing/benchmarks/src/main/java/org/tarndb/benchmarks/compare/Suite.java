@@ -17,9 +17,9 @@ enum Suite {
     UNCACHED,
     /** The first execution of a statement. */
     PLANNING,
-    /** The time from starting a JVM to the first row. */
+    /** The time from starting a JVM to the first row, and the time to open a database. */
     STARTUP,
-    /** The migration and statements of an application's tests, in memory. */
+    /** The migration and statements of an application's tests, a first join and new plans, in memory. */
     TEST_RUN,
     /** Application query patterns on files. One million rows stands for 10,000 and 100,000 orders. */
     PATTERNS,
@@ -40,18 +40,25 @@ enum Suite {
     /** Transfers without a warm-up, a counter beside a large value, and checkpoints of many tables, on unsynced files. */
     SHORT,
     /** Loads, scans, reads and commits on synced files with a small cache, to compare TARN with TARN_ENCRYPTED. */
-    ENCRYPTION;
+    ENCRYPTION,
+    /** Short transactions in memory, to compare TARN with TARN_ONLINE_DDL in one JVM. */
+    ONLINE_DDL;
 
     Engine.Storage storage() {
         return switch (this) {
-            case MEMORY, PLANNING, TEST_RUN -> Engine.Storage.MEMORY;
+            case MEMORY, PLANNING, TEST_RUN, ONLINE_DDL -> Engine.Storage.MEMORY;
             case FILE, UNCACHED, STARTUP, PATTERNS, TPCH, TPCC, ROUTINES, SEARCH, SHORT -> Engine.Storage.FILE;
             case SYNC, TPCC_SYNC, BULK, MIGRATIONS, ENCRYPTION -> Engine.Storage.SYNCED_FILE;
         };
     }
 
     int cacheMegabytes(int rows) {
-        if (this == SEARCH || this == BULK || this == MIGRATIONS || this == SHORT || this == TEST_RUN) {
+        if (this == SEARCH
+                || this == BULK
+                || this == MIGRATIONS
+                || this == SHORT
+                || this == TEST_RUN
+                || this == ONLINE_DDL) {
             return 0;
         }
         return Math.max(
@@ -69,6 +76,7 @@ enum Suite {
             case UNCACHED, PATTERNS, SHORT, TEST_RUN ->
                 engine.isTarn() || engine == Engine.H2 || engine == Engine.SQLITE;
             case ENCRYPTION -> engine.isTarn();
+            case ONLINE_DDL -> engine == Engine.TARN;
             default -> engine != Engine.POSTGRESQL;
         };
     }
@@ -84,7 +92,11 @@ enum Suite {
                 case ENCRYPTION -> workloads.fileAccess();
                 case PLANNING -> workloads.newStatements();
                 case STARTUP -> workloads.startup();
-                case TEST_RUN -> TestRun.measure(trial);
+                case TEST_RUN -> {
+                    ColdStart.measure(trial);
+                    TestRun.measureWarm(trial);
+                }
+                case ONLINE_DDL -> OnlineDdlCost.run(trial, connection);
                 case ROUTINES -> workloads.routines();
                 case SEARCH -> new Search(trial, connection).run();
                 case BULK -> new LargeStatements(trial, connection).run();

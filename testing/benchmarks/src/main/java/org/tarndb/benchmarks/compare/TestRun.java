@@ -1,18 +1,12 @@
 package org.tarndb.benchmarks.compare;
 
-import com.sun.management.ThreadMXBean;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.math.BigDecimal;
-import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
 
@@ -24,81 +18,50 @@ final class TestRun {
     private static final int TABLES = 60;
     private static final int ROWS = 20;
     private static final int EXECUTIONS = 3;
-    private static final int COLD_RUNS = 3;
     private static final int WARM_RUNS = 10;
-
-    /** @param megabytes the memory that the calling thread has allocated */
-    record Outcome(double millis, double megabytes, double checksum) {}
 
     private final Random random = new Random(1);
     private final int[] parents = new int[TABLES];
     private int checksum;
 
-    private TestRun() {
+    TestRun() {
         for (int table = 1; table < TABLES; table++) {
             parents[table] = random.nextInt(table);
         }
     }
 
-    /** Runs the workload on the empty database with a URL, and prints the outcome. */
-    public static void main(String[] args) throws SQLException {
-        Outcome outcome = new TestRun().run(args[0]);
-        System.out.print(outcome.millis + " " + outcome.megabytes + " " + outcome.checksum);
-    }
-
-    /** Reports the median of the runs in new JVMs, and the fastest of the runs in this one. */
-    static void measure(Trial trial) throws SQLException, IOException, InterruptedException {
-        List<Outcome> cold = new ArrayList<>();
-        for (int i = 0; i < COLD_RUNS; i++) {
-            cold.add(inNewJvm(trial.withNewDatabase("cold" + i).target.url(), List.of()));
-        }
-        cold.sort(Comparator.comparingDouble(Outcome::millis));
-        Outcome median = cold.get(COLD_RUNS / 2);
-        List<Double> answer = List.of(median.checksum);
-        trial.report(new Measurement(Measurement.COLD + "Test run", "ms", median.millis, false, answer));
-        trial.report(new Measurement(Measurement.COLD + "Allocated in a test run", "MB", median.megabytes));
-
+    /** Reports the fastest of several runs in this JVM. */
+    static void measureWarm(Trial trial) throws SQLException, IOException {
         double bestMillis = Double.MAX_VALUE;
         for (int i = 0; i < WARM_RUNS; i++) {
             Trial warm = trial.withNewDatabase("warm" + i);
-            bestMillis = Math.min(bestMillis, new TestRun().run(warm.target.url()).millis);
+            long start = System.nanoTime();
+            try (Connection connection = warm.target.connect()) {
+                new TestRun().run(connection);
+                bestMillis = Math.min(bestMillis, Trial.millisSince(start));
+            }
             trial.engine.shutDown(warm.target);
         }
         trial.report(new Measurement("Test run", "ms", bestMillis));
     }
 
-    static Outcome inNewJvm(String url, List<String> jvmOptions) throws IOException, InterruptedException {
-        Process process = Jvm.start(jvmOptions, FirstRow.classPathFor(url), TestRun.class, url);
-        String[] fields = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).split(" ", -1);
-        if (process.waitFor() != 0) {
-            throw new IOException("the test run failed");
+    /** Runs the workload on an empty database, and returns a checksum of the results. */
+    int run(Connection connection) throws SQLException {
+        migrate(connection);
+        connection.setAutoCommit(false);
+        for (int table = 0; table < TABLES; table++) {
+            insertFixtures(connection, table);
         }
-        return new Outcome(Double.parseDouble(fields[0]), Double.parseDouble(fields[1]), Double.parseDouble(fields[2]));
-    }
-
-    private Outcome run(String url) throws SQLException {
-        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-        long bytes = threads.getCurrentThreadAllocatedBytes();
-        long start = System.nanoTime();
-        try (Connection connection = DriverManager.getConnection(url)) {
-            migrate(connection);
-            connection.setAutoCommit(false);
-            for (int table = 0; table < TABLES; table++) {
-                insertFixtures(connection, table);
-            }
-            connection.commit();
-            for (int table = 0; table < TABLES; table++) {
-                for (String sql : statements(table)) {
-                    for (int i = 0; i < EXECUTIONS; i++) {
-                        execute(connection, sql);
-                    }
+        connection.commit();
+        for (int table = 0; table < TABLES; table++) {
+            for (String sql : statements(table)) {
+                for (int i = 0; i < EXECUTIONS; i++) {
+                    execute(connection, sql);
                 }
-                connection.rollback();
             }
-            double millis = (System.nanoTime() - start) / 1e6;
-            return new Outcome(
-                    millis, (threads.getCurrentThreadAllocatedBytes() - bytes) / (double) (1 << 20), checksum);
+            connection.rollback();
         }
+        return checksum;
     }
 
     private void migrate(Connection connection) throws SQLException {

@@ -105,7 +105,15 @@ final class Trial {
     }
 
     void report(Measurement measurement) {
-        System.out.println(measurement.encode());
+        report(engine, measurement);
+    }
+
+    void report(Engine measured, Measurement measurement) {
+        System.out.println(measurement.encode(measured));
+    }
+
+    static double median(List<Double> values) {
+        return values.stream().sorted().toList().get(values.size() / 2);
     }
 
     /** Repeats an operation on several connections and reports its cold and its warm rate. */

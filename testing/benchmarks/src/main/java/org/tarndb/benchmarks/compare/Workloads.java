@@ -26,6 +26,7 @@ import java.util.stream.IntStream;
 final class Workloads {
     private static final int RANGE_ROWS = 100;
     private static final int STATEMENTS = 200;
+    private static final int OPENINGS = 21;
     private static final List<String> QUERY_SHAPES = List.of(
             "SELECT sum(%s) FROM item a JOIN item b ON b.id = a.category WHERE a.id = %d",
             "SELECT sum(%s) FROM item a WHERE a.id < 20 AND a.amount > %d GROUP BY a.category",
@@ -72,8 +73,23 @@ final class Workloads {
     void syncedWrites() throws SQLException, InterruptedException, ExecutionException {
         loadAndCheckpoint();
         inserts("fsync", 1);
+        commitLatency();
         inserts("fsync, 16 threads", 16);
         batchInserts("Batch insert, fsync", id -> id);
+    }
+
+    private void commitLatency() throws SQLException {
+        List<Double> micros = new ArrayList<>();
+        try (PreparedStatement insert = connection.prepareStatement(Items.INSERT)) {
+            long first = System.nanoTime();
+            do {
+                Items.bind(insert, nextId.getAndIncrement());
+                long start = System.nanoTime();
+                expectRows(1, insert.executeUpdate());
+                micros.add(1000 * Trial.millisSince(start));
+            } while (Trial.millisSince(first) < trial.millis);
+        }
+        trial.report(new Measurement("Median commit, fsync", "microseconds", Trial.median(micros)));
     }
 
     void uncachedFile() throws SQLException, IOException, InterruptedException, ExecutionException {
@@ -236,6 +252,15 @@ final class Workloads {
                 .asCold());
         String join = "SELECT b.code FROM item a JOIN item b ON b.id = a.category WHERE a.id = 7";
         trial.report(new Measurement("JVM start to first join", "ms", FirstRow.measure(url, join, 5)).asCold());
+        List<Double> millis = new ArrayList<>();
+        for (int i = 0; i < OPENINGS; i++) {
+            long start = System.nanoTime();
+            try (Connection opened = trial.target.connect()) {
+                millis.add(Trial.millisSince(start));
+                trial.engine.shutDown(trial.target);
+            }
+        }
+        trial.report(new Measurement("Open the database", "ms", Trial.median(millis)));
     }
 
     private void loadAndCheckpoint() throws SQLException {
@@ -298,7 +323,7 @@ final class Workloads {
     }
 
     /** Reads both columns of every row and returns the number of valid rows. */
-    private static int read(PreparedStatement select) throws SQLException {
+    static int read(PreparedStatement select) throws SQLException {
         int count = 0;
         try (ResultSet rows = select.executeQuery()) {
             while (rows.next()) {

@@ -10,12 +10,14 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.benchmarks.compare.BackupBenchmarkCommand;
 import org.tarndb.benchmarks.compare.CompareCommand;
+import org.tarndb.benchmarks.compare.Comparison;
 import org.tarndb.benchmarks.compare.ContainerCommand;
 import org.tarndb.benchmarks.compare.Engine;
 import org.tarndb.benchmarks.compare.ImportBenchmarkCommand;
 import org.tarndb.benchmarks.compare.PostgresPrograms;
 import org.tarndb.benchmarks.compare.PostgresPrograms.RunningServer;
 import org.tarndb.benchmarks.compare.ReplicationCommand;
+import org.tarndb.benchmarks.compare.ResultsPage;
 import org.tarndb.benchmarks.compare.ScaleCommand;
 import org.tarndb.benchmarks.compare.ServerBenchmarkCommand;
 import org.tarndb.benchmarks.compare.SpringBootCommand;
@@ -24,6 +26,8 @@ import org.tarndb.benchmarks.soak.SoakCommand;
 import org.tarndb.cli.support.BaseCommand;
 import org.tarndb.cli.support.Commands;
 import org.tarndb.cli.support.TemporaryDirectory;
+import org.tarndb.cli.workload.Latencies;
+import org.tarndb.cli.workload.Latencies.Phase;
 import org.tarndb.cli.workload.Ledger;
 import org.tarndb.cli.workload.OrderIndex;
 import org.tarndb.cli.workload.Orders;
@@ -33,6 +37,7 @@ import org.tarndb.cli.workload.RunResult;
 import org.tarndb.cli.workload.Target;
 import org.tarndb.cli.workload.Workload;
 import org.tarndb.cli.workload.WorkloadOptions;
+import org.tarndb.cli.workload.WriteStatistics;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -125,6 +130,7 @@ public final class WorkloadDriver extends BaseCommand {
         }
         Orders orders = new Orders(options.scale, operation == Operation.MIGRATION ? Schema.OUTDATED : Schema.CURRENT);
         List<RunResult> results = new ArrayList<>();
+        Comparison summary = new Comparison();
         for (Engine engine : engines) {
             for (int i = 0; i < warmups; i++) {
                 console().println("Warm-up run %d of %d", i + 1, warmups);
@@ -133,8 +139,12 @@ public final class WorkloadDriver extends BaseCommand {
                         .filter(result -> !result.problems().isEmpty())
                         .forEach(results::add);
             }
-            results.addAll(run(engine, orders));
+            for (RunResult result : run(engine, orders)) {
+                results.add(result);
+                summarize(engine, result, summary);
+            }
         }
+        console().println("%n%s", summary.table().strip());
         int exitCode = Report.write(results, orders, options, console());
         if (plot != null) {
             String statement = switch (operation) {
@@ -150,7 +160,33 @@ public final class WorkloadDriver extends BaseCommand {
                     options.describeWriters());
             LatencyPlot.write(title, results, plot);
         }
+        if (exitCode == 0) {
+            new ResultsPage(commandLine()).record(summary.table());
+        }
         return exitCode;
+    }
+
+    private void summarize(Engine engine, RunResult result, Comparison summary) {
+        if (result.expectedFailure()) {
+            return;
+        }
+        boolean several = operation == Operation.PUBLISH || (operation == Operation.INDEX && indexes.size() > 1);
+        String suffix = several ? ", " + result.name() : "";
+        summary.add(engine, "Duration" + suffix, "s", result.millis() / 1000);
+        WriteStatistics writes = result.writes();
+        if (writes == null || options.writers == 0) {
+            return;
+        }
+        Latencies latencies = writes.latencies();
+        if (options.rate == 0) {
+            summary.add(engine, "Writers before" + suffix, "writes/s", latencies.writesPerSecond(Phase.BEFORE));
+        }
+        summary.add(engine, "Writers" + suffix, "writes/s", latencies.writesPerSecond(Phase.DURING));
+        summary.add(
+                engine,
+                "Slowest write" + suffix,
+                "ms",
+                latencies.histogram(Phase.DURING).getMaxValue() / 1e6);
     }
 
     private List<RunResult> run(Engine engine, Orders orders) throws SQLException, IOException, InterruptedException {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.benchmarks.compare.Jvm;
+import org.tarndb.benchmarks.compare.ResultsPage;
 import org.tarndb.cli.support.BaseCommand;
 import org.tarndb.cli.support.TemporaryDirectory;
 import picocli.CommandLine.Command;
@@ -89,10 +90,11 @@ public final class SoakCommand extends BaseCommand {
                 timeline.plot(title, supervisor.minute(), plot);
             }
         }
-        supervisor.printTotals();
+        console().println("%n%s", supervisor.totals());
         if (!timeline.judge(kills / 2, console())) {
             return 1;
         }
+        new ResultsPage(commandLine()).record(supervisor.totals());
         directory.close();
         return 0;
     }

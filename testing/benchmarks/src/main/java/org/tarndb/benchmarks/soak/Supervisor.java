@@ -21,6 +21,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
+import org.tarndb.benchmarks.compare.Comparison;
+import org.tarndb.benchmarks.compare.Engine;
 import org.tarndb.benchmarks.soak.Timeline.Metric;
 import org.tarndb.cli.support.Console;
 import org.tarndb.cli.support.DatabaseUrl;
@@ -213,14 +215,15 @@ final class Supervisor {
         }
     }
 
-    void printTotals() {
-        console.println(
-                "%,d commits, %,d retries after conflicts, %,d maintenance cycles",
-                totalMicros.getTotalCount(), conflicts, cycles);
-        console.println(
-                "Latency, including JVM warm-up: median %.1f ms, 99th percentile %,.0f ms, maximum %,.0f ms",
-                totalMicros.getValueAtPercentile(50) / 1e3,
-                totalMicros.getValueAtPercentile(99) / 1e3,
-                totalMicros.getMaxValue() / 1e3);
+    /** Returns a table of the whole run. Its latencies include the warm-up of each worker. */
+    String totals() {
+        Comparison totals = new Comparison();
+        totals.add(Engine.TARN, "Commits", "count", (double) totalMicros.getTotalCount());
+        totals.add(Engine.TARN, "Retries after conflicts", "count", (double) conflicts);
+        totals.add(Engine.TARN, "Maintenance cycles", "count", cycles);
+        totals.add(Engine.TARN, "Median latency", "ms", totalMicros.getValueAtPercentile(50) / 1e3);
+        totals.add(Engine.TARN, "99th percentile", "ms", totalMicros.getValueAtPercentile(99) / 1e3);
+        totals.add(Engine.TARN, "Slowest transaction", "ms", totalMicros.getMaxValue() / 1e3);
+        return totals.table();
     }
 }

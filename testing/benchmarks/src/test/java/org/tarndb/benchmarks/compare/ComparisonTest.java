@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -90,7 +91,7 @@ class ComparisonTest {
                         "--seconds=0.001",
                         "--output=" + output);
         assertEquals(0, exitCode, console::toString);
-        assertTrue(Files.readString(output.resolve("comparison.md")).contains("| All transfers | ms |"));
+        assertTrue(Files.readString(output.resolve("comparison.md")).contains("| Cold: All transfers | ms |"));
     }
 
     @Test
@@ -105,38 +106,53 @@ class ComparisonTest {
     }
 
     @Test
+    @Tag("slow")
+    void measuresCostOfOnlineDdl(@TempDir Path output) throws IOException {
+        StringWriter console = new StringWriter();
+        int exitCode = Commands.create(new CompareCommand())
+                .setOut(new PrintWriter(console))
+                .execute("--suite=online_ddl", "--rows=1000", "--seconds=0.001", "--output=" + output);
+        assertEquals(0, exitCode, console::toString);
+        assertTrue(Files.readString(output.resolve("comparison.md")).contains("| Tarn (online_ddl=prefer) | Tarn |"));
+    }
+
+    @Test
     void summarizesPatterns() {
-        Comparison comparison = new Comparison(List.of(Engine.TARN, Engine.H2, Engine.SQLITE));
-        Map.of(Engine.TARN, List.of(10, 100), Engine.H2, List.of(5, 20), Engine.SQLITE, List.of(8, 10))
+        Comparison comparison = new Comparison();
+        new TreeMap<>(Map.of(Engine.TARN, List.of(10, 100), Engine.H2, List.of(5, 20), Engine.SQLITE, List.of(8, 10)))
                 .forEach((engine, times) -> {
                     comparison.add(engine, new Measurement("find" + Patterns.SMALL, "us", times.get(0)));
                     comparison.add(engine, new Measurement("find" + Patterns.LARGE, "us", times.get(1)));
                 });
-        String table = comparison.patternTable();
+        String table = comparison.patternReport().table();
         assertTrue(table.contains("| find | 100 | 20 | 10 | 2.00x | **10x** | 10x |"), table);
-        assertTrue(table.contains("0 of 1 patterns. Beyond 30x: 0. Worst: find (10x)."), table);
-        assertTrue(table.contains("better peer: find."), table);
+        assertEquals("""
+        | Compared with the better peer | Patterns |
+        |---|---|
+        | Within 3x at both sizes | 0 of 1 |
+        | Slower | find (**10x**) |
+        | Growing over 3x more with the table | find |
+        """, comparison.patternReport().summary());
     }
 
     @Test
-    void separatesColdFromWarmResults() {
-        Comparison comparison = new Comparison(List.of(Engine.TARN));
-        comparison.add(Engine.TARN, new Measurement("Insert", "rows/s", 10).asCold());
-        comparison.add(Engine.TARN, new Measurement("Insert", "rows/s", 50));
+    void comparesFirstColumnOfTarnWithTheOthers() {
+        Comparison comparison = new Comparison();
+        comparison.add(Engine.TARN_ENCRYPTED, new Measurement("Insert", "rows/s", 10).asCold());
+        comparison.add(Engine.TARN_ENCRYPTED, "Insert", "rows/s", 50);
+        comparison.add(Engine.TARN, new Measurement("Insert", "rows/s", 20).asCold());
+        comparison.add(Engine.TARN, "Insert", "rows/s", 40);
         assertEquals("""
-        | Warm workload | Unit | Tarn |
-        |---|---|--:|
-        | Insert | rows/s | 50 |
-
-        | Cold workload | Unit | Tarn |
-        |---|---|--:|
-        | Insert | rows/s | 10 |
+        | Workload | Unit | Tarn (encrypted) | Tarn |
+        |---|---|--:|--:|
+        | Cold: Insert | rows/s | 10 | 20 (**0.50x**) |
+        | Insert | rows/s | 50 | 40 (1.25x) |
         """, comparison.table());
     }
 
     @Test
     void reportsWrongAnswerAndLoss() {
-        Comparison comparison = new Comparison(List.of(Engine.TARN, Engine.H2, Engine.SQLITE));
+        Comparison comparison = new Comparison();
         comparison.add(Engine.TARN, new Measurement("Sum", "ms", 20, false, List.of(1.0, 41.0)));
         comparison.add(Engine.H2, new Measurement("Sum", "ms", 40, false, List.of(1.0, 42.0)));
         comparison.add(Engine.SQLITE, new Measurement("Sum", "ms", 10, false, List.of(1.0, 42.0000001)));
