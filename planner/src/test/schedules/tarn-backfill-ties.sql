@@ -347,7 +347,7 @@ m: COMMIT; SELECT v FROM u
 -- An update that changes no value still changes the ctid.
 m: CREATE TABLE t (email int, v int); CREATE TABLE keep (email int, address text); INSERT INTO t VALUES (1, 1), (1, 2)
 --> m: 2
-m: SET online_ddl = require; BEGIN; ALTER TABLE t ADD x int; ALTER TABLE keep ADD x int
+m: SET online_dml = on; SET online_ddl = require; BEGIN; ALTER TABLE t ADD x int; ALTER TABLE keep ADD x int
 m: INSERT INTO keep SELECT email, min(ctid)::text FROM t GROUP BY email
 --> m: 1
 w: UPDATE t SET v = v

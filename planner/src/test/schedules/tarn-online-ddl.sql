@@ -64,13 +64,14 @@ w: INSERT INTO t VALUES (1)
 m: SET LOCAL online_ddl = prefer; DROP TABLE t
 --> m: error 40001
 
--- So must a sequence.
+-- A value that the migration has drawn stays valid, although another session has drawn since.
 m: CREATE SEQUENCE s; SET online_ddl = prefer; BEGIN; SELECT nextval('s')
 --> m: [[1]]
 w: SELECT nextval('s')
 --> w: [[2]]
 m: DROP SEQUENCE s
---> m: error 40001
+m: COMMIT; SELECT to_regclass('s') IS NULL
+--> m: [[true]]
 
 -- An insert reads nothing, and DDL on temporary objects starts no migration.
 m: CREATE TABLE t (id int); CREATE TABLE u (id int)
@@ -196,7 +197,7 @@ w: COMMIT
 
 -- TRUNCATE starts a migration too.
 m: CREATE TABLE t (id int); CREATE TABLE copy (id int)
-m: SET online_ddl = prefer; BEGIN; INSERT INTO copy TABLE t RETURNING id
+m: SET online_dml = on; SET online_ddl = prefer; BEGIN; INSERT INTO copy TABLE t RETURNING id
 --> m: []
 w: INSERT INTO t VALUES (1)
 --> w: 1
@@ -213,11 +214,13 @@ m: TRUNCATE t; COMMIT; SELECT count(*) FROM copy
 m: CREATE TABLE t (id int); CREATE SEQUENCE s; SET online_ddl = prefer
 w: SELECT pg_advisory_lock(1) IS NULL
 --> w: [[false]]
-m: DO $$DECLARE n int := nextval('s');BEGIN PERFORM pg_advisory_lock(1);DROP SEQUENCE s;END$$
+m: DO $$DECLARE n int := nextval('s');BEGIN PERFORM pg_advisory_xact_lock(1);DROP SEQUENCE s;END$$
 --> m waits
 w: SELECT nextval('s'), pg_advisory_unlock(1)
---> m: error 40001
+--> m: 0
 --> w: [[2, true]]
+m: SELECT to_regclass('s') IS NULL
+--> m: [[true]]
 
 -- A violation that a handler catches is a read.
 m: CREATE TABLE p (id int PRIMARY KEY); CREATE TABLE c (p int REFERENCES p); SET online_ddl = prefer
@@ -281,7 +284,8 @@ m: SET online_ddl = require; ALTER TABLE t ALTER a TYPE text
 m: CREATE TABLE t (a int); SET online_ddl = prefer; BEGIN; CREATE TABLE copy (LIKE t INCLUDING ALL)
 w: CREATE UNIQUE INDEX ON t (a)
 m: SELECT count(*) FROM pg_class WHERE relname = 'other'; INSERT INTO copy TABLE t
---> m: error 40001
+m: COMMIT; INSERT INTO copy VALUES (1), (1)
+--> m: error 23505
 
 -- Two migrations take turns at a history table.
 m: CREATE TABLE h (a int); SET online_ddl = prefer; BEGIN; CREATE TABLE t (a int); TABLE h
@@ -378,7 +382,8 @@ m: ROLLBACK; BEGIN; SELECT f(); CREATE OR REPLACE FUNCTION f() RETURNS int RETUR
 m: CREATE TABLE t (a int); SET online_ddl = prefer; BEGIN; CREATE TABLE copy (LIKE t INCLUDING ALL)
 w: COMMENT ON COLUMN t.a IS 'new'
 m: DROP TABLE t
---> m: error 40001
+m: COMMIT; SELECT col_description('copy'::regclass, 1)
+--> m: [[new]]
 
 -- A writer does not continue in the old body of a routine after a migration has moved its table.
 m: CREATE TABLE t (a int); CREATE TABLE l (a int); CREATE PROCEDURE p() LANGUAGE plpgsql AS 'BEGIN INSERT INTO l VALUES (1);END'
@@ -423,7 +428,7 @@ w: COMMIT
 --> n: [[2]]
 
 -- DDL that skips its work starts a migration too, also if a handler catches the error.
-m: CREATE TABLE t (id int); CREATE TABLE archive (id int); SET online_ddl = prefer
+m: CREATE TABLE t (id int); CREATE TABLE archive (id int); SET online_dml = on; SET online_ddl = prefer
 m: BEGIN; CREATE TABLE IF NOT EXISTS archive (id int); INSERT INTO archive TABLE t
 w: INSERT INTO t VALUES (1)
 --> w: 1
@@ -460,16 +465,16 @@ m: COMMIT
 w: TABLE t
 --> w: [[5]]
 
--- A read before the first DDL is stale once the table or its columns have other names.
-m: CREATE TABLE t (a int, b int); CREATE TABLE u (a int); SET online_ddl = prefer; BEGIN; TABLE t
+-- A read before the first DDL fails the migration if other names have changed its result.
+m: CREATE TABLE t (a int, b int); CREATE TABLE u AS SELECT 1 a, 2 b; SET online_ddl = prefer; BEGIN; TABLE t
 --> m: []
 w: ALTER TABLE t RENAME TO old; ALTER TABLE u RENAME TO t
 m: DROP TABLE t
 --> m: error 40001
-m: ROLLBACK; BEGIN; SELECT a FROM old
---> m: []
-w: ALTER TABLE old RENAME a TO c; ALTER TABLE old RENAME b TO a
-m: ALTER TABLE old DROP a
+m: ROLLBACK; BEGIN; SELECT a FROM t
+--> m: [[1]]
+w: ALTER TABLE t RENAME a TO c; ALTER TABLE t RENAME b TO a
+m: ALTER TABLE t DROP a
 --> m: error 40001
 
 -- As in PostgreSQL, rolling back ALTER SEQUENCE restores the position, but a later savepoint does not.
@@ -556,7 +561,9 @@ w: BEGIN; UPDATE t SET a = '5'
 m: DO $$BEGIN ALTER TABLE t ALTER a TYPE int USING a::int;EXCEPTION WHEN OTHERS THEN ALTER TABLE t ALTER a TYPE int USING NULL;END$$
 --> m waits
 w: COMMIT
---> m: error 40001
+--> m: 0
+m: TABLE t
+--> m: [[5]]
 
 -- A failed validation is a read too.
 m: CREATE TABLE t (a int); INSERT INTO t VALUES (0); ALTER TABLE t ADD CONSTRAINT c CHECK (a > 0) NOT VALID; SET online_ddl = prefer
@@ -589,12 +596,14 @@ m: COMMIT; TABLE t
 -- currval does not return the key of a row that a repair has replaced.
 m: CREATE TABLE s (id int PRIMARY KEY, a int); CREATE TABLE t (id serial, a int); INSERT INTO s VALUES (1, 1)
 --> m: 1
-m: SET online_ddl = require; BEGIN; ALTER TABLE s ADD b int; INSERT INTO t (a) SELECT a FROM s WHERE id = 1
+m: SET online_dml = on; SET online_ddl = require; BEGIN; ALTER TABLE s ADD b int; INSERT INTO t (a) SELECT a FROM s WHERE id = 1
 --> m: 1
 w: UPDATE s SET a = 2
 --> w: 1
 m: SELECT currval('t_id_seq')
---> m: error 40001
+--> m: [[2]]
+m: COMMIT; TABLE t
+--> m: [[2, 2]]
 
 -- A stage without rows may still draw from a sequence before a later setval.
 m: CREATE TABLE t (id int, n bigint); CREATE SEQUENCE s; SET online_ddl = require
@@ -645,7 +654,7 @@ m: SELECT n FROM copy
 -- A stage that runs again as a whole passes on only the rows whose values differ, so one more value is drawn.
 a: CREATE SEQUENCE s; CREATE TABLE few (v int); CREATE TABLE t AS SELECT id, 0 AS n, 0 AS m FROM generate_series(1, 1500) id
 --> a: 1500
-a: SET online_ddl = require; BEGIN; UPDATE t SET n = (SELECT count(*) FROM few WHERE v > t.id); UPDATE t SET m = nextval('s')
+a: SET online_dml = on; SET online_ddl = require; BEGIN; UPDATE t SET n = (SELECT count(*) FROM few WHERE v > t.id); UPDATE t SET m = nextval('s')
 --> a: 1500
 b: INSERT INTO few VALUES (2)
 --> b: 1
@@ -670,7 +679,7 @@ m: CREATE FUNCTION f() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN INSERT INTO lo
 m: CREATE TRIGGER g AFTER UPDATE OF s ON t FOR EACH ROW EXECUTE FUNCTION f()
 m: UPDATE t SET s = 1 ONLINE
 --> m: error 0A000
-m: SET online_ddl = require; BEGIN; UPDATE t SET n = s + 1
+m: SET online_dml = on; SET online_ddl = require; BEGIN; UPDATE t SET n = s + 1
 --> m: 1500
 w: UPDATE t SET s = 5 WHERE id = 7
 --> w: 1
@@ -680,7 +689,7 @@ m: COMMIT; SELECT sum(n), (SELECT sum(id) FROM log) FROM t
 -- An upsert also applies to a row that a writer saves with the same values.
 m: CREATE TABLE t (id int PRIMARY KEY, n int); INSERT INTO t VALUES (5, 0)
 --> m: 1
-m: SET online_ddl = require; BEGIN; CREATE TABLE other (); INSERT INTO t VALUES (5, 9) ON CONFLICT (id) DO UPDATE SET n = 9
+m: SET online_dml = on; SET online_ddl = require; BEGIN; CREATE TABLE other (); INSERT INTO t VALUES (5, 9) ON CONFLICT (id) DO UPDATE SET n = 9
 --> m: 1
 w: UPDATE t SET n = 0
 --> w: 1
@@ -725,7 +734,7 @@ w: INSERT INTO t (a) SELECT generate_series(1, 10)
 m: ALTER JOB t SET (max_rows_per_second = DEFAULT); ALTER JOB t WAIT
 --> m: error 22023
 
--- A changed definition fails a backfill even if it hides the changed rows from the filter.
+-- A changed definition repeats a backfill even if it hides the changed rows from the filter.
 w: CREATE DOMAIN d AS int; CREATE TABLE t AS SELECT 1 AS id
 --> w: 1
 w: CREATE FUNCTION fits(x int) RETURNS bool IMMUTABLE LANGUAGE plpgsql AS $$BEGIN PERFORM x::d;RETURN true;EXCEPTION WHEN others THEN RETURN false;END$$
@@ -734,7 +743,8 @@ m: SET online_ddl = require; BEGIN; CREATE TABLE n (id int); INSERT INTO n SELEC
 w: ALTER DOMAIN d ADD CHECK (VALUE > 1); DELETE FROM t
 --> w: 1
 m: COMMIT
---> m: error 40001
+m: TABLE n
+--> m: []
 
 -- Objects of the same name in another schema do not affect a backfill.
 m: CREATE SCHEMA a; CREATE SCHEMA b; CREATE SEQUENCE a.s; CREATE TABLE b.copy (id int)
@@ -743,14 +753,14 @@ m: CREATE TABLE a.t AS SELECT id, 0::bigint AS n FROM generate_series(1, 1500) i
 m: CREATE FUNCTION a.g(x bigint) RETURNS bigint LANGUAGE plpgsql IMMUTABLE AS 'BEGIN RETURN -x;END'
 m: CREATE FUNCTION a.f(x bigint) RETURNS bigint LANGUAGE plpgsql IMMUTABLE AS 'BEGIN RETURN a.g(x);END'
 m: CREATE FUNCTION b.g() RETURNS int LANGUAGE sql AS 'SELECT max(id) FROM b.copy'
-m: SET online_ddl = require; BEGIN; CREATE TABLE a.copy AS TABLE a.t; UPDATE a.t SET n = a.f(nextval('a.s'))
+m: SET online_dml = on; SET online_ddl = require; BEGIN; CREATE TABLE a.copy AS TABLE a.t; UPDATE a.t SET n = a.f(nextval('a.s'))
 --> m: 1500
 w: CREATE SEQUENCE b.s; INSERT INTO a.t VALUES (0, 0)
 --> w: 1
 m: COMMIT; SELECT count(*), (SELECT count(*) FROM a.copy) FROM a.t WHERE n < 0
 --> m: [[1501, 1501]]
 
--- A backfill fails if a new object on the search path hides one that it names.
+-- A backfill runs again if a new object on the search path hides one that it names.
 m: CREATE SCHEMA a; CREATE SEQUENCE s; SET search_path = a, public
 m: CREATE TABLE public.t AS SELECT id, 0::bigint AS n FROM generate_series(1, 1500) id
 --> m: 1500
@@ -760,7 +770,8 @@ m: SET online_ddl = require; BEGIN; ALTER TABLE t ADD b int; UPDATE t SET n = f(
 w: CREATE SEQUENCE a.s; INSERT INTO t VALUES (0, 0)
 --> w: 1
 m: COMMIT
---> m: error 40001
+m: SELECT count(DISTINCT n), (SELECT last_value FROM a.s) FROM t
+--> m: [[1501, 1502]]
 
 -- Rows that were written before a unique index became active may violate it, so their writer does not rely on it.
 m: CREATE TABLE t (id int PRIMARY KEY, a int NOT NULL); INSERT INTO t VALUES (1, 1)
@@ -827,7 +838,7 @@ m: COMMIT; SELECT id FROM p ORDER BY id
 -- A sequence from which only a repair draws keeps its counter, and another sequence causes no cut-over.
 m: CREATE SEQUENCE other; CREATE TABLE t (id int PRIMARY KEY, n bigint); INSERT INTO t VALUES (1, -1)
 --> m: 1
-m: SET online_ddl = require; BEGIN; CREATE SEQUENCE s AS int; UPDATE t SET n = coalesce(n, nextval('s'::regclass))
+m: SET online_dml = on; SET online_ddl = require; BEGIN; CREATE SEQUENCE s AS int; UPDATE t SET n = coalesce(n, nextval('s'::regclass))
 --> m: 1
 m: ALTER SEQUENCE s AS bigint; SELECT nextval('other')
 --> m: [[1]]
@@ -935,7 +946,7 @@ w: INSERT INTO t VALUES (2, 2, 2)
 m: CREATE INDEX ON t (a); COMMIT; SELECT n FROM t ORDER BY id
 --> m: [[2], [3]]
 
--- A repair that reaches a sequence which no prediction has found must not draw from the replaced counter.
+-- A repair that is the first to reach a sequence must not draw from the replaced counter.
 m: CREATE TABLE t (id int PRIMARY KEY, n bigint); INSERT INTO t VALUES (1, -1)
 --> m: 1
 m: SET online_ddl = require; BEGIN; ALTER TABLE t ADD a int; CREATE SEQUENCE s AS int
@@ -947,7 +958,8 @@ m: ALTER SEQUENCE s AS bigint
 w: INSERT INTO t VALUES (2, NULL)
 --> w: 1
 m: COMMIT
---> m: error 0A000
+m: SELECT n FROM t UNION ALL SELECT nextval('s') ORDER BY 1
+--> m: [[-1], [1], [2]]
 
 -- Nor may it draw after the migration has set that sequence.
 m: CREATE TABLE t (id int PRIMARY KEY, n bigint); CREATE SEQUENCE s; INSERT INTO t VALUES (1, -1)
@@ -960,7 +972,8 @@ w: INSERT INTO t VALUES (2, NULL)
 m: SELECT setval('s', 100)
 --> m: [[100]]
 m: COMMIT
---> m: error 0A000
+m: SELECT nextval('s')
+--> m: [[101]]
 
 -- A backfill may draw from a sequence that the migration has prepared after an earlier backfill.
 m: CREATE TABLE t (id int PRIMARY KEY, n bigint); INSERT INTO t VALUES (1, -1)
@@ -985,16 +998,17 @@ m: ROLLBACK TO p; ALTER TABLE t ALTER n TYPE numeric USING setval('s', 50)
 m: ROLLBACK; SELECT nextval('s')
 --> m: [[1]]
 
--- A migration blocks writers before it calls a function that may set a sequence.
+-- A migration falls back if a repair calls a function that sets a sequence.
 m: CREATE TABLE t (id int PRIMARY KEY, n bigint); CREATE SEQUENCE s; INSERT INTO t VALUES (1, -1)
 --> m: 1
 m: CREATE FUNCTION f() RETURNS bigint LANGUAGE plpgsql AS $$BEGIN RETURN setval('s', 50);END$$
 m: SET online_ddl = prefer; BEGIN; ALTER TABLE t ADD a int; UPDATE t SET n = coalesce(n, f())
 --> m: 1
 w: INSERT INTO t VALUES (2, NULL)
---> w waits
-m: COMMIT
 --> w: 1
+m: COMMIT
+m: SELECT id, n, (SELECT last_value FROM s) FROM t ORDER BY id
+--> m: [[1, -1, 50], [2, 50, 50]]
 
 -- A job cannot share a counter with a backfill that advances it in the other direction.
 m: CREATE TABLE t (id int PRIMARY KEY, n bigint); CREATE TABLE u (id int); INSERT INTO t VALUES (1), (2), (3); INSERT INTO u VALUES (1), (2)
@@ -1015,7 +1029,7 @@ m: ROLLBACK
 -- Backfills share a counter whose options differ only in the bounds or the cache.
 m: CREATE TABLE t (id int PRIMARY KEY, n bigint); CREATE TABLE u (id int PRIMARY KEY, n bigint); INSERT INTO t VALUES (1); INSERT INTO u VALUES (1, -1)
 --> m: 1
-m: SET online_ddl = require; BEGIN; ALTER TABLE t ADD a int; CREATE SEQUENCE s AS int; UPDATE t SET n = nextval('s')
+m: SET online_dml = on; SET online_ddl = require; BEGIN; ALTER TABLE t ADD a int; CREATE SEQUENCE s AS int; UPDATE t SET n = nextval('s')
 --> m: 1
 m: ALTER SEQUENCE s AS bigint CACHE 10; UPDATE u SET n = coalesce(n, nextval('s'))
 --> m: 1
@@ -1035,16 +1049,15 @@ w: INSERT INTO t VALUES (3)
 m: COMMIT
 --> m: error 22023
 
--- Two backfills cannot share a counter under different options, even if the migration has created the sequence.
+-- A backfill blocks if it draws from a sequence that cycles.
 m: CREATE TABLE t (id int PRIMARY KEY, n bigint); INSERT INTO t VALUES (1, -1)
 --> m: 1
 m: SET online_ddl = prefer; BEGIN; ALTER TABLE t ADD a int; CREATE SEQUENCE s MAXVALUE 2 CYCLE
 m: UPDATE t SET n = nextval('s'); ALTER SEQUENCE s NO MAXVALUE NO CYCLE
 w: INSERT INTO t VALUES (2, NULL)
+--> w waits
+m: COMMIT
 --> w: 1
-m: SET online_ddl = require; UPDATE t SET a = nextval('s')
---> m: error 0A000
-m: ROLLBACK
 
 -- A rollback of ALTER SEQUENCE also undoes setval if a backfill has drawn from the sequence.
 m: CREATE TABLE t (id serial PRIMARY KEY); INSERT INTO t DEFAULT VALUES
@@ -1069,17 +1082,17 @@ m: COMMIT; SELECT id FROM t UNION ALL SELECT nextval('t_id_seq') ORDER BY 1
 --> m: [[1], [2], [22]]
 --> w: 1
 
--- A migration cannot set an altered sequence whose counter it must share with a job.
+-- A migration falls back if it sets an altered sequence whose counter it shares with a job.
 m: CREATE TABLE t (id int); INSERT INTO t VALUES (1); CREATE SEQUENCE s AS int
 m: SET online_ddl = prefer; BEGIN; ALTER TABLE t ADD n bigint DEFAULT nextval('s'); ALTER SEQUENCE s AS bigint
 m: SELECT setval('s', 3000000000)
---> m: error 0A000
+--> m: [[3000000000]]
 m: ROLLBACK; SELECT nextval('s')
---> m: [[2]]
+--> m: [[3]]
 
 -- A backfill stays online if it names an altered sequence, but does not draw from it.
 m: CREATE TABLE t (id int PRIMARY KEY, n bigint); INSERT INTO t VALUES (1, 7); CREATE SEQUENCE s AS int
-m: SET online_ddl = require; BEGIN; ALTER SEQUENCE s AS bigint; UPDATE t SET n = coalesce(n, nextval('s'))
+m: SET online_dml = on; SET online_ddl = require; BEGIN; ALTER SEQUENCE s AS bigint; UPDATE t SET n = coalesce(n, nextval('s'))
 --> m: 1
 w: INSERT INTO t VALUES (2, 8)
 --> w: 1
@@ -1103,7 +1116,8 @@ m: ALTER SEQUENCE s RESTART WITH 4
 w: UPDATE t SET a = 7 WHERE id = 2
 --> w: 1
 m: COMMIT
---> m: error 40001
+m: SELECT n FROM t UNION ALL SELECT nextval('s') ORDER BY 1
+--> m: [[1], [2], [3], [4]]
 
 -- A restart at the first value, beyond the last one, or in an undone statement is no conflict.
 m: CREATE TABLE t (id int PRIMARY KEY, a int); INSERT INTO t VALUES (1), (2), (3)
@@ -1125,7 +1139,7 @@ m: UPDATE t SET n = nextval('s'); ALTER SEQUENCE t_k_seq RESTART WITH 2; SELECT 
 m: COMMIT; SELECT nextval('s'), nextval('t_k_seq')
 --> m: [[2, 2]]
 
--- The row count precedes the last value of a descending sequence once a writer has deleted a row.
+-- A new descending sequence has no gaps after a writer has deleted a row.
 m: CREATE TABLE t (id int PRIMARY KEY); INSERT INTO t VALUES (1), (2), (3)
 --> m: 3
 m: SET online_ddl = prefer; BEGIN; ALTER TABLE t ADD n bigint; CREATE SEQUENCE s INCREMENT -1 OWNED BY t.n
@@ -1134,20 +1148,22 @@ m: UPDATE t SET n = nextval('s')
 w: DELETE FROM t WHERE id = 1
 --> w: 1
 m: SELECT setval('s', -(SELECT count(*) FROM t))
---> m: error 40001
-m: ROLLBACK
+--> m: [[-2]]
+m: COMMIT; SELECT n FROM t UNION ALL SELECT nextval('s') ORDER BY 1
+--> m: [[-3], [-2], [-1]]
 
--- The same applies to the values that a job has drawn.
+-- The same applies to a new serial column.
 m: CREATE TABLE t (id int PRIMARY KEY); INSERT INTO t VALUES (1), (2), (3)
 --> m: 3
 m: SET online_ddl = prefer; BEGIN; ALTER TABLE t ADD n serial
 w: DELETE FROM t WHERE id = 1
 --> w: 1
 m: SELECT setval('t_n_seq', (SELECT count(*) FROM t))
---> m: error 40001
-m: ROLLBACK
+--> m: [[2]]
+m: COMMIT; SELECT n FROM t UNION ALL SELECT nextval('t_n_seq') ORDER BY 1
+--> m: [[1], [2], [3]]
 
--- A sequence can be set from max() of a column that owns it or has it in a default, even if later values were drawn.
+-- A restart inside a range that has gaps moves to the end of that range.
 m: CREATE TABLE t (id int PRIMARY KEY); INSERT INTO t VALUES (1), (2), (3); CREATE SEQUENCE s
 m: SET online_ddl = prefer; BEGIN; ALTER TABLE t ADD "N" serial, ADD k bigint DEFAULT nextval('s')
 w: DELETE FROM t WHERE id = 3
@@ -1156,31 +1172,31 @@ m: SELECT setval('"t_N_seq"', max("N")) FROM t
 --> m: [[2]]
 m: ALTER SEQUENCE s RESTART WITH 3
 m: COMMIT; INSERT INTO t VALUES (9) RETURNING "N", k
---> m: [[3, 3]]
+--> m: [[3, 4]]
 
--- A backfill fails if another session has set back a sequence from which it has drawn, but not if it was advanced.
+-- A backfill draws again if another session has set back its sequence, but not if it was advanced.
 m: CREATE TABLE t (id serial PRIMARY KEY, a int); INSERT INTO t (a) VALUES (0)
 --> m: 1
-m: SET online_ddl = require; BEGIN; ALTER TABLE t ADD b int; INSERT INTO t (a) VALUES (1), (2)
+m: SET online_ddl = require; BEGIN; ALTER TABLE t ADD c int; INSERT INTO t (a) VALUES (1), (2)
 --> m: 2
 w: SELECT setval('t_id_seq', max(id)) FROM t
 --> w: [[1]]
 m: COMMIT
---> m: error 40001
 m: SET online_ddl = require; BEGIN; ALTER TABLE t ADD b int; INSERT INTO t (a) VALUES (1), (2)
 --> m: 2
 w: SELECT setval('t_id_seq', 10)
 --> w: [[10]]
 m: COMMIT; SELECT id FROM t UNION ALL SELECT nextval('t_id_seq') ORDER BY 1
---> m: [[1], [2], [3], [11]]
+--> m: [[1], [2], [3], [4], [5], [11]]
 
--- A backfill cannot continue after an undone statement has set its new, altered sequence.
+-- A backfill keeps its values after an undone statement has set its new, altered sequence.
 m: CREATE TABLE t (id int PRIMARY KEY); INSERT INTO t VALUES (1), (2), (3)
 --> m: 3
 m: SET online_ddl = require; BEGIN; ALTER TABLE t ADD n bigint; CREATE SEQUENCE s; UPDATE t SET n = nextval('s')
 --> m: 3
 m: SAVEPOINT p; ALTER SEQUENCE s INCREMENT 50; SELECT setval('s', 1000); ROLLBACK TO p; COMMIT
---> m: error 40001
+m: SELECT n FROM t ORDER BY 1
+--> m: [[1], [2], [3]]
 
 -- A migration can set a sequence back between two backfills.
 m: CREATE TABLE t (id int PRIMARY KEY); CREATE TABLE u (id int PRIMARY KEY, n bigint)
@@ -1206,7 +1222,7 @@ m: SELECT setval('roles_id_seq', max(id) + 1, false), setval('s', (SELECT max(n)
 --> m: [[2, 2]]
 m: COMMIT
 
--- The maximum of one column does not admit a position that repeats a value in another.
+-- A position from row counts does not repeat a value in another column.
 m: CREATE TABLE t (id serial PRIMARY KEY); CREATE TABLE u (id int PRIMARY KEY); INSERT INTO u VALUES (1), (2)
 --> m: 2
 m: SET online_ddl = prefer; BEGIN; ALTER TABLE t ADD a int; ALTER TABLE u ADD n bigint
@@ -1215,16 +1231,18 @@ m: INSERT INTO t (a) VALUES (0); UPDATE u SET n = nextval('t_id_seq')
 w: DELETE FROM u WHERE id = 1
 --> w: 1
 m: SELECT setval('t_id_seq', (SELECT count(*) FROM t) + (SELECT count(*) FROM u))
---> m: error 40001
-m: ROLLBACK
+--> m: [[2]]
+m: COMMIT; SELECT nextval('t_id_seq') > (SELECT max(n) FROM u)
+--> m: [[true]]
 
--- A job fails if another session has set back its sequence.
+-- A job runs again if another session has set back its sequence.
 m: CREATE TABLE t (id int PRIMARY KEY); INSERT INTO t VALUES (1), (2); CREATE SEQUENCE s
 m: SET online_ddl = require; BEGIN; ALTER TABLE t ADD n bigint DEFAULT nextval('s')
 w: SELECT setval('s', 1, false); INSERT INTO t VALUES (3)
 --> w: 1
 m: COMMIT
---> m: error 40001
+m: SELECT count(DISTINCT n), nextval('s') > max(n) FROM t
+--> m: [[3, true]]
 
 -- A column that receives no drawn values does not reject a position.
 m: CREATE TABLE t (id int PRIMARY KEY); INSERT INTO t VALUES (1), (2), (3); CREATE SEQUENCE s
@@ -1236,15 +1254,16 @@ m: SELECT setval('s', max(n)) FROM t
 --> m: [[2]]
 m: COMMIT
 
--- Such a column does not admit a position either.
+-- Nor does it repeat a value inside a text.
 m: CREATE TABLE t (id int PRIMARY KEY); INSERT INTO t VALUES (1), (2), (3); CREATE SEQUENCE s
 m: SET online_ddl = prefer; BEGIN; ALTER TABLE t ADD c text, ADD v int; UPDATE t SET c = 'A' || nextval('s'), v = 1
 --> m: 3
 w: DELETE FROM t WHERE id = 1
 --> w: 1
 m: SELECT setval('s', (SELECT count(*) FROM t))
---> m: error 40001
-m: ROLLBACK
+--> m: [[2]]
+m: COMMIT; SELECT 'A' || nextval('s') > (SELECT max(c) FROM t)
+--> m: [[true]]
 
 -- A sequence can be set from max() of a column that a job has filled, and that no longer has the default.
 m: CREATE TABLE t (id int PRIMARY KEY); INSERT INTO t VALUES (1), (2), (3); CREATE SEQUENCE s
@@ -1275,7 +1294,8 @@ m: SET online_ddl = require; BEGIN; ALTER TABLE t ADD n bigint DEFAULT nextval('
 w: SELECT setval('s', 1, false)
 --> w: [[1]]
 m: ALTER TABLE u ADD n bigint DEFAULT nextval('s'); COMMIT
---> m: error 40001
+m: SELECT count(*), count(DISTINCT n) FROM (SELECT n FROM t UNION ALL SELECT n FROM u) v
+--> m: [[3, 3]]
 
 -- The values of a backfill stay protected after the sequence has been set back for another one.
 m: CREATE TABLE t (id int PRIMARY KEY); CREATE TABLE u (id int PRIMARY KEY, n bigint); CREATE SEQUENCE s
@@ -1286,5 +1306,6 @@ m: SET online_ddl = prefer; BEGIN; ALTER TABLE t ADD n bigint; UPDATE t SET n = 
 w: DELETE FROM t WHERE id = 1
 --> w: 1
 m: SELECT setval('s', 1, false); UPDATE u SET n = nextval('s'); SELECT setval('s', (SELECT count(*) FROM t))
---> m: error 40001
-m: ROLLBACK
+--> m: [[2]]
+m: COMMIT; SELECT nextval('s') > (SELECT max(n) FROM t)
+--> m: [[true]]

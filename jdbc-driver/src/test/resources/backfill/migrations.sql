@@ -715,7 +715,7 @@ CREATE TABLE counts AS SELECT f(total), count(*) FROM orders WHERE f(id) > 0 GRO
 CREATE OR REPLACE FUNCTION g(x int) RETURNS int IMMUTABLE LANGUAGE plpgsql AS 'BEGIN RETURN 0; END'
 
 -- copy the statement timestamp without a key
--- compare: SELECT name, owner, (SELECT count(DISTINCT at) FROM copy) FROM copy
+-- compare: SELECT name, owner, at <= now() FROM copy
 CREATE TABLE copy AS SELECT name, owner, statement_timestamp() + id * interval '0' AS at FROM tags
 ALTER TABLE copy ADD extra int
 

@@ -91,7 +91,9 @@ final class DryRun implements AutoCloseable {
     DryRun(DatabaseUrl url, Path directory, Console console) throws SQLException {
         this.directory = directory;
         this.console = console;
-        connection = url.withDefault("online_ddl", "require").connect();
+        connection = url.withDefault("online_ddl", "require")
+                .withDefault("online_dml", "on")
+                .connect();
         monitor = url.connect();
     }
 

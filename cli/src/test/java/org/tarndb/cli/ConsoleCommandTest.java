@@ -49,7 +49,7 @@ class ConsoleCommandTest {
 
     @Test
     void demoVerifiesWritesAfterMigrationInConsole() throws Exception {
-        String script = "SET online_ddl = require; BEGIN; " + Migration.script() + "COMMIT";
+        String script = "SET online_dml = on; SET online_ddl = require; BEGIN; " + Migration.script() + "COMMIT";
         String output = run(script, "demo", "--console", "--scale=0.001", "--seconds=0", "--rate=50");
         assertFalse(output.contains("\"error\""), output);
         assertTrue(output.contains("OK: no write was lost"), output);

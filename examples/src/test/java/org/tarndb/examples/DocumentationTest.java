@@ -88,7 +88,7 @@ class DocumentationTest {
                 .results()
                 .toList();
         assertTrue(changes.size() > 20);
-        try (Connection connection = DriverManager.getConnection("jdbc:tarn:mem:;online_ddl=prefer");
+        try (Connection connection = DriverManager.getConnection("jdbc:tarn:mem:;online_ddl=prefer;online_dml=on");
                 Statement statement = connection.createStatement()) {
             for (String sql : blocks(page, "sql").get(0).split(";\\s+")) {
                 statement.execute(sql);

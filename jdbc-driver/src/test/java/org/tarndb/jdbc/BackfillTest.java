@@ -178,7 +178,7 @@ class BackfillTest {
             createTables(writer, LARGE);
             run(writer, "SET lock_timeout = '1ms'");
             StringBuilder script = new StringBuilder("BEGIN; CREATE INDEX ON tags (owner);");
-            run(migrator, "SET online_ddl = require;" + script);
+            run(migrator, "SET online_dml = on; SET online_ddl = require;" + script);
             Random random = new Random(SEED);
             for (int i = 0; i < 100; i++) {
                 write(writer, reference, random, LARGE, false);
@@ -199,15 +199,17 @@ class BackfillTest {
 
     /** A statement restarts after some conflicts, which would repeat the failure of an earlier one indefinitely. */
     @Test
-    void outdatedBackfillReportsErrorThatRestartsNoStatement() throws SQLException {
+    void outdatedBackfillRunsAgain() throws SQLException {
         String url = "jdbc:tarn:mem:backfill" + UUID.randomUUID();
         try (Connection migrator = DriverManager.getConnection(url);
                 Connection other = DriverManager.getConnection(url)) {
             run(other, "CREATE SCHEMA a; CREATE SEQUENCE a.s; CREATE TABLE t (n bigint); INSERT INTO t VALUES (0)");
-            run(migrator, "SET online_ddl = require; BEGIN; ALTER TABLE t ADD m int; UPDATE t SET n = nextval('a.s')");
+            run(
+                    migrator,
+                    "SET online_dml = on; SET online_ddl = require; BEGIN; ALTER TABLE t ADD m int; UPDATE t SET n = nextval('a.s')");
             run(other, "CREATE SEQUENCE s; INSERT INTO t VALUES (0)");
-            SQLException error = Sql.assertState("40001", () -> run(migrator, "COMMIT"));
-            assertEquals(1318, error.getErrorCode(), "BACKFILL_OUTDATED");
+            run(migrator, "COMMIT");
+            assertEquals(List.of("2"), query(other, "SELECT count(DISTINCT n) FROM t"));
         }
     }
 
@@ -239,7 +241,10 @@ class BackfillTest {
                     CREATE INDEX ON u (email, seen, other);
                     INSERT INTO u SELECT i, 'e' || i % 1100, i, -i FROM generate_series(1, 2200) i;
                     CREATE VIEW visible AS SELECT email, id FROM u; ANALYZE; SET lock_timeout = '1ms'""");
-            run(migrator, "SET online_ddl = require; BEGIN; DROP TABLE IF EXISTS x; DELETE FROM u WHERE " + condition);
+            run(
+                    migrator,
+                    "SET online_dml = on; SET online_ddl = require; BEGIN; DROP TABLE IF EXISTS x; DELETE FROM u WHERE "
+                            + condition);
             run(writer, "UPDATE u SET seen = 9999 WHERE id <= 40");
             run(migrator, "COMMIT");
             assertEquals(List.of("1100|1100"), query(writer, "SELECT count(*), count(DISTINCT email) FROM u"));
@@ -265,7 +270,7 @@ class BackfillTest {
             run(migrator, """
                     CREATE TABLE t (id int PRIMARY KEY, v text); CREATE TABLE c (id int PRIMARY KEY, p int, n int);
                     INSERT INTO t VALUES (1); INSERT INTO c VALUES (1, 1, 9), (2, 1, 0)""");
-            run(migrator, "SET online_ddl = require; BEGIN; ALTER TABLE t ADD x int");
+            run(migrator, "SET online_dml = on; SET online_ddl = require; BEGIN; ALTER TABLE t ADD x int");
             run(migrator, "UPDATE t SET v = (" + value + "); COMMIT");
             assertEquals(List.of("21"), query(migrator, "SELECT v FROM t"));
         }
@@ -283,7 +288,9 @@ class BackfillTest {
         try (Connection migrator = DriverManager.getConnection(url);
                 Connection writer = DriverManager.getConnection(url)) {
             run(writer, "CREATE TABLE t AS SELECT 1 AS n; CREATE TABLE other (n int)");
-            run(migrator, "SET online_ddl = prefer; SET lock_timeout = '1ms'; BEGIN; ALTER TABLE t ADD copy int");
+            run(
+                    migrator,
+                    "SET online_dml = on; SET online_ddl = prefer; SET lock_timeout = '1ms'; BEGIN; ALTER TABLE t ADD copy int");
             run(migrator, "UPDATE t SET copy = n; CREATE UNIQUE INDEX ON t (copy)");
             run(writer, write);
             Sql.assertState(
@@ -312,7 +319,7 @@ class BackfillTest {
                         UPDATE orders SET n = id;
                         SET lock_timeout = '1ms'""");
                 run(migrator, """
-                        SET online_ddl = prefer; BEGIN; DROP TABLE IF EXISTS missing;
+                        SET online_dml = on; SET online_ddl = prefer; BEGIN; DROP TABLE IF EXISTS missing;
                         UPDATE orders SET n = -1; DELETE FROM orders WHERE id < 9;""" + next);
                 String rejected = tryRun(other, ddl);
                 String error = tryRun(migrator, "COMMIT");
@@ -341,7 +348,7 @@ class BackfillTest {
                     CREATE TABLE t (id serial, who text);
                     CREATE PROCEDURE add() SECURITY DEFINER LANGUAGE plpgsql
                         AS $$BEGIN INSERT INTO t VALUES (1, current_user); END$$;
-                    SET t.id = 1; SET online_ddl = prefer""");
+                    SET t.id = 1; SET online_dml = on; SET online_ddl = prefer""");
             run(migrator, "BEGIN;" + writes + "; ALTER TABLE t ADD x int; COMMIT");
             assertEquals(List.of("0|definer"), query(migrator, "SELECT id - current_setting('t.id')::int, who FROM t"));
         }
@@ -354,7 +361,7 @@ class BackfillTest {
         try (Connection client = DriverManager.getConnection(url);
                 Connection other = DriverManager.getConnection(url)) {
             run(other, "CREATE TABLE t (id serial); SET lock_timeout = '1ms'");
-            run(client, "SET online_ddl = prefer; BEGIN; INSERT INTO t DEFAULT VALUES;" + ddl);
+            run(client, "SET online_dml = on; SET online_ddl = prefer; BEGIN; INSERT INTO t DEFAULT VALUES;" + ddl);
             assertEquals(List.of("1"), query(client, "TABLE t"));
             run(other, "INSERT INTO t DEFAULT VALUES");
         }
@@ -371,26 +378,26 @@ class BackfillTest {
     void savedSequencePositionPrecedesLaterValues(String position) throws SQLException {
         try (Connection migrator = DriverManager.getConnection("jdbc:tarn:mem:backfill" + UUID.randomUUID())) {
             run(migrator, "CREATE TABLE t (id serial); INSERT INTO t DEFAULT VALUES; CREATE TABLE saved (n bigint)");
-            run(migrator, "SET online_ddl = prefer; BEGIN; INSERT INTO saved SELECT " + position);
+            run(migrator, "SET online_dml = on; SET online_ddl = prefer; BEGIN; INSERT INTO saved SELECT " + position);
             run(migrator, "INSERT INTO t DEFAULT VALUES; ALTER TABLE t ADD x int; COMMIT");
             assertEquals(List.of("1"), query(migrator, "TABLE saved"));
         }
     }
 
     @ParameterizedTest
-    @CsvSource({"'', 40001", "DROP TABLE IF EXISTS scratch,"})
-    void temporaryCopyIsOnlineOnlyAfterMigrationHasStarted(String first, String expected) throws SQLException {
+    @ValueSource(strings = {"", "DROP TABLE IF EXISTS scratch"})
+    void temporaryCopyIncludesConcurrentWrites(String first) throws SQLException {
         String url = "jdbc:tarn:mem:backfill" + UUID.randomUUID();
         try (Connection migrator = DriverManager.getConnection(url);
                 Connection writer = DriverManager.getConnection(url)) {
             run(writer, "CREATE TABLE t AS SELECT 1 id; SET lock_timeout = '1ms'");
-            run(migrator, "SET online_ddl = require; BEGIN;" + first + "; CREATE TEMP TABLE scratch AS TABLE t");
+            run(
+                    migrator,
+                    "SET online_dml = on; SET online_ddl = require; BEGIN;" + first
+                            + "; CREATE TEMP TABLE scratch AS TABLE t");
             run(writer, "INSERT INTO t VALUES (2)");
-            String error = tryRun(migrator, "CREATE TABLE copy AS TABLE scratch; COMMIT");
-            assertEquals(expected, error == null ? null : error.substring(0, 5));
-            if (error == null) {
-                assertEquals(List.of("1", "2"), query(writer, "TABLE copy ORDER BY 1"));
-            }
+            run(migrator, "CREATE TABLE copy AS TABLE scratch; COMMIT");
+            assertEquals(List.of("1", "2"), query(writer, "TABLE copy ORDER BY 1"));
         }
     }
 
@@ -400,7 +407,7 @@ class BackfillTest {
         Path file = Files.writeString(directory.resolve("rows"), "1\n2\n");
         String url = "jdbc:tarn:mem:backfill" + UUID.randomUUID() + ";allowed_locations=" + directory;
         try (Connection migrator = DriverManager.getConnection(url)) {
-            run(migrator, "CREATE TABLE t (id int); SET online_ddl = require");
+            run(migrator, "CREATE TABLE t (id int); SET online_dml = on; SET online_ddl = require");
             run(migrator, "BEGIN;" + ddl + "; COPY t FROM '" + file + "'");
             assertEquals(List.of("1"), query(migrator, "SELECT id FROM t LIMIT 1"));
             run(migrator, "ROLLBACK; BEGIN;" + ddl);
@@ -428,7 +435,7 @@ class BackfillTest {
             }
             run(writer, "SET lock_timeout = '1ms'");
             boolean blocks = !migration.option("blocks").isEmpty();
-            run(migrator, "SET online_ddl = " + (blocks ? "prefer" : "require") + "; BEGIN");
+            run(migrator, "SET online_dml = on; SET online_ddl = " + (blocks ? "prefer" : "require") + "; BEGIN");
             List<String> statements = new ArrayList<>(migration.statements());
             if (rows == SMALL) {
                 statements.add(0, "DROP TABLE IF EXISTS missing"); // A small statement starts no migration.

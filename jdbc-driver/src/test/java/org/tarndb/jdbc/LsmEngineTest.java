@@ -440,7 +440,7 @@ class LsmEngineTest {
         assertFails("54000", () -> run(change));
         run("COMMIT");
         for (String mode : List.of("off", "prefer")) {
-            run("SET online_ddl = " + mode);
+            run("SET online_dml = on; SET online_ddl = " + mode);
             assertFails("54000", () -> run(change));
             assertFails("54000", () -> run("ALTER TABLE k RESET (engine)"));
         }
@@ -452,7 +452,7 @@ class LsmEngineTest {
     @ValueSource(strings = {"off", "prefer"})
     void rejectsOverlongKeysFromSchemaChanges(String mode) throws SQLException {
         run(
-                "SET online_ddl = " + mode,
+                "SET online_dml = on; SET online_ddl = " + mode,
                 "CREATE TABLE k (a text PRIMARY KEY, b text, d text)",
                 "CREATE INDEX ON k (b)",
                 "INSERT INTO k VALUES (repeat('a', 9000), 'b', repeat('d', 17000))");

@@ -79,7 +79,7 @@ class MigrationRecoveryTest {
         }
         SimulatedFileSystem files = new SimulatedFileSystem();
         try (Connection live = open(files, "")) {
-            runEach(live, "SET online_ddl = prefer; " + script);
+            runEach(live, "SET online_dml = on; SET online_ddl = prefer; " + script);
             assertRecovers(expected, live, files, statements);
         }
     }

@@ -77,7 +77,7 @@ class OnlineDdlTest {
             true  | CREATE TABLE n AS SELECT sum(a) FROM t""")
     void explainPredictsWhetherCopyLocksItsSource(boolean locks, String sql) throws SQLException {
         run(migration, "INSERT INTO t (a) VALUES (1)"); // The table is no longer small.
-        run(migration, "SET online_ddl = prefer");
+        run(migration, "SET online_dml = on; SET online_ddl = prefer");
         run(migration, "BEGIN; CREATE TABLE other (a int)");
         List<String> plan = explain(sql);
         assertEquals(!locks, plan.contains("Writers: do not wait"), plan::toString);
@@ -100,7 +100,8 @@ class OnlineDdlTest {
         try (Connection own = DriverManager.getConnection("jdbc:tarn:mem:");
                 Statement sql = own.createStatement()) {
             sql.execute("CREATE TABLE u AS SELECT '03/04/2020' AS s, 0 AS i");
-            sql.execute("SET datestyle = 'ISO, DMY'; SET intervalstyle = sql_standard; SET online_ddl = require");
+            sql.execute(
+                    "SET datestyle = 'ISO, DMY'; SET intervalstyle = sql_standard; SET online_dml = on; SET online_ddl = require");
             assertEquals(
                     "23514",
                     assertThrows(
@@ -159,7 +160,7 @@ class OnlineDdlTest {
     @MethodSource("statementsAndForms")
     void explainPredictsWhenWritersWait(String sql, String form) throws Exception {
         boolean online = form.equals("ONLINE");
-        run(migration, "SET online_ddl = " + (online ? "off" : form));
+        run(migration, "SET online_dml = on; SET online_ddl = " + (online ? "off" : form));
         run(writer, "BEGIN; DELETE FROM t WHERE false");
         Object schema = column(monitor, "SHOW CREATE DATABASE");
         long start = blockReads();
@@ -280,7 +281,9 @@ class OnlineDdlTest {
                 "CREATE MATERIALIZED VIEW m AS TABLE t WITH NO DATA; CREATE TABLE n AS TABLE t WITH NO DATA"
             })
     void statementsThatUseNoAlteredTableLeaveWritersRunning(String statements) throws SQLException {
-        run(migration, "SET online_ddl = require; BEGIN; ALTER TABLE t ALTER a TYPE numeric USING a + 0.5");
+        run(
+                migration,
+                "SET online_dml = on; SET online_ddl = require; BEGIN; ALTER TABLE t ALTER a TYPE numeric USING a + 0.5");
         execute(statements);
         assertEquals(List.of(), column(monitor, EXCLUSIVE_LOCKS));
         run(writer, "UPDATE t SET a = 7 WHERE id = 1");
@@ -303,7 +306,9 @@ class OnlineDdlTest {
             })
     void statementThatUsesAlteredTableCutsOver(String statements) throws SQLException {
         run(migration, "PREPARE earlier AS DELETE FROM t WHERE id = 2 RETURNING id");
-        run(migration, "SET online_ddl = require; BEGIN; ALTER TABLE t ALTER a TYPE numeric USING a + 0.5");
+        run(
+                migration,
+                "SET online_dml = on; SET online_ddl = require; BEGIN; ALTER TABLE t ALTER a TYPE numeric USING a + 0.5");
         run(writer, "UPDATE t SET a = 7 WHERE id = 1");
         execute(statements);
         assertTrue(column(monitor, EXCLUSIVE_LOCKS).contains("ACCESS EXCLUSIVE"));
@@ -327,7 +332,7 @@ class OnlineDdlTest {
         run(migration, """
                 CREATE TABLE big (id int PRIMARY KEY, parent int REFERENCES p ON DELETE CASCADE);
                 INSERT INTO big SELECT generate_series(1, 10001), 1""");
-        run(migration, "SET online_ddl = require; BEGIN; ALTER TABLE big ADD z int; SAVEPOINT s");
+        run(migration, "SET online_dml = on; SET online_ddl = require; BEGIN; ALTER TABLE big ADD z int; SAVEPOINT s");
         execute("SELECT z FROM big WHERE id = 1"); // The read causes the cut-over.
         String message = assertState("0A000", () -> execute(statements)).getMessage();
         assertTrue(String.valueOf(message).startsWith("statement would block writers"), message);
@@ -345,7 +350,9 @@ class OnlineDdlTest {
                 INSERT INTO big SELECT i, i FROM generate_series(1, 3000) i""");
         run(writer, "BEGIN; UPDATE big SET n = 0 WHERE id = 1");
         // A cut-over would wait for the open writer.
-        run(migration, "SET online_ddl = require; SET lock_timeout = '1ms'; UPDATE big SET n = -1 WHERE n = 7");
+        run(
+                migration,
+                "SET online_dml = on; SET online_ddl = require; SET lock_timeout = '1ms'; UPDATE big SET n = -1 WHERE n = 7");
         run(writer, "ROLLBACK; SET lock_timeout = '1ms'");
 
         assertState("0A000", () -> execute("UPDATE big SET id = -id"));
@@ -363,12 +370,19 @@ class OnlineDdlTest {
     @Test
     void requireAcceptsDdlOnTruncatedTable() throws SQLException {
         run(migration, """
-                SET online_ddl = require; BEGIN; TRUNCATE t;
+                SET online_dml = on; SET online_ddl = require; BEGIN; TRUNCATE t;
                 ALTER TABLE t ADD n int NOT NULL UNIQUE REFERENCES p, ALTER a TYPE numeric; COMMIT""");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"%s", "%s ONLINE", "EXPLAIN %s", "EXPLAIN %s ONLINE", "SET online_ddl = require; %s"})
+    @ValueSource(
+            strings = {
+                "%s",
+                "%s ONLINE",
+                "EXPLAIN %s",
+                "EXPLAIN %s ONLINE",
+                "SET online_dml = on; SET online_ddl = require; %s"
+            })
     void rejectsIncompatibleForeignKeyTypeInEveryForm(String form) {
         assertState("42804", () -> execute(form.formatted("ALTER TABLE p ALTER id TYPE text")));
         assertState("42804", () -> execute(form.formatted("ALTER TABLE t ALTER parent TYPE text")));
@@ -382,7 +396,7 @@ class OnlineDdlTest {
     @Test
     void commitThatWaitsForCutOverCanBeCanceled() throws Exception {
         run(writer, "BEGIN; DELETE FROM t WHERE false");
-        run(migration, "SET online_ddl = prefer; BEGIN; CREATE INDEX i ON t (b)");
+        run(migration, "SET online_dml = on; SET online_ddl = prefer; BEGIN; CREATE INDEX i ON t (b)");
         try (Statement commit = migration.createStatement()) {
             FutureTask<SQLException> task =
                     new FutureTask<>(() -> assertState("57014", () -> commit.execute("COMMIT")));
@@ -450,7 +464,7 @@ class OnlineDdlTest {
 
     @Test
     void canceledJobFailsItsTransaction() throws SQLException {
-        run(migration, "SET online_ddl = prefer; BEGIN; ALTER TABLE t ALTER a TYPE numeric");
+        run(migration, "SET online_dml = on; SET online_ddl = prefer; BEGIN; ALTER TABLE t ALTER a TYPE numeric");
         run(monitor, "ALTER JOB t CANCEL");
         assertState("40001", () -> run(migration, "COMMIT"));
         assertEquals(List.of(1), column(migration, "SELECT a FROM t WHERE id = 1"));
@@ -458,7 +472,7 @@ class OnlineDdlTest {
 
     @Test
     void failingListenerCancelsProvisionalJob() throws SQLException {
-        run(migration, "SET online_ddl = prefer");
+        run(migration, "SET online_dml = on; SET online_ddl = prefer");
         try (Statement statement = migration.createStatement()) {
             statement.unwrap(JobWatcher.class).setJobListener(job -> {
                 throw new IllegalStateException();
@@ -472,7 +486,7 @@ class OnlineDdlTest {
     @ValueSource(ints = {Connection.TRANSACTION_REPEATABLE_READ, Connection.TRANSACTION_SERIALIZABLE})
     void migrationWithReadSnapshotKeepsConcurrentWrites(int isolation) throws SQLException {
         migration.setTransactionIsolation(isolation);
-        run(migration, "SET online_ddl = require");
+        run(migration, "SET online_dml = on; SET online_ddl = require");
         migration.setAutoCommit(false);
         column(migration, "SELECT count(*) FROM p"); // Migration tools first read their history.
         run(migration, "ALTER TABLE t ALTER a TYPE numeric USING a + 0.5");

@@ -245,7 +245,7 @@ class RandomDdlTest {
         Random random = new Random(seed);
         String url = "jdbc:tarn:mem:;default_engine=" + (seed % 2 == 0 ? "memory" : "lsm");
         try (Connection blocking = DriverManager.getConnection(url);
-                Connection online = DriverManager.getConnection(url + ";online_ddl=prefer")) {
+                Connection online = DriverManager.getConnection(url + ";online_ddl=prefer;online_dml=on")) {
             for (int i = 0; i < 40; i++) {
                 List<String> migration = new ArrayList<>(List.of("BEGIN", "SAVEPOINT s"));
                 for (int count = i < 12 ? 1 : 1 + random.nextInt(6); count > 0; count--) {

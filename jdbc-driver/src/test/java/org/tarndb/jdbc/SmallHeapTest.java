@@ -197,7 +197,7 @@ class SmallHeapTest {
     static final class CrashDuringBackfill {
         public static void main(String[] args) throws Exception {
             Connection migration = withMemoryTable(args[0], 44);
-            run(migration, "SET online_ddl = prefer");
+            run(migration, "SET online_dml = on; SET online_ddl = prefer");
             migration.setAutoCommit(false);
             run(migration, "ALTER TABLE m ADD c int; UPDATE m SET c = 1 WHERE id % 12 = 0");
             column(migration, "SELECT count(c) FROM m");
@@ -265,7 +265,7 @@ class SmallHeapTest {
                 for (int i = 0; i < 500; i++) {
                     statement.execute("INSERT INTO t VALUES (" + i + ", repeat('x', 150000))");
                 }
-                statement.execute("SET online_ddl = require");
+                statement.execute("SET online_dml = on; SET online_ddl = require");
                 statement.execute("BEGIN; ALTER TABLE t ADD a int; UPDATE t SET a = 1; CREATE INDEX ON t (a); COMMIT");
                 statement.execute("BEGIN; ALTER TABLE t ADD b int; UPDATE t SET v = v || 'y'; COMMIT");
                 assertEquals(List.of(500L), column(connection, "SELECT sum(a) FROM t WHERE length(v) = 150001"));

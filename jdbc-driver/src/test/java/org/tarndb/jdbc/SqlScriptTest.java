@@ -122,7 +122,7 @@ public class SqlScriptTest {
         run(
                 script,
                 () -> DriverManager.getConnection("jdbc:tarn:" + directory
-                        + ";sync=off;online_ddl=prefer;large_value_size=3B;default_engine=" + engine));
+                        + ";sync=off;online_ddl=prefer;online_dml=on;large_value_size=3B;default_engine=" + engine));
     }
 
     static List<Path> scriptsWithDdl() throws IOException {
@@ -159,7 +159,7 @@ public class SqlScriptTest {
                     .replaceAll(match -> match.group(1) == null ? "$0" : "$1 ONLINE;");
         }
         String url = "jdbc:tarn:" + directory.resolve("data")
-                + ";sync=off;online_ddl=require;large_value_size=3B;default_engine=" + engine;
+                + ";sync=off;online_ddl=require;online_dml=on;large_value_size=3B;default_engine=" + engine;
         run(Files.writeString(directory.resolve("schema-changes.sql"), text), () -> DriverManager.getConnection(url));
     }
 

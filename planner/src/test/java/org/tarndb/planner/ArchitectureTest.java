@@ -17,6 +17,7 @@ class ArchitectureTest extends ArchitectureSuite {
             "upgrade",
             "contrib",
             "session",
+            "migration",
             "prepare",
             "security",
             "command..",

@@ -450,4 +450,9 @@ public final class Database implements AutoCloseable {
     public void close() {
         runtime.close();
     }
+
+    /** Counts work that {@code online_ddl = prefer} has run with its locks. */
+    public void countFallback() {
+        runtime.context.fallbacks.increment();
+    }
 }

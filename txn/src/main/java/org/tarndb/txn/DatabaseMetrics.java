@@ -21,6 +21,11 @@ final class DatabaseMetrics {
                 runtime.context::slowestWriterNanos);
         metrics.gauge(
                 "transactions.active", "transactions", "Open transactions", runtime.pipeline::activeTransactionCount);
+        metrics.counter(
+                "migrations.fallbacks",
+                "fallbacks",
+                "Migration work that had to block writers",
+                runtime.context.fallbacks::sum);
         metrics.gauge("limbo.depth", "commits", "Prepared, unconfirmed commits", runtime.pipeline::limboSize);
         metrics.gauge("memory.transactions", Metrics.BYTES, "Write sets and locks", runtime.memory::transactionBytes);
         metrics.gauge("memory.queries", Metrics.BYTES, "Operators and stored results", runtime.memory::queryBytes);

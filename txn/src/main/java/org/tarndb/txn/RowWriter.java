@@ -540,6 +540,11 @@ public final class RowWriter {
         count(table, Counter.ROWS_DELETED);
     }
 
+    /** Announces a row to update or delete. Returns true if it must stay unchanged, because a repair omits it. */
+    public boolean skips(byte[] key) {
+        return transaction.skipsRow(key);
+    }
+
     /**
      * Locks a row until the transaction ends. If another transaction has changed the row since it was read, READ
      * COMMITTED locks its newest version, even under a new primary key. The caller must recheck that version (rule S6).
@@ -555,7 +560,7 @@ public final class RowWriter {
         }
         TableDef table = lockTable(planned);
         int lockCount = transaction.owner().heldCount();
-        if (transaction.skipsRow(key) || !statement.lockRow(table, LockKey.row(table.id(), key), mode, wait)) {
+        if (!statement.lockRow(table, LockKey.row(table.id(), key), mode, wait)) {
             return new LockedRow(key, null);
         }
         byte[] own = transaction.ownRow(table.id(), key);
@@ -689,6 +694,7 @@ public final class RowWriter {
         }
         lockUniqueKeys(table, key, oldRow, stamped);
         statement.putRow(table, key, oldRow, stamped);
+        transaction.afterRow(key, stamped);
     }
 
     private byte[] fill(TableDef table, byte[] row, byte @Nullable [] oldRow, Cancellation cancellation) {

@@ -11,7 +11,6 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.schema.SchemaEditor;
-import org.tarndb.txn.statement.MigrationGuard;
 import org.tarndb.txn.statement.RunningStatement;
 import org.tarndb.txn.statement.ScanGate;
 import org.tarndb.txn.statement.StatementRestart;
@@ -102,11 +101,10 @@ public final class StatementScope {
 
     /** Opens a view or routine for DDL that may start a migration. Restarts like {@link #lockSource}. */
     public void openDefinition(SchemaObject object) {
-        MigrationGuard migration = statement.transaction().migration();
-        if (migration.isEnabled()) {
+        if (statement.transaction().migration().isEnabled()) {
             statement.lockForReading(object);
         }
-        migration.openDefinition(object, true, statement.cancellation());
+        statement.transaction().opened().openDefinition(object, true, statement.cancellation());
     }
 
     private void requireNotHidden(SchemaObject relation, SearchPath path) {

@@ -1,5 +1,6 @@
 package org.tarndb.txn;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -24,10 +25,7 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.journal.Durability;
 import org.tarndb.storage.run.Pin;
 import org.tarndb.storage.version.DatabaseVersion;
-import org.tarndb.storage.version.SequencePosition;
 import org.tarndb.txn.activity.SessionActivity;
-import org.tarndb.txn.backfill.Backfills;
-import org.tarndb.txn.backfill.DataStatement;
 import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.commit.ChangesPreparation;
 import org.tarndb.txn.commit.ConcurrentRegistrations;
@@ -45,14 +43,15 @@ import org.tarndb.txn.job.Jobs;
 import org.tarndb.txn.job.StatementJob;
 import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
+import org.tarndb.txn.migration.DataStatement;
+import org.tarndb.txn.migration.Migration;
+import org.tarndb.txn.migration.MigrationSession;
 import org.tarndb.txn.notify.NotificationQueue;
-import org.tarndb.txn.schema.OnlineChanges;
 import org.tarndb.txn.sequence.SequenceAccess;
 import org.tarndb.txn.statement.ConstraintModes;
-import org.tarndb.txn.statement.DdlRecorder;
 import org.tarndb.txn.statement.ExportedSnapshot;
-import org.tarndb.txn.statement.MigrationGuard;
-import org.tarndb.txn.statement.OnlineDraws;
+import org.tarndb.txn.statement.OpenedObjects;
+import org.tarndb.txn.statement.ReplacedRoutines;
 import org.tarndb.txn.statement.RowEvaluator;
 import org.tarndb.txn.statement.RowTracker;
 import org.tarndb.txn.statement.RunningStatement;
@@ -81,13 +80,12 @@ public final class Transaction {
     private final TransactionContext context;
     private final Jobs jobs;
     private final TransactionState state;
-    private final MigrationGuard migration;
+
     private final boolean readOnly;
     private Pin pin;
     private boolean exportsSnapshots;
     private Durability durability = Durability.DEFAULT;
 
-    private long savepointUses;
     private boolean registered;
     private boolean journalsOutcome;
     private boolean writing;
@@ -106,15 +104,17 @@ public final class Transaction {
     @Nullable
     SessionLocks sessionLocks;
 
-    /** Created by the first statement that may start a job. */
-    private @Nullable OnlineChanges online;
+    /** Created by the first statement that may start a job or a migration. */
+    private @Nullable Migration migration;
+
+    private MigrationSession session = MigrationSession.NONE;
 
     Transaction(
             TransactionContext context, Jobs jobs, IsolationLevel isolation, boolean readOnly, RowEvaluator evaluator) {
         this.context = context;
         this.jobs = jobs;
         this.state = new TransactionState(context, isolation, readOnly, evaluator);
-        this.migration = state.migration();
+
         this.readOnly = readOnly;
         this.pin = context.stores.pin();
     }
@@ -340,7 +340,8 @@ public final class Transaction {
         return execute(
                         description,
                         cancellation,
-                        scope -> Optional.ofNullable(online().start(scope.statement(), settings, () -> ddl.run(scope))))
+                        scope -> Optional.ofNullable(
+                                migration().jobs().start(scope.statement(), settings, () -> ddl.run(scope))))
                 .orElse(null);
     }
 
@@ -359,7 +360,7 @@ public final class Transaction {
             StatementBody<?> ddl) {
         setOnlineDdl(true);
         execute(description, cancellation, scope -> {
-            online().build(scope.statement(), settings, listener, () -> ddl.run(scope));
+            migration().jobs().build(scope.statement(), settings, listener, () -> ddl.run(scope));
             return true;
         });
     }
@@ -376,23 +377,9 @@ public final class Transaction {
     public long executeBackfill(
             String description, Cancellation cancellation, boolean mustNotBlock, StatementBody<DataStatement> planner) {
         setOnlineDdl(true);
-        Backfills backfills = online().backfills();
-        backfills.setMustNotBlock(mustNotBlock);
         return execute(description, cancellation, scope -> {
-            RunningStatement statement = scope.statement();
-            DdlRecorder recorder = statement.record(false);
-            DataStatement data = planner.run(scope);
-            long[] count = {0};
-            migration.runStep(statement, () -> {
-                migration.beforeLock(cancellation);
-                migration.watchWriters(mustNotBlock);
-                try {
-                    count[0] = backfills.run(statement, recorder, data);
-                } finally {
-                    migration.watchWriters(false);
-                }
-            });
-            return count[0];
+            scope.statement().record(false);
+            return migration().runBackfill(scope.statement(), planner.run(scope), mustNotBlock);
         });
     }
 
@@ -402,7 +389,7 @@ public final class Transaction {
      * @param backfill calls {@link #executeBackfill} or {@link #executeProvisional}, and returns the affected rows
      */
     public void executeJob(StatementJob job, Cancellation cancellation, LongSupplier backfill) {
-        online().setStatementJob(job);
+        migration().setJob(job);
         job.setAbortSignal(state.abortSignal());
         if (job.request().isDdl()) { // A table with a job rejects DDL.
             state.setChanges(state.changes().with(job.completion()));
@@ -419,30 +406,57 @@ public final class Transaction {
             String description, Cancellation cancellation, StatementBody<List<DataStatement>> planner) {
         return explain(description, cancellation, false, false, scope -> {
                     for (DataStatement data : planner.run(scope)) {
-                        online().backfills()
-                                .run(
-                                        scope.statement(),
-                                        Objects.requireNonNull(scope.statement().recorder()),
-                                        data);
+                        migration().backfills().run(scope.statement(), data);
                     }
                     return true;
                 })
                 .blockingReason();
     }
 
-    /** Makes the transaction a migration. Fails like {@link #execute}. */
-    public void startMigration(Cancellation cancellation) {
-        setOnlineDdl(true);
+    /** A position between two statements, from which a migration can be replayed. */
+    public record Position(TransactionState.Mark state, OpenedObjects.Mark reads, int lockCount, long statementNumber) {
+        public static final Position START = new Position(TransactionState.Mark.START, OpenedObjects.Mark.START, 0, 0);
+    }
+
+    public Position position() {
+        return new Position(state.mark(), state.opened().mark(), state.owner().heldCount(), state.statementNumber());
+    }
+
+    /**
+     * Undoes the statements after a position, even after a conflict, and makes the transaction a migration. The caller
+     * must run them again, and compare their results. Fails like {@link #execute}.
+     *
+     * @param keptLocks the number of locks to keep, if that exceeds the position's
+     */
+    public void rewind(Position position, int keptLocks, Cancellation cancellation) {
+        fatalError = null;
+        requireWritable();
+        state.restore(position.state);
+        state.opened().forgetAfter(position.reads);
+        state.releaseLocksAfter(Math.max(keptLocks, position.lockCount));
+        state.trimMemory();
+        guarded(cancellation, () -> migration().rewind(position.statementNumber, cancellation));
+    }
+
+    /** Returns the conflict that awaits a {@link #rewind} or a rollback, or null. */
+    public @Nullable TarnException pendingConflict() {
+        return active ? fatalError : null;
+    }
+
+    /** Returns whether a {@link #rewind} is possible, because the transaction has neither ended nor been aborted. */
+    public boolean canRewind() {
+        return active
+                && !state.abortSignal().isCancelled()
+                && (migration == null || !migration.jobs().hasLostJob());
+    }
+
+    /** Runs an action outside a statement, but fails like {@link #execute}. */
+    private void guarded(Cancellation cancellation, Runnable action) {
         try {
-            migration.beforeLock(cancellation);
+            action.run();
         } catch (TarnException e) {
             throw onError(e, cancellation);
         }
-    }
-
-    /** Returns a number that grows with each effect that a rollback does not undo, other than gaps in sequences. */
-    public long lastingEffects() {
-        return state.lastingSideEffects();
     }
 
     /** Returns whether the running statement belongs to a stage, and works on private tables. */
@@ -460,33 +474,52 @@ public final class Transaction {
         return !state.deferred().stages().isEmpty();
     }
 
-    public int stageCount() {
-        return state.deferred().stages().size();
+    /** Returns a number that changes whenever the transaction reads a table or sequence, writes or notifies. */
+    public long progress() {
+        NotificationQueue.Batch notifications = state.notifications();
+        return state.opened().opens() + state.statementNumber() + (notifications == null ? 0 : notifications.size());
     }
 
-    /**
-     * Records that the client has received the update count of the latest statement. Unless the transaction runs
-     * DDL, the cut-over validates the count of a {@link org.tarndb.txn.backfill.ConditionalWrite}.
-     *
-     * @param stagesBefore the {@link #stageCount} before that statement
-     */
-    public void onCountReported(int stagesBefore, long rows) {
-        if (stageCount() > stagesBefore) {
-            online().backfills().onCountReported(stagesBefore, rows);
+    /** Sets whether DDL on a shared object makes the transaction a {@link Migration}. */
+    public void setOnlineDdl(boolean enabled) {
+        if (enabled || migration != null) {
+            migration().setEnabled(enabled);
         }
     }
 
-    /** Returns a number that changes whenever the transaction reads a table, writes, or uses a savepoint. */
-    public long progress() {
-        return migration.opens() + state.statementNumber() + savepointUses;
+    public void setSession(MigrationSession services) {
+        session = services;
     }
 
-    /** Sets whether DDL on a shared object makes the transaction a {@linkplain MigrationGuard migration}. */
-    public void setOnlineDdl(boolean enabled) {
-        migration.setEnabled(enabled, statement -> online().cutOver(statement));
+    public boolean isMigration() {
+        return migration != null && migration.isActive();
     }
 
-    public MigrationGuard migration() {
+    /** Returns the value of {@code now()} if a migration has replaced the start time, and otherwise null. */
+    public @Nullable Instant migrationTime() {
+        return migration == null ? null : migration.time();
+    }
+
+    public OpenedObjects opened() {
+        return state.opened();
+    }
+
+    /** Returns the result of {@code nextval}, which a stage may take from an earlier round instead of {@code next}. */
+    public long draw(SequenceDef sequence, LongSupplier next) {
+        return state.draw(sequence, next);
+    }
+
+    /** Acts like {@link #cutOver}, in the middle of a statement. */
+    public void cutOverToRead(Cancellation cancellation) {
+        guarded(cancellation, () -> migration().cutOverToRead(cancellation));
+    }
+
+    /** Returns the migration, which need not be active. */
+    public Migration migration() {
+        if (migration == null) {
+            migration = new Migration(state, jobs, () -> session);
+            state.setMigration(migration);
+        }
         return migration;
     }
 
@@ -495,57 +528,43 @@ public final class Transaction {
      * in the middle of the statement. Fails like {@link #execute}.
      */
     public void open(TableDef table, Cancellation cancellation) {
-        try {
-            migration.lockToRead(table, cancellation);
-            if (table.isPartitioned() && migration.isActive()) {
+        guarded(cancellation, () -> {
+            if (isMigration()) {
+                migration().guard().lockToRead(table, cancellation);
                 view().catalog().partitionsOf(table).forEach(partition -> open(partition, cancellation));
             }
-        } catch (TarnException e) {
-            throw onError(e, cancellation);
-        }
+        });
     }
 
     /** Reports that a statement is about to use a sequence, and returns its definition. Fails like {@link #execute}. */
     public SequenceDef open(SequenceDef sequence, SequenceAccess access, Cancellation cancellation) {
         try {
-            return migration.open(sequence, access, cancellation);
+            return state.opened().open(sequence, access, cancellation);
         } catch (TarnException e) {
             throw onError(e, cancellation);
         }
     }
 
-    /** See {@link OnlineDraws#beforeMove}. Fails like {@link #execute}. */
-    public void beforeMove(
-            SequenceDef sequence, SequencePosition move, OnlineDraws.LastValueQuery query, Cancellation cancellation) {
-        try {
-            migration.draws().beforeMove(sequence, move, query);
-        } catch (TarnException e) {
-            throw onError(e, cancellation);
-        }
-    }
-
-    /** See {@link MigrationGuard#onErrorCaught}. Fails like {@link #execute}. */
+    /** See {@link Migration#onErrorCaught}. Fails like {@link #execute}. */
     public void onErrorCaught(TarnException error, Cancellation cancellation) {
-        try {
-            migration.onErrorCaught(error, cancellation);
-        } catch (TarnException e) {
-            throw onError(e, cancellation);
+        if (migration != null) {
+            guarded(cancellation, () -> migration().onErrorCaught(error, cancellation));
         }
     }
 
-    /** See {@link MigrationGuard#openDefinition}. Fails like {@link #execute}. */
+    /** See {@link OpenedObjects#openDefinition}. Fails like {@link #execute}. */
     public void openDefinition(SchemaObject object, boolean isUsed, Cancellation cancellation) {
         try {
-            migration.openDefinition(object, isUsed, cancellation);
+            state.opened().openDefinition(object, isUsed, cancellation);
         } catch (TarnException e) {
             throw onError(e, cancellation);
         }
     }
 
-    /** See {@link MigrationGuard#afterCall}. Fails like {@link #execute}. */
+    /** See {@link ReplacedRoutines#afterCall}. Fails like {@link #execute}. */
     public void afterCall(RoutineDef routine, @Nullable TarnException failure) {
         try {
-            migration.afterCall(routine, failure);
+            ReplacedRoutines.afterCall(state, routine, failure);
         } catch (TarnException e) {
             throw onError(e, Cancellation.never());
         }
@@ -567,7 +586,7 @@ public final class Transaction {
         return run(
                 description,
                 cancellation,
-                scope -> online().explain(scope.statement(), plansJobs, provisional, () -> ddl.run(scope)));
+                scope -> migration().jobs().explain(scope.statement(), plansJobs, provisional, () -> ddl.run(scope)));
     }
 
     /** Returns the IDs of the tables, views, sequences and types whose writers the transaction excludes. */
@@ -602,29 +621,18 @@ public final class Transaction {
     public void cutOver(Cancellation cancellation) {
         if (!state.deferred().isEmpty()) {
             execute("the cut-over of its schema changes", cancellation, scope -> {
-                online().cutOver(scope.statement());
+                migration().cutOver(scope.statement());
                 return true;
             });
         }
-    }
-
-    private OnlineChanges online() {
-        if (online == null) {
-            online = new OnlineChanges(state, jobs);
-        }
-        return online;
     }
 
     private void removeUndoneJobs() {
         if (state.isInSandbox()) {
             return;
         }
-        migration.onUndo();
-        if (online != null) {
-            online.removeUndone();
-            if (!active) {
-                online.backfills().close();
-            }
+        if (migration != null) {
+            migration.onUndo(!active);
         }
         if (writing && !active) {
             context.abandonedObjects.drop();
@@ -636,7 +644,7 @@ public final class Transaction {
         suspendOuterStatement();
         StatementScope outer = running;
         StatementFrame frame = state.beginStatement(description, cancellation, false);
-        boolean inMigration = migration.isActive();
+        boolean inMigration = isMigration();
         int sessionLockCount = sessionLocks == null ? 0 : sessionLocks.transactionLockCount();
         boolean done = false;
         try {
@@ -664,8 +672,8 @@ public final class Transaction {
                 state.advanceReadVersion(version); // Functions and later statements must not read an older version.
             }
         } catch (TarnException e) {
-            if (!inMigration) {
-                migration.onDdlUndone();
+            if (!inMigration && migration != null && !(e.code().isTransactionRollback() && awaitsReplay())) {
+                migration.guard().onDdlUndone();
             }
             throw onError(e, cancellation);
         } finally {
@@ -727,12 +735,18 @@ public final class Transaction {
         return error;
     }
 
-    private void rollBackIfFailed(Cancellation cancellation) {
+    /** Rolls back after a conflict, unless a statement is running or the session may still replay the transaction. */
+    public void rollBackIfFailed(Cancellation cancellation) {
         TarnException error = fatalError;
-        if (error != null && active && !isRunningStatement()) {
+        if (error != null && active && !isRunningStatement() && !awaitsReplay()) {
             rollback();
             awaitConflictingCommits(error, cancellation);
         }
+    }
+
+    /** Returns whether the session decides between a {@link #rewind} and a rollback after a conflict. */
+    private boolean awaitsReplay() {
+        return session.canReplay() && canRewind();
     }
 
     /**
@@ -814,7 +828,9 @@ public final class Transaction {
         if (statement.canRestartAfter(error) && undoAndWait(scope, frame, sessionLockCount)) {
             return state.versionForAttempt(true);
         }
-        migration.onError(statement, error);
+        if (migration != null) {
+            migration.onError(statement, error);
+        }
         awaitReadsBeforeError(error, scope);
         awaitDefinitions(error, statement);
         throw error;
@@ -902,7 +918,7 @@ public final class Transaction {
     /** Sets a savepoint. One that a running statement sets is valid only until that statement writes again or ends. */
     public Savepoint savepoint() {
         suspendOuterStatement();
-        savepointUses++;
+
         return new Savepoint(this, state.mark(), state.owner().heldCount());
     }
 
@@ -913,7 +929,7 @@ public final class Transaction {
             throw new TarnException(
                     ErrorCode.INVALID_SAVEPOINT, "savepoint belongs to another transaction or statement");
         }
-        savepointUses++;
+
         state.restore(savepoint.mark());
         removeUndoneJobs();
         state.releaseLocksAfter(savepoint.lockCount());
@@ -921,8 +937,8 @@ public final class Transaction {
         if (reads != null) {
             reads.onRollback(savepoint.lockedReadCount());
         }
-        if (!savepoint.isInMigration()) {
-            migration.onDdlUndone();
+        if (migration != null && !savepoint.isInMigration()) {
+            migration.guard().onDdlUndone();
         }
         state.trimMemory();
     }
@@ -976,7 +992,7 @@ public final class Transaction {
         try {
             Changes changes = state.changes();
             DatabaseVersion before = context.pipeline.confirmed();
-            boolean timed = !migration.isActive() && changes.catalogChanges().isEmpty();
+            boolean timed = !isMigration() && changes.catalogChanges().isEmpty();
             PendingCommit commit;
             try {
                 if (groupLock != null) {
@@ -1239,7 +1255,9 @@ public final class Transaction {
         if (registered) {
             context.pipeline.unregister(state);
         }
-        migration.release();
+        if (migration != null) {
+            migration.guard().release();
+        }
         if (writing) {
             context.locks.releaseAll(state.owner());
             context.group.unlock(state);

@@ -110,7 +110,7 @@ public final class Workload implements AutoCloseable {
         while (true) {
             try (Connection migration = target.connect();
                     Statement statement = migration.createStatement()) {
-                statement.execute("SET search_path = tarn_demo; SET online_ddl = require");
+                statement.execute("SET search_path = tarn_demo; SET online_ddl = require; SET online_dml = on");
                 migration.setAutoCommit(false);
                 for (int i = 0; i < statements.length; i++) {
                     statement.execute(statements[i]);

@@ -18,7 +18,7 @@ async function start(runs) {
   };
   const verdict = text => { byId('verdict').textContent = text; };
   const mode = byId('allow-blocking').checked ? 'prefer' : 'require';
-  setSession(new Session("SET online_ddl = require; SET lock_timeout = '1s'"));
+  setSession(new Session("SET online_ddl = require; SET online_dml = on; SET lock_timeout = '1s'"));
   canceled = false;
   clearError(editor);
   verdict('checking…');
@@ -31,7 +31,7 @@ async function start(runs) {
     verdict(problems.join(', ') || (steps.length ? 'no statement blocks writers' : ''));
     if (runs && steps.length && !steps.some(step => step.invalid)) {
       verdict('running…');
-      setSession(new Session(`SET online_ddl = ${mode}`));
+      setSession(new Session(`SET online_ddl = ${mode}; SET online_dml = on`));
       verdict(`completed in ${duration(await session.use(() => run(steps)))}`);
     }
   } catch (error) {
@@ -85,7 +85,7 @@ async function check(steps) {
       else if (locked && method !== 'instant') label('blocking', 'Writers wait for the earlier LOCK TABLE.');
       else label(method ?? 'online', field('Work').join('\n'));
 
-      const affectsPlans = /^(re)?set\s+(local\s+|session\s+)?(search_path|schema|online_ddl|all)\b/i.test(step.text);
+      const affectsPlans = /^(re)?set\s+(local\s+|session\s+)?(search_path|schema|online_d[dm]l|all)\b/i.test(step.text);
       const defines = /^(create|alter|drop)\b/i.test(step.text) && method === 'instant' && deferred;
       if (affectsPlans || (session.inTransaction && defines)) {
         await session.run(step.text).catch(() => { skipped = true; }); // A read-only console can only explain.

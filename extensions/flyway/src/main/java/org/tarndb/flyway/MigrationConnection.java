@@ -17,6 +17,9 @@ final class MigrationConnection extends Connection<TarnDatabase> {
     /** The role that took the migration lock, which a callback may have chosen, or null outside the lock. */
     private @Nullable String lockingRole;
 
+    /** The value of {@code online_dml} outside migrations, or null if the connection has it. */
+    private @Nullable String onlineDml;
+
     MigrationConnection(TarnDatabase database, java.sql.Connection connection) {
         super(database, connection);
     }
@@ -24,6 +27,10 @@ final class MigrationConnection extends Connection<TarnDatabase> {
     /** Undoes a migration's SET ROLE, because that role may lack the privileges on the history table. */
     @Override
     protected void doRestoreOriginalState() throws SQLException {
+        if (onlineDml != null) {
+            execute("SELECT pg_catalog.set_config('online_dml', ?, false)", onlineDml);
+            onlineDml = null;
+        }
         if (lockingRole != null && !lockingRole.equals(jdbcTemplate.queryForString("SHOW role"))) {
             execute("SELECT pg_catalog.set_config('role', ?, false)", lockingRole);
         }
@@ -45,9 +52,16 @@ final class MigrationConnection extends Connection<TarnDatabase> {
         return jdbcTemplate.queryForString("SHOW search_path");
     }
 
+    /** Prepares the connection for a migration or a callback, whose update counts Flyway ignores. */
     @Override
     @SuppressWarnings("rawtypes")
     public void changeCurrentSchemaTo(Schema schema) {
+        try {
+            onlineDml = onlineDml != null ? onlineDml : jdbcTemplate.queryForString("SHOW online_dml");
+        } catch (SQLException e) {
+            throw new FlywaySqlException("Unable to read online_dml", e);
+        }
+        execute("SELECT pg_catalog.set_config('online_dml', 'on', false)");
         doChangeCurrentSchemaOrSearchPathTo(schema + ", " + originalSchemaNameOrSearchPath);
     }
 

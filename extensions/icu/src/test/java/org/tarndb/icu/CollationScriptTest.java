@@ -52,7 +52,8 @@ class CollationScriptTest {
     @MethodSource("scripts")
     void returnsExpectedResultsFromRunsWithOnlineDdlAndSpilling(Path script) throws Exception {
         assumeFalse(Boolean.getBoolean("record"));
-        String url = url(script, "default_engine=lsm;memtable_size=200B;large_value_size=3B;online_ddl=prefer");
+        String url = url(
+                script, "default_engine=lsm;memtable_size=200B;large_value_size=3B;online_ddl=prefer;online_dml=on");
         SqlScriptTest.run(script, () -> {
             Connection connection = DriverManager.getConnection(url);
             try (Statement statement = connection.createStatement()) {

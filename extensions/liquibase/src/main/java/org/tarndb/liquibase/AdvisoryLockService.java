@@ -3,6 +3,7 @@ package org.tarndb.liquibase;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.Objects;
 import liquibase.Scope;
 import liquibase.changelog.ChangeLogHistoryServiceFactory;
@@ -12,7 +13,10 @@ import liquibase.exception.DatabaseException;
 import liquibase.exception.LockException;
 import liquibase.lockservice.StandardLockService;
 
-/** A change log lock that ends with its connection. A row in the lock table would block the next start after a crash. */
+/**
+ * A change log lock that ends with its connection. A row in the lock table would block the next start after a crash.
+ * Its holder has {@code online_dml}, because Liquibase ignores the update counts of change sets.
+ */
 public final class AdvisoryLockService extends StandardLockService {
     /** The first half of the advisory lock's key. The second half identifies the change log table. */
     private static final int LOCK_NAMESPACE = "liquibase".hashCode();
@@ -36,6 +40,9 @@ public final class AdvisoryLockService extends StandardLockService {
         if (!hasChangeLogLock) {
             // A follower grants no lock and can apply no change set, but it can confirm that none is pending.
             hasChangeLogLock = call("CASE WHEN pg_is_in_recovery() THEN true ELSE pg_try_advisory_lock(?, ?) END");
+            if (hasChangeLogLock) {
+                commit("SET online_dml = on");
+            }
             // The previous holder may have changed the history.
             Scope.getCurrentScope()
                     .getSingleton(ChangeLogHistoryServiceFactory.class)
@@ -51,6 +58,16 @@ public final class AdvisoryLockService extends StandardLockService {
         do {
             hasChangeLogLock = call("pg_advisory_unlock(?, ?)");
         } while (hasChangeLogLock);
+        commit("RESET online_dml");
+    }
+
+    private void commit(String sql) throws LockException {
+        try (Statement statement = ((JdbcConnection) database.getConnection()).createStatement()) {
+            statement.execute(sql);
+            database.commit();
+        } catch (SQLException | DatabaseException e) {
+            throw new LockException(e);
+        }
     }
 
     private boolean call(String expression) throws LockException {

@@ -272,7 +272,7 @@ class ClusterTest {
          INSERT INTO t VALUES (1, 'Öl', '[1,5)'), (1, 'zon', '[5,9)'), (12, 'äpple', '[1,5)'), (12, 'dold', '[5,9)');
          ALTER TABLE t ENABLE ROW LEVEL SECURITY; CREATE POLICY p ON t USING (name <> 'DOLD')""");
         cluster.stop(late);
-        cluster.run(leader, "SET online_ddl = require; BEGIN");
+        cluster.run(leader, "SET online_dml = on; SET online_ddl = require; BEGIN");
         cluster.run(leader, "ALTER TABLE t ADD UNIQUE (k, name), ADD EXCLUDE USING gist (k WITH =, r WITH &&)");
         cluster.start(late, "abc", PATIENT);
         cluster.assertReads("4", late, "SELECT count(*) FROM t");
@@ -315,7 +315,7 @@ class ClusterTest {
                 CREATE TABLE t1 PARTITION OF t FOR VALUES IN (1);
                 CREATE TABLE t2 PARTITION OF t FOR VALUES IN (2);
                 INSERT INTO t SELECT i % 3, 0 FROM generate_series(1, 3300) i""");
-        cluster.run(leader, "SET online_ddl = require");
+        cluster.run(leader, "SET online_dml = on; SET online_ddl = require");
         cluster.run(leader, "BEGIN");
         for (int i = 1; i <= 5; i++) {
             cluster.run(leader, "UPDATE t SET n = n + %d WHERE k = %d".formatted(i, i % 2));
@@ -664,7 +664,7 @@ class ClusterTest {
         String migration = "BEGIN; UPDATE t SET n = -n, body = body || 'y'; SELECT count(*) FROM t";
         try (Connection migrator = DriverManager.getConnection(cluster.url(leader))) {
             cluster.stop(follower);
-            TestCluster.run(migrator, "SET online_ddl = prefer");
+            TestCluster.run(migrator, "SET online_dml = on; SET online_ddl = prefer");
             TestCluster.run(migrator, migration);
             cluster.run(leader, "CREATE TABLE filler (v text)");
             for (int i = 0; i < 2; i++) {
@@ -700,7 +700,7 @@ class ClusterTest {
                 CREATE TABLE t (id int PRIMARY KEY, k int, n int);
                 INSERT INTO t SELECT i, i, 0 FROM generate_series(1, 3000) i""");
         try (Connection migrator = DriverManager.getConnection(cluster.url(leader))) {
-            TestCluster.run(migrator, "SET online_ddl = require; BEGIN; CREATE INDEX ON t (k)");
+            TestCluster.run(migrator, "SET online_dml = on; SET online_ddl = require; BEGIN; CREATE INDEX ON t (k)");
             for (int i = 1; i <= 20; i++) {
                 TestCluster.run(migrator, "UPDATE t SET k = -n WHERE k = " + i);
                 cluster.run(leader, "UPDATE t SET n = id WHERE id = " + i);
@@ -722,7 +722,8 @@ class ClusterTest {
         cluster.run(leader, """
         CREATE TABLE t AS SELECT id FROM generate_series(1, 3000) id;
         CREATE TABLE few (id int UNIQUE); CREATE TABLE many (id int UNIQUE)""");
-        try (Connection migrator = DriverManager.getConnection(cluster.url(leader) + ";online_ddl=require")) {
+        try (Connection migrator =
+                DriverManager.getConnection(cluster.url(leader) + ";online_ddl=require;online_dml=on")) {
             TestCluster.run(migrator, """
         BEGIN; TRUNCATE few, many;
         INSERT INTO few SELECT id FROM t WHERE id < 5; INSERT INTO many SELECT id FROM t;

@@ -249,7 +249,7 @@ final class DataMigrations implements AutoCloseable {
         void begin(int statements) throws Exception {
             Connection writer = connect();
             migrator = connect();
-            TestCluster.run(migrator, "SET online_ddl = prefer");
+            TestCluster.run(migrator, "SET online_dml = on; SET online_ddl = prefer");
             for (String sql :
                     ("BEGIN\n" + script.sql).lines().limit(statements + 1L).toList()) {
                 TestCluster.run(migrator, sql);

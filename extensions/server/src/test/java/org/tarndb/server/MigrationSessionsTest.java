@@ -1,6 +1,8 @@
 package org.tarndb.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,6 +11,8 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.sql.SQLWarning;
+import java.sql.Statement;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -30,27 +34,33 @@ class MigrationSessionsTest {
         return Stream.of(Files.readString(Path.of("src/test/resources/migration-sessions.txt"))
                         .split("\n\n"))
                 .skip(1)
-                .flatMap(script -> Stream.of("off", "prefer", "require")
-                        .flatMap(setting -> Stream.of("embedded", "simple", "extended")
-                                .map(protocol -> Arguments.of(script, setting, protocol))));
+                .flatMap(script -> Stream.of(
+                        Arguments.of(script, "off", "off", "embedded", "memory"),
+                        Arguments.of(script, "prefer", "off", "embedded", "memory"),
+                        Arguments.of(script, "prefer", "on", "embedded", "lsm"),
+                        Arguments.of(script, "prefer", "off", "extended", "lsm"),
+                        Arguments.of(script, "prefer", "on", "simple", "memory"),
+                        Arguments.of(script, "require", "on", "extended", "memory")));
     }
 
-    @ParameterizedTest(name = "{index}: {1}, {2}")
+    @ParameterizedTest(name = "{index}: online_ddl={1}, online_dml={2}, {3}, {4}")
     @MethodSource("scripts")
-    void losesNoWrite(String script, String setting, String protocol) throws SQLException {
+    void losesNoWrite(String script, String setting, String dml, String protocol, String engine) throws SQLException {
         String address = "mem:" + UUID.randomUUID();
         ExecutorService threads = Executors.newCachedThreadPool();
-        try (TestServer server = new TestServer(address + ";listen=0");
+        try (TestServer server = new TestServer(address + ";listen=0;default_engine=" + engine);
                 Connection migration = connect(server, address, protocol);
                 Connection writer = connect(server, address, protocol)) {
-            TestServer.run(migration, "SET online_ddl = " + setting);
+            TestServer.run(migration, "SET online_ddl = " + setting + "; SET online_dml = " + dml);
             TestServer.run(writer, "SET lock_timeout = 0"); // It may wait for several statements in a cold JVM.
             CompletableFuture<?> write = CompletableFuture.completedFuture("");
-            boolean rejected = false;
+
             for (String line : script.lines().skip(1).toList()) {
                 if (line.startsWith("M")) {
-                    rejected = rejected || !runUnlessRejected(migration, line, setting);
-                    continue;
+                    if (runUnlessRejected(migration, line, setting)) {
+                        continue;
+                    }
+                    break;
                 }
                 write.join();
                 write = CompletableFuture.runAsync(() -> run(writer, line), threads);
@@ -69,7 +79,8 @@ class MigrationSessionsTest {
     @ValueSource(strings = {"simple", "extended"})
     void dataStatementsRunOnline(String protocol) throws SQLException {
         try (TestServer server = new TestServer("mem:;listen=0");
-                Connection migration = server.connect("options=-c%20online_ddl=require&preferQueryMode=" + protocol);
+                Connection migration = server.connect(
+                        "options=-c%20online_ddl=require%20-c%20online_dml=on&preferQueryMode=" + protocol);
                 PreparedStatement fill = migration.prepareStatement("UPDATE t SET m = n + ?")) {
             server.run("CREATE TABLE t (id int PRIMARY KEY, n int); CREATE TABLE old AS SELECT 1 AS id");
             server.run("INSERT INTO t SELECT i, i FROM generate_series(1, 2100) i");
@@ -96,6 +107,61 @@ class MigrationSessionsTest {
                     server.run(
                             "SELECT count(*) FILTER (WHERE m = id + 11) FROM t"
                                     + " UNION ALL SELECT count(*) FROM copy WHERE m = id + 10 UNION ALL SELECT count(*) FROM old"));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "UPDATE t SET updated = now() WHERE created <= now()",
+                "DO $$ BEGIN UPDATE t SET updated = now() WHERE created <= now(); END $$",
+                "CREATE TRIGGER touch BEFORE UPDATE ON t FOR EACH ROW EXECUTE FUNCTION touch(); UPDATE t SET n = 1",
+                "CREATE SEQUENCE s; UPDATE t SET n = nextval('s'), updated = CURRENT_TIMESTAMP"
+            })
+    void usualClockAndSequenceStayOnline(String sql) throws SQLException {
+        try (TestServer server = new TestServer();
+                Connection migration = server.connect("options=-c%20online_ddl=require")) {
+            server.run("""
+                    CREATE TABLE t (created timestamptz DEFAULT now(), updated timestamptz CHECK (updated >= created));
+                    CREATE INDEX ON t (created);
+                    CREATE FUNCTION touch() RETURNS trigger LANGUAGE plpgsql
+                    AS $$ BEGIN NEW.updated := now(); RETURN NEW; END $$;
+                    INSERT INTO t SELECT FROM generate_series(1, 2000)""");
+            TestServer.run(migration, "BEGIN; ALTER TABLE t ADD n int;" + sql);
+            server.run("INSERT INTO t DEFAULT VALUES");
+            TestServer.run(migration, "COMMIT");
+            assertEquals("2001", server.run("SELECT count(updated) FROM t"));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"embedded", "simple", "extended"})
+    void fallbackWarnsAndIsCounted(String protocol) throws SQLException {
+        String address = "mem:" + UUID.randomUUID();
+        try (TestServer server = new TestServer(address + ";listen=0");
+                Connection migration = connect(server, address, protocol);
+                Statement statement = migration.createStatement()) {
+            server.run("""
+                    CREATE TABLE t (id int); CREATE TABLE odd (id int); INSERT INTO t VALUES (2);
+                    CREATE FUNCTION f(i int) RETURNS int LANGUAGE plpgsql
+                    AS $$ BEGIN IF i % 2 = 1 THEN INSERT INTO odd VALUES (i); END IF; RETURN i; END $$""");
+            statement.execute("SET online_ddl = prefer");
+            statement.execute("BEGIN; DO $$ BEGIN RAISE NOTICE 'once'; END $$; CREATE TABLE created ()");
+            statement.execute("ALTER TABLE t ADD n int; UPDATE t SET n = f(id)");
+            String oid = TestServer.run(migration, "SELECT 'created'::regclass::oid");
+            server.run("INSERT INTO t VALUES (3)");
+            statement.execute("COMMIT");
+            SQLWarning warning = statement.getWarnings();
+            assertEquals("01000", warning.getSQLState());
+            assertTrue(
+                    warning.getMessage().contains("statement \"UPDATE t SET n = f(id)\" blocks writers: "),
+                    warning.getMessage());
+            assertNull(warning.getNextWarning());
+            assertEquals(oid + ",3", server.run("SELECT 'created'::regclass::oid, id FROM odd"));
+            assertEquals(
+                    "1",
+                    server.run(
+                            "SELECT value::int FROM information_schema.tarn_metrics WHERE name = 'migrations.fallbacks'"));
         }
     }
 

@@ -15,8 +15,8 @@ import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.support.JdbcUtils;
 
 /**
- * A migration tool's view of a data source. A connection has the configured {@code online_ddl} until the tool closes it,
- * so a pool never passes the setting on. Connections to other databases are left unchanged.
+ * A migration tool's view of a data source. A connection has the configured {@code online_ddl}, and {@code online_dml},
+ * until the tool closes it, so a pool never passes the settings on. Connections to other databases are left unchanged.
  */
 final class MigrationDataSource extends DelegatingDataSource {
     static final String PROPERTY = "tarn.migrations.online-ddl";
@@ -53,22 +53,23 @@ final class MigrationDataSource extends DelegatingDataSource {
             if (previous == null) {
                 return connection;
             }
-            set(connection, setting.name().toLowerCase(Locale.ROOT));
-            return restoringOnClose(connection, previous);
+            String previousDml = String.valueOf(query(connection, "SHOW online_dml"));
+            set(connection, setting.name().toLowerCase(Locale.ROOT), "on");
+            return restoringOnClose(connection, previous, previousDml);
         } catch (SQLException | RuntimeException e) {
             JdbcUtils.closeConnection(connection);
             throw e;
         }
     }
 
-    private static Connection restoringOnClose(Connection connection, String previous) {
+    private static Connection restoringOnClose(Connection connection, String previous, String previousDml) {
         return (Connection) Proxy.newProxyInstance(
                 MigrationDataSource.class.getClassLoader(),
                 new Class<?>[] {Connection.class},
                 (proxy, method, arguments) -> {
                     if (method.getName().equals("close") && !connection.isClosed()) {
                         try (connection) {
-                            set(connection, previous);
+                            set(connection, previous, previousDml);
                         }
                         return null;
                     }
@@ -83,8 +84,11 @@ final class MigrationDataSource extends DelegatingDataSource {
                 });
     }
 
-    private static void set(Connection connection, String value) throws SQLException {
-        query(connection, "SELECT pg_catalog.set_config('online_ddl', '" + value + "', false)");
+    private static void set(Connection connection, String ddl, String dml) throws SQLException {
+        query(
+                connection,
+                "SELECT pg_catalog.set_config('online_ddl', '" + ddl + "', false),"
+                        + " pg_catalog.set_config('online_dml', '" + dml + "', false)");
     }
 
     /** Runs a query in a transaction of its own, because a rollback would undo a change of the setting. */

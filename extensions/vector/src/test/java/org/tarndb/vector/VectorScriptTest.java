@@ -47,7 +47,7 @@ class VectorScriptTest {
     void returnsExpectedResultsFromRunsWithOnlineDdlAndSpilling(Path script) throws Exception {
         assumeFalse(Boolean.getBoolean("record"));
         String url = "jdbc:tarn:" + directory
-                + ";sync=off;default_engine=lsm;memtable_size=200B;large_value_size=3B;online_ddl=prefer";
+                + ";sync=off;default_engine=lsm;memtable_size=200B;large_value_size=3B;online_ddl=prefer;online_dml=on";
         SqlScriptTest.run(script, () -> {
             Connection connection = DriverManager.getConnection(url);
             try (Statement statement = connection.createStatement()) {

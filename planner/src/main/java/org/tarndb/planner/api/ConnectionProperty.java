@@ -38,6 +38,15 @@ public enum ConnectionProperty {
             "off",
             "prefer",
             "require"),
+    ONLINE_DML(
+            "online_dml",
+            false,
+            "off",
+            "Whether online_ddl also applies to the data statements on tables that the transaction does not alter",
+            "off",
+            "on",
+            "false",
+            "true"),
     ALLOWED_LOCATIONS(
             "allowed_locations",
             false,

@@ -144,11 +144,25 @@ public final class Parameters {
 
     public Parameters copy() {
         Parameters copy = new Parameters(values.clone(), types);
-        copy.batch = batch;
+        copy.batch = List.copyOf(batch);
         copy.untyped = untyped == null ? null : untyped.clone();
         copy.sharesTypes = true;
         sharesTypes = true;
         return copy;
+    }
+
+    /** Estimates the heap size of the values, including those of a batch. */
+    public long heapBytes() {
+        long bytes = 0;
+        for (int i = 0; i < values.length; i++) {
+            SqlType type = types[i];
+            Object value = values[i];
+            bytes += Long.BYTES + (type == null || value == null ? 0 : type.heapBytes(value));
+        }
+        for (Parameters entry : batch) {
+            bytes += entry.heapBytes();
+        }
+        return bytes;
     }
 
     /** Returns a copy of up to {@code count} parameters, starting at {@code offset}. */

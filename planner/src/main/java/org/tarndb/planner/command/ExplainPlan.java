@@ -31,6 +31,7 @@ import org.tarndb.planner.exec.statement.QueryPlan;
 import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.exec.statement.StatementPlan;
+import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.memory.MemoryAccount;
 import org.tarndb.txn.memory.QueryMemory;
@@ -93,7 +94,11 @@ public record ExplainPlan(Explain options, StatementPlan explained, String name,
         } else if (explained instanceof CreateTableAsPlan
                 || (explained instanceof DmlPlan && session.onlineDdl() != OnlineDdl.OFF)) {
             String reason = session.blockingReason(options.statement());
-            lines.add(WriterWaits.line(session, reason == null ? WriterWaits.NONE : WriterWaits.untilEnd(reason)));
+            SchemaObject routine = reason == null && explained instanceof DmlPlan ? session.findRoutine() : null;
+            lines.add(WriterWaits.line(session, reason == null ? WriterWaits.NONE : WriterWaits.untilEnd(reason))
+                    + (routine == null
+                            ? ""
+                            : ", but the statement may block if " + routine.describe() + " uses a table"));
         }
         return format(explained, null, lines, lines.isEmpty() ? Map.of() : Map.of("Notes", lines));
     }

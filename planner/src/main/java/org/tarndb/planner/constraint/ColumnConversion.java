@@ -1,6 +1,5 @@
 package org.tarndb.planner.constraint;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -11,7 +10,6 @@ import org.tarndb.planner.analyzer.ExpressionBinder;
 import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.exec.modify.RowExpr;
 import org.tarndb.planner.expr.Call;
-import org.tarndb.planner.expr.DomainCheck;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
 import org.tarndb.planner.expr.Exprs;
@@ -103,25 +101,8 @@ public final class ColumnConversion implements RowExpression {
                                         && sequences.contains(text)));
     }
 
-    /** Returns the arguments of the calls of {@code nextval}, or null if another part may use a sequence. */
-    public @Nullable List<Expr> sequenceNames() {
-        if ((domainCheck != null && Exprs.input(domainCheck.source()) == Input.SESSION)
-                || Exprs.contains(expression, ColumnConversion::mayUseUnnamedSequence)) {
-            return null;
-        }
-        List<Expr> names = new ArrayList<>();
-        Exprs.forEach(expression, part -> {
-            if (part instanceof Call call && call.function().onlyDrawsValues()) {
-                names.add(call.arguments().get(0));
-            }
-        });
-        return names;
-    }
-
-    private static boolean mayUseUnnamedSequence(Expr expr) {
-        return expr instanceof Call call
-                ? call.function().hasSideEffects() && !call.function().onlyDrawsValues()
-                : expr instanceof DomainCheck && Exprs.input(expr) == Input.SESSION;
+    public boolean mayReadTime() {
+        return value.mayReadTime();
     }
 
     @Override

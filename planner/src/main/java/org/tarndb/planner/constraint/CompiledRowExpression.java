@@ -58,6 +58,10 @@ public final class CompiledRowExpression implements RowExpression {
         return new CompiledRowExpression(compiled, others);
     }
 
+    boolean mayReadTime() {
+        return Exprs.mayReadTime(compiled.source());
+    }
+
     boolean namesZone() {
         return Exprs.contains(compiled.source(), part -> part instanceof Call call && call.zoneArgument() != null);
     }

@@ -147,6 +147,12 @@ public final class TableChecks {
         return keys;
     }
 
+    /** Returns whether a check constraint of a table depends on the current time. */
+    public static boolean readsTime(TableDef table, EvaluationContext context) {
+        return new TableChecks(table, context)
+                .checks.stream().anyMatch(check -> check.condition != null && check.condition.mayReadTime());
+    }
+
     /** Returns the row validator of a table. All sessions share the compiled constraints. */
     public static RowCheck of(TableDef table, EvaluationContext context) {
         AtomicReference<@Nullable TableChecks> shared =

@@ -173,6 +173,15 @@ public final class Exprs {
                 && function.routine() != null;
     }
 
+    /** Returns whether an expression calls a function of the time, or a stored one that could do so. */
+    public static boolean mayReadTime(Expr expr) {
+        return contains(
+                expr,
+                part -> part instanceof Call call
+                        && (call.function().readsTime()
+                                || (isStoredCall(call) && volatility(call) != Volatility.IMMUTABLE)));
+    }
+
     /** Returns whether an expression might raise an error, so that it must not be evaluated for additional rows. */
     public static boolean canFail(Expr expr) {
         return contains(expr, Exprs::nodeCanFail);

@@ -63,6 +63,15 @@ public sealed interface Function permits Intrinsic, FunctionDefinition {
                 };
     }
 
+    /** Returns whether the result depends on the start time of the transaction or statement, or on the actual time. */
+    default boolean readsTime() {
+        return input() == Input.CLOCK
+                || switch (sqlName()) {
+                    case "statement_timestamp", "clock_timestamp", "timeofday" -> true;
+                    default -> false;
+                };
+    }
+
     /** Returns whether repeating a call would at most leave a gap in a sequence. */
     default boolean onlyDrawsValues() {
         return sqlName().equals("nextval") || sqlName().equals("$next_identity");

@@ -11,6 +11,7 @@ import org.tarndb.planner.api.Notice;
 import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.Cancellation;
@@ -263,4 +264,18 @@ public interface SessionServices {
         return new TarnException(
                 ErrorCode.FEATURE_NOT_SUPPORTED, "volatile functions are not supported in this context");
     }
+
+    /** Returns a number that grows with each call of {@link #transactionTime} under {@code online_ddl}. */
+    default long timeReads() {
+        return 0;
+    }
+
+    /** Reports that a trigger or DDL has assigned a value to a column after reading the time. */
+    default void onTimeStored(TableDef table, int ordinal) {}
+
+    /** Reports that a statement has written to a table. */
+    default void afterWrite(TableDef table) {}
+
+    /** Reports that a function is about to take or release an advisory lock. */
+    default void beforeAdvisoryLock(SessionLocks.Scope scope) {}
 }

@@ -22,11 +22,9 @@ import org.tarndb.planner.command.ddl.DdlCommand;
 import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.exec.statement.StatementPlan;
-import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.prepare.ParsedStatement;
 import org.tarndb.planner.session.StatementExecutor.TransactionCall;
 import org.tarndb.storage.catalog.Catalog;
-import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.StatementJobDef;
@@ -181,7 +179,7 @@ final class CommandSession implements SessionControl {
     public void writeProvisionally(JobSettings settings, Consumer<StatementScope> ddl) {
         write(false, ddl, (transaction, sql, cancellation, attempt) -> {
             Consumer<JobStatus> listener = status -> {
-                session.transaction().migrationRules().requireNoWaitingWriter(transaction);
+                session.migration().rules().requireNoWaitingWriter(transaction);
                 reportProgress(status);
             };
             transaction.executeProvisional(sql, cancellation, settings, listener, attempt);
@@ -249,12 +247,16 @@ final class CommandSession implements SessionControl {
 
     @Override
     public @Nullable String blockingReason(Statement write) {
-        return session.executor().backfills().blockingReason(write, prepared, context());
+        return write instanceof OnlineDml online
+                ? StatementJobs.blockingReason(online, prepared, context)
+                : session.migration().choice().blockingReason(write, prepared, context);
     }
 
     @Override
     public OnlineDdl onlineDdl() {
-        return session.settings().onlineDdl();
+        return session.settings().onlineDdl() == OnlineDdl.OFF
+                ? OnlineDdl.OFF
+                : session.migration().mode();
     }
 
     @Override
@@ -275,7 +277,9 @@ final class CommandSession implements SessionControl {
                 : database().confirmedVersion().catalog().tables().stream()
                         .filter(table -> table.query() == null)
                         .map(TableDef::id)
-                        .filter(id -> current.migration().hasLocked(id) || assumedReadLocks.contains(id))
+                        .filter(id -> (current.isMigration()
+                                        && current.migration().guard().hasLocked(id))
+                                || assumedReadLocks.contains(id))
                         .toList();
     }
 
@@ -369,11 +373,13 @@ final class CommandSession implements SessionControl {
     }
 
     @Override
-    public @Nullable List<SchemaObject> sequencesOf(List<Expr> names, Set<RoutineDef> routines, Catalog catalog) {
-        LateBoundNames found = new LateBoundNames("", searchPath(), catalog);
-        return routines.stream().anyMatch(routine -> StagePlanner.hasEffects(routine, catalog, found))
-                ? null
-                : found.sequences(names, catalog, context);
+    public void onFallback(String reason) {
+        session.migration().onFallback(parsed.sql(), reason);
+    }
+
+    @Override
+    public @Nullable SchemaObject findRoutine() {
+        return session.migration().choice().findRoutine(prepared);
     }
 
     @Override

@@ -128,8 +128,10 @@ public final class DatabaseRegistry implements SessionFactory {
             if (settings.isSet(ConnectionProperty.ISOLATION)) {
                 session.transaction().setSessionIsolation(parsed.isolation());
             }
-            for (ConnectionProperty property :
-                    List.of(ConnectionProperty.ONLINE_DDL, ConnectionProperty.LOG_MIN_DURATION_STATEMENT)) {
+            for (ConnectionProperty property : List.of(
+                    ConnectionProperty.ONLINE_DDL,
+                    ConnectionProperty.ONLINE_DML,
+                    ConnectionProperty.LOG_MIN_DURATION_STATEMENT)) {
                 if (settings.isSet(property)) {
                     session.applyTrustedDefault(
                             property.key(),

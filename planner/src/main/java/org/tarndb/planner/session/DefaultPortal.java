@@ -11,6 +11,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.planner.analyzer.CursorKeys;
+import org.tarndb.planner.api.ForwardingRows;
 import org.tarndb.planner.api.ListRows;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.Portal;

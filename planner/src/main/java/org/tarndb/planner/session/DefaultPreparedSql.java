@@ -33,6 +33,7 @@ import org.tarndb.planner.exec.statement.ExportPlan;
 import org.tarndb.planner.exec.statement.LockingPlan;
 import org.tarndb.planner.exec.statement.QueryPlan;
 import org.tarndb.planner.expr.Lists;
+import org.tarndb.planner.migration.HostStatement;
 import org.tarndb.planner.prepare.ParameterTyping;
 import org.tarndb.planner.prepare.ParsedStatement;
 import org.tarndb.planner.prepare.PlannedStatement;
@@ -53,7 +54,7 @@ import org.tarndb.txn.statement.RowTracker;
  * A prepared statement that remembers its most recent plan, so that executing it again needs no cache lookup. Not
  * thread-safe.
  */
-final class DefaultPreparedSql implements PreparedSql {
+final class DefaultPreparedSql implements PreparedSql, HostStatement {
     private final DefaultSession session;
     private ParsedStatement parsed;
     private final StatementKind kind;
@@ -453,8 +454,8 @@ final class DefaultPreparedSql implements PreparedSql {
         return variant;
     }
 
-    /** Resolves the statement's names again if the session's search path has changed. */
-    void followSearchPath(Cancellation cancellation) {
+    @Override
+    public void followSearchPath(Cancellation cancellation) {
         if (needsReparse || !Objects.equals(session.searchPath(), parsed.path())) {
             replan(cancellation);
         }
@@ -499,11 +500,13 @@ final class DefaultPreparedSql implements PreparedSql {
         return session;
     }
 
-    ParsedStatement parsed() {
+    @Override
+    public ParsedStatement parsed() {
         return parsed;
     }
 
-    PlannedStatement planned() {
+    @Override
+    public PlannedStatement planned() {
         return planned;
     }
 

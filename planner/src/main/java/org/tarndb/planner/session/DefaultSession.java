@@ -39,6 +39,7 @@ import org.tarndb.planner.exec.ResultBuffer;
 import org.tarndb.planner.function.AvailableExtension;
 import org.tarndb.planner.function.SessionInfo;
 import org.tarndb.planner.function.builtin.BuiltinFunctions;
+import org.tarndb.planner.migration.SessionMigration;
 import org.tarndb.planner.session.SessionTransaction.TransactionSavepoint;
 import org.tarndb.planner.session.StatementExecutor.Mode;
 import org.tarndb.storage.catalog.Catalog;
@@ -63,6 +64,7 @@ import org.tarndb.txn.access.ExternalAccess;
 import org.tarndb.txn.cluster.Cluster;
 import org.tarndb.txn.job.RefreshJob;
 import org.tarndb.txn.memory.SessionMemory;
+import org.tarndb.txn.schema.OnlineDdl;
 import org.tarndb.txn.view.ReadView;
 
 /**
@@ -364,10 +366,20 @@ public final class DefaultSession implements Session {
     }
 
     void notice(Notice notice) {
-        if (notice.severity().isSent(Objects.requireNonNull(settings.get("client_min_messages")))
-                && sentNotices.add(notice)) {
+        if (!executor.isReplaying() && isSent(notice) && sentNotices.add(notice)) {
             notices.accept(notice);
         }
+    }
+
+    /** Sends a notice that belongs to no attempt of a statement. */
+    void send(Notice notice) {
+        if (isSent(notice)) {
+            notices.accept(notice);
+        }
+    }
+
+    private boolean isSent(Notice notice) {
+        return notice.severity().isSent(Objects.requireNonNull(settings.get("client_min_messages")));
     }
 
     SentNotices sentNotices() {
@@ -488,7 +500,13 @@ public final class DefaultSession implements Session {
     public SessionSavepoint setSavepoint(@Nullable String name) {
         requireOpen();
         executor.requireNotNested();
-        return transaction.setSavepoint(name, settings.snapshot(), objects.lastPortalNumber());
+        SessionMigration migration = migrationInUse();
+        TransactionSavepoint savepoint =
+                transaction.setSavepoint(name, settings.snapshot(), objects.lastPortalNumber());
+        if (migration != null) {
+            migration.afterSavepoint(savepoint.id());
+        }
+        return savepoint;
     }
 
     @Override
@@ -551,6 +569,31 @@ public final class DefaultSession implements Session {
             throw new TarnException(
                     ErrorCode.READ_ONLY_TRANSACTION,
                     "cannot set transaction read-write mode on a read-only connection");
+        }
+    }
+
+    /** Returns the session's support for migrations, which the first call creates. */
+    SessionMigration migration() {
+        SessionMigration migration = transaction.migration();
+        if (migration == null) {
+            migration = new SessionMigration(new MigrationAdapter(this));
+            transaction.setMigration(migration);
+        }
+        return migration;
+    }
+
+    /** Returns {@link #migration} if {@code online_ddl} applies to the current transaction, and otherwise null. */
+    @Nullable
+    SessionMigration migrationInUse() {
+        SessionMigration migration = settings.onlineDdl() == OnlineDdl.OFF ? transaction.migration() : migration();
+        return migration != null && migration.isInUse() ? migration : null;
+    }
+
+    /** See {@link SessionMigration#beforeEffect}. */
+    void beforeEffect(boolean isLasting) {
+        SessionMigration migration = migrationInUse();
+        if (migration != null) {
+            migration.beforeEffect(isLasting, executor.currentContext().cancellation());
         }
     }
 
@@ -636,7 +679,7 @@ public final class DefaultSession implements Session {
         if (!Catalog.isSystemSchema(schema)) {
             new NameResolver(catalog(), searchPath()).requireSchema(schema);
         }
-        settings.set("search_path", Identifiers.quote(schema));
+        set("search_path", Identifiers.quote(schema));
     }
 
     @Override
@@ -647,7 +690,12 @@ public final class DefaultSession implements Session {
     @Override
     public void set(String name, @Nullable String value) {
         requireOpen();
+        String before = settings.get(name);
         settings.set(name, value);
+        SessionMigration migration = transaction.migration();
+        if (migration != null) {
+            migration.afterSet(() -> settings.set(name, value), () -> settings.set(name, before));
+        }
     }
 
     @Override

@@ -1,12 +1,9 @@
 package org.tarndb.planner.session;
 
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.SqlParser;
@@ -22,7 +19,6 @@ import org.tarndb.planner.catalog.Definitions;
 import org.tarndb.planner.catalog.PgNames;
 import org.tarndb.planner.catalog.PgObjects;
 import org.tarndb.planner.catalog.PgRelation;
-import org.tarndb.planner.command.ddl.SequenceCommands;
 import org.tarndb.planner.deparse.Deparser;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
@@ -30,6 +26,7 @@ import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.function.SessionCatalog;
 import org.tarndb.planner.function.SessionInfo;
+import org.tarndb.planner.migration.SessionMigration;
 import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
@@ -48,29 +45,14 @@ import org.tarndb.storage.type.TypeKind;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.SequencePosition;
 import org.tarndb.txn.Transaction;
-import org.tarndb.txn.ddl.BlockingRequiredException;
-import org.tarndb.txn.schema.OnlineDdl;
 import org.tarndb.txn.sequence.SequenceAccess;
 import org.tarndb.txn.sequence.Sequences;
 
 /** The implementation of {@link SessionCatalog}, with the state behind {@code currval}. Not thread-safe. */
 final class DefaultSessionCatalog implements SessionCatalog {
     private static final int MAX_CACHED_NAMES = 1024;
-    private static final int MAX_DRAWS = 4_096;
 
     private final DefaultSession session;
-
-    /** A value that {@code nextval} has returned. */
-    record Draw(long counterId, long value) {}
-
-    /** The list to which the running statement's values are added, or null. */
-    private @Nullable List<Draw> draws;
-    /** The values of an undone statement, which its repetition draws first. */
-    private Deque<Draw> reusable = new ArrayDeque<>(0);
-    /** The reason why the running statement must not draw values, or null. */
-    private @Nullable String drawRejection;
-    /** The results of {@code currval} whose rows a repair may have replaced, by sequence ID. */
-    private final Map<Long, Long> outdatedValues = new HashMap<>();
 
     /** The latest values by sequence ID. */
     private final Map<Long, Long> currentValues = new HashMap<>();
@@ -102,72 +84,19 @@ final class DefaultSessionCatalog implements SessionCatalog {
         return transaction != null && session.transaction().readOnly() ? transaction.snapshot() : null;
     }
 
-    /** Returns the results of {@code currval}, by sequence ID. */
-    Map<Long, Long> currentValues() {
-        return Map.copyOf(currentValues);
+    /** Sets the result of {@code currval}, or makes it undefined. */
+    void setCurrentValue(long sequenceId, @Nullable Long value) {
+        currentValues.compute(sequenceId, (id, old) -> value);
     }
 
-    /**
-     * Repeats an earlier statement, and returns the results of {@code currval} after it. Only the values that it
-     * replaces change for the session, because later statements have drawn the others.
-     */
-    Map<Long, Long> repeat(Map<Long, Long> replaced, Runnable statement) {
-        Map<Long, Long> kept = new HashMap<>(currentValues);
-        replaced.forEach(kept::remove);
-        long sequenceId = lastSequenceId;
-        try {
-            statement.run();
-            return currentValues();
-        } finally {
-            currentValues.putAll(kept);
-            lastSequenceId = sequenceId;
-        }
-    }
-
-    /** Repairs some rows of an earlier statement. Its own {@code currval} is unknown if the repair draws values. */
-    void repair(Map<Long, Long> drawn, Runnable statement) {
-        Map<Long, Long> before = currentValues();
-        repeat(Map.of(), statement).forEach((id, value) -> {
-            if (!value.equals(before.get(id)) && drawn.containsKey(id)) {
-                outdatedValues.put(id, drawn.get(id));
-            }
-        });
-    }
-
-    /** Runs a statement, and adds the first values that it draws to a list. */
-    <T> T recordingDraws(List<Draw> target, Supplier<T> statement) {
-        List<Draw> outer = draws;
-        draws = target;
-        try {
-            return statement.get();
-        } finally {
-            draws = outer;
-            if (outer != null) {
-                outer.addAll(target);
-            }
-        }
-    }
-
-    /** Runs an undone statement again with the values that it has drawn, so that undoing it leaves no gaps. */
-    <T> T reusingDraws(List<Draw> undone, Supplier<T> statement) {
-        Deque<Draw> outer = reusable;
-        reusable = new ArrayDeque<>(undone);
-        try {
-            return statement.get();
-        } finally {
-            reusable = outer;
-        }
-    }
-
-    /** Runs a statement, which throws {@link BlockingRequiredException} instead of drawing a value. */
-    <T> T rejectingDraws(String reason, Supplier<T> statement) {
-        String outer = drawRejection;
-        drawRejection = reason;
-        try {
-            return statement.get();
-        } finally {
-            drawRejection = outer;
-        }
+    /** Returns an action that restores the results of {@code currval} for a sequence, and of {@code lastval}. */
+    private Runnable mark(SequenceDef sequence) {
+        Long value = currentValues.get(sequence.id());
+        long lastId = lastSequenceId;
+        return () -> {
+            setCurrentValue(sequence.id(), value);
+            lastSequenceId = lastId;
+        };
     }
 
     /** Forgets the results of {@code currval} and {@code lastval}. */
@@ -241,6 +170,10 @@ final class DefaultSessionCatalog implements SessionCatalog {
 
     @Override
     public PgObjects describe(Catalog catalog) {
+        SessionMigration migration = session.transaction().migration();
+        if (migration != null) {
+            migration.onLookup(null);
+        }
         return session.engine().systemViews().describe(catalog);
     }
 
@@ -293,15 +226,17 @@ final class DefaultSessionCatalog implements SessionCatalog {
     }
 
     private long advance(SequenceDef sequence, Cancellation cancellation) {
-        if (drawRejection != null) {
-            throw new BlockingRequiredException(drawRejection);
-        }
         SequenceDef opened = session.transaction().open(sequence, SequenceAccess.DRAW, cancellation);
-        long value = !reusable.isEmpty() && reusable.element().counterId == opened.counterId()
-                ? reusable.remove().value
-                : counters().next(opened, cancellation);
-        if (draws != null && draws.size() < MAX_DRAWS) {
-            draws.add(new Draw(opened.counterId(), value));
+        SessionMigration migration = session.transaction().migration();
+        long value;
+        if (migration == null) {
+            value = counters().next(opened, cancellation);
+        } else {
+            migration.beforeDraw(opened, () -> mark(sequence));
+            value = migration.draw(opened, () -> counters().next(opened, cancellation));
+            if (migration.isRepairing()) {
+                return value;
+            }
         }
         currentValues.put(sequence.id(), value);
         lastSequenceId = sequence.id();
@@ -314,7 +249,7 @@ final class DefaultSessionCatalog implements SessionCatalog {
         if (sequence != null) {
             authorize(sequence, Privilege.USAGE, Privilege.SELECT);
         }
-        if (sequence instanceof SequenceDef used && session.settings().onlineDdl() != OnlineDdl.OFF) {
+        if (sequence instanceof SequenceDef used && session.migrationInUse() != null) {
             // The statement that has drawn the value must not run again once the value has been seen.
             session.transaction()
                     .open(
@@ -329,12 +264,7 @@ final class DefaultSessionCatalog implements SessionCatalog {
                     (name == null ? "lastval" : "currval of sequence \"" + name + "\"")
                             + " is not yet defined in this session");
         }
-        if (sequence != null && value.equals(outdatedValues.get(sequence.id()))) {
-            throw new TarnException(
-                            ErrorCode.SERIALIZATION_FAILURE, "could not serialize access due to concurrent update")
-                    .withDetail("A backfill has drawn further values from " + sequence.describe() + ".")
-                    .withHint("Retry the transaction, and use RETURNING instead of currval.");
-        }
+
         return value;
     }
 
@@ -364,6 +294,7 @@ final class DefaultSessionCatalog implements SessionCatalog {
         }
         // A rollback does not undo later draws, so a repetition of the statement could read another position.
         session.transaction().onSideEffect(false);
+        session.beforeEffect(true);
         Cancellation cancellation = session.executor().currentContext().cancellation();
         return counters().position(session.transaction().open(sequence, SequenceAccess.READ, cancellation));
     }
@@ -373,12 +304,11 @@ final class DefaultSessionCatalog implements SessionCatalog {
         SequenceDef sequence = writable(name, "setval", cancellation);
         authorize(sequence, Privilege.UPDATE);
         SequenceDef opened = session.transaction().open(sequence, SequenceAccess.SET, cancellation);
-        Transaction transaction = session.transaction().writing();
-        if (transaction != null && transaction.migration().isActive()) {
-            EvaluationContext context = session.executor().currentContext();
-            transaction.beforeMove(opened, position, SequenceCommands.lastValueQuery(context), cancellation);
-        }
-        counters().set(opened, position, cancellation);
+        SessionMigration migration = session.migrationInUse();
+        SequencePosition moved = migration == null
+                ? position
+                : migration.beforeSet(opened, position, () -> mark(sequence), cancellation);
+        counters().set(opened, moved, cancellation);
         if (position.called()) {
             currentValues.put(sequence.id(), position.value());
         }

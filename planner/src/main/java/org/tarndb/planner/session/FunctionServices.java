@@ -11,6 +11,9 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.Notice;
 import org.tarndb.planner.function.ClientConnection;
 import org.tarndb.planner.function.SessionServices;
+import org.tarndb.planner.function.SessionServices.Prepared;
+import org.tarndb.planner.function.SessionServices.SettingInfo;
+import org.tarndb.planner.migration.SessionMigration;
 import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.SchemaObject;
@@ -19,6 +22,7 @@ import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.type.DateTimes;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.SessionLocks;
@@ -90,6 +94,7 @@ class FunctionServices implements SessionServices {
 
     @Override
     public void sendNotification(String channel, String payload) {
+        session.beforeEffect(false);
         session.notifications().send(channel, payload);
     }
 
@@ -191,7 +196,36 @@ class FunctionServices implements SessionServices {
 
     @Override
     public Instant transactionTime(Instant statementTime) {
-        return Objects.requireNonNullElse(session.transaction().startTime(), statementTime);
+        Instant now = Objects.requireNonNullElse(session.transaction().startTime(), statementTime);
+        SessionMigration migration = session.transaction().migration();
+        if (migration != null) {
+            migration.onTimeRead(now, triggerDepth() > 0);
+        }
+        return now;
+    }
+
+    @Override
+    public long timeReads() {
+        SessionMigration migration = session.transaction().migration();
+        return migration == null ? 0 : migration.timeReads();
+    }
+
+    @Override
+    public void onTimeStored(TableDef table, int ordinal) {
+        session.migration().onTimeStored(catalog.catalog(), table, ordinal);
+    }
+
+    @Override
+    public void afterWrite(TableDef table) {
+        SessionMigration migration = session.transaction().migration();
+        if (migration != null && migration.timeReads() > 0) {
+            migration.afterWrite(catalog.catalog(), table);
+        }
+    }
+
+    @Override
+    public void beforeAdvisoryLock(SessionLocks.Scope scope) {
+        session.beforeEffect(scope == SessionLocks.Scope.SESSION);
     }
 
     @Override
@@ -224,6 +258,7 @@ class FunctionServices implements SessionServices {
             throw new TarnException(
                     ErrorCode.FEATURE_NOT_SUPPORTED, "set_config cannot make this change to \"" + name + "\"");
         }
+        session.beforeEffect(false);
         session.settings().setInTransaction(name, value, local);
         return setting(name);
     }
@@ -260,6 +295,7 @@ class FunctionServices implements SessionServices {
 
     @Override
     public void setSeed(long seed) {
+        session.beforeEffect(false);
         random().setSeed(seed);
         seeded = true;
     }

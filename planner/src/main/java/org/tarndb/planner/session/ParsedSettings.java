@@ -82,7 +82,9 @@ record ParsedSettings(
                         SlowStatementLog.SETTING,
                         parseThreshold(settings, ConnectionProperty.LOG_MIN_DURATION_STATEMENT),
                         ConnectionProperty.ONLINE_DDL.key(),
-                        parseChoice(settings, ConnectionProperty.ONLINE_DDL)),
+                        parseChoice(settings, ConnectionProperty.ONLINE_DDL),
+                        ConnectionProperty.ONLINE_DML.key(),
+                        parseChoice(settings, ConnectionProperty.ONLINE_DML)),
                 ExternalAccess.allowing(settings.value(ConnectionProperty.ALLOWED_LOCATIONS))
                         .withStores(settings.storeProperties()));
     }

@@ -28,6 +28,7 @@ import org.tarndb.planner.function.RoutineLanguage.Invocation;
 import org.tarndb.planner.function.RoutineLanguage.PendingRows;
 import org.tarndb.planner.function.RoutineLanguage.TriggerData;
 import org.tarndb.planner.function.builtin.OidCasts;
+import org.tarndb.planner.migration.SessionMigration;
 import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
@@ -173,6 +174,10 @@ final class RoutineCalls {
             }
         }
         transaction.openDefinition(current.definition(), true, caller.cancellation());
+        SessionMigration migration = transaction.migration();
+        if (migration != null) {
+            migration.onLookup(current.definition().body().text());
+        }
         return current;
     }
 

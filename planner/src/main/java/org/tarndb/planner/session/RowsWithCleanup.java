@@ -1,6 +1,7 @@
 package org.tarndb.planner.session;
 
 import java.util.List;
+import org.tarndb.planner.api.ForwardingRows;
 import org.tarndb.planner.api.ListRows;
 import org.tarndb.planner.api.Rows;
 

@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.api.ForwardingRows;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.function.SessionServices;
 import org.tarndb.planner.prepare.PlannedStatement;

@@ -2,6 +2,7 @@ package org.tarndb.planner.session;
 
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.DefaultBinder;
@@ -43,11 +44,6 @@ final class SessionRowEvaluator implements RowEvaluator {
     }
 
     @Override
-    public Settings captureSettings() {
-        return session.executor().backfills().stages().captureSettings();
-    }
-
-    @Override
     public boolean isReplica() {
         return session.settings().isReplica();
     }
@@ -84,13 +80,18 @@ final class SessionRowEvaluator implements RowEvaluator {
 
     @Override
     public long nowMicros() {
-        EvaluationContext evaluation = context();
-        return DateTimes.toMicros(evaluation.session().services().transactionTime(evaluation.statementTime()));
+        return DateTimes.toMicros(
+                Objects.requireNonNullElseGet(session.transaction().startTime(), context()::statementTime));
     }
 
     @Override
     public RowCheck checkOf(TableDef table) {
         return TableChecks.of(table, context());
+    }
+
+    @Override
+    public boolean readsTime(TableDef table) {
+        return TableChecks.readsTime(table, context());
     }
 
     @Override

@@ -93,6 +93,7 @@ final class SessionSettings {
             Map.entry(SlowStatementLog.SETTING, "-1"),
             Map.entry("work_mem", "0"),
             Map.entry("online_ddl", "off"),
+            Map.entry("online_dml", "off"),
             Map.entry("session_replication_role", "origin"),
             Map.entry(Configuration.SETTING, DEFAULT_TEXT_SEARCH_CONFIG),
             Map.entry("autocommit", "on"),
@@ -191,6 +192,7 @@ final class SessionSettings {
     private long slowStatementNanos = -1;
     private String textSearchConfig = DEFAULT_TEXT_SEARCH_CONFIG;
     private OnlineDdl onlineDdl = OnlineDdl.OFF;
+    private boolean onlineDml;
     private Variables.Conflict variableConflict = Variables.Conflict.ERROR;
     private ReplicationRole replicationRole = ReplicationRole.ORIGIN;
 
@@ -222,6 +224,7 @@ final class SessionSettings {
             case SlowStatementLog.SETTING -> slowStatementNanos < 0 ? "-1" : printDuration(slowStatementNanos);
             case "work_mem" -> StoredSettings.printInteger(session.memory().operatorLimitBytes(), "B");
             case "online_ddl" -> print(onlineDdl);
+            case "online_dml" -> onOff(onlineDml);
             case "session_replication_role" -> print(replicationRole);
             case Configuration.SETTING -> textSearchConfig;
             case "autocommit" -> onOff(session.autoCommit());
@@ -286,6 +289,7 @@ final class SessionSettings {
             case SlowStatementLog.SETTING -> setSlowStatementThreshold(text);
             case "work_mem" -> session.memory().setOperatorLimitBytes(parseSize(name, text));
             case "online_ddl" -> onlineDdl = parse(name, text, OnlineDdl.values());
+            case "online_dml" -> onlineDml = parseBoolean(name, text);
             case "session_replication_role" -> setReplicationRole(text);
             case Configuration.SETTING -> setTextSearchConfig(text);
             case "autocommit" -> session.setAutoCommit(parseBoolean(name, text));
@@ -452,6 +456,10 @@ final class SessionSettings {
 
     OnlineDdl onlineDdl() {
         return onlineDdl;
+    }
+
+    boolean onlineDml() {
+        return onlineDml;
     }
 
     /** Returns whether ordinary triggers and foreign keys are turned off. */

@@ -9,8 +9,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -28,6 +30,7 @@ import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.function.ConcurrentDdl;
 import org.tarndb.planner.function.NestedStatements;
+import org.tarndb.planner.migration.SessionMigration;
 import org.tarndb.planner.prepare.PlannedStatement;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.RoutineDef;
@@ -52,7 +55,6 @@ import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.lock.LockWait;
 import org.tarndb.txn.sequence.SequenceAccess;
-import org.tarndb.txn.statement.MigrationGuard;
 import org.tarndb.txn.statement.RowEvaluator;
 import org.tarndb.txn.view.ReadView;
 
@@ -97,7 +99,8 @@ final class SessionTransaction {
     private final SessionActivity activity;
     private final NewestDefinitions newestDefinitions = new NewestDefinitions();
     private final List<TransactionSavepoint> savepoints = new ArrayList<>();
-    private final MigrationRules migrationRules = new MigrationRules(this);
+    /** Null until the session uses {@code online_ddl}. */
+    private @Nullable SessionMigration migration;
     /** The ON COMMIT actions of temporary tables, by table ID. */
     private final Map<Long, OnCommit> onCommit = new LinkedHashMap<>();
 
@@ -122,6 +125,8 @@ final class SessionTransaction {
     private IsolationLevel openIsolation = IsolationLevel.READ_COMMITTED;
 
     private @Nullable Instant startTime;
+    /** A CSN that was confirmed before that time. */
+    private long startCsn;
 
     /** The job for which the session exists, or null. */
     private @Nullable StatementJob job;
@@ -193,7 +198,8 @@ final class SessionTransaction {
         if (commitsEachStatement()) {
             beginUnit(CommitUnit.NESTED);
             open = implicit != null ? implicit : reader;
-            beforeStatement(caller);
+            activity.beginStatement(false);
+            startTime = startTime == null ? caller.statementTime() : startTime;
         }
     }
 
@@ -228,6 +234,16 @@ final class SessionTransaction {
             end(detach());
         } else {
             undoTo(savepoints.get(savepoints.size() - 1));
+        }
+    }
+
+    /** Rolls back after a failed replay. A client that controls the transaction must still end it. */
+    void abort(TarnException error) {
+        end(detach());
+        if (block != Block.NONE || (!autoCommit && !error.code().isTransactionRollback())) {
+            moveTo(Block.FAILED, error);
+        } else {
+            onAbort.run();
         }
     }
 
@@ -276,9 +292,10 @@ final class SessionTransaction {
         CommitUnit before = unit;
         beginUnit(CommitUnit.SCRIPT);
         try {
-            deferredWork.accept(cancellation);
-            if (open != null && open.hasStages()) {
-                open.cutOver(cancellation); // Its repairs run statements in this session.
+            if (migration == null) {
+                deferredWork.accept(cancellation);
+            } else {
+                migration.beforeCommit(() -> deferredWork.accept(cancellation), cancellation);
             }
         } catch (RuntimeException | Error e) {
             rollback();
@@ -324,6 +341,9 @@ final class SessionTransaction {
         open = null;
         startTime = null;
         revealedCsn = 0;
+        if (migration != null) {
+            migration.onEnd();
+        }
         return transaction;
     }
 
@@ -678,29 +698,42 @@ final class SessionTransaction {
     }
 
     @Nullable
-    MigrationGuard migration() {
-        return open == null ? null : open.migration();
+    SessionMigration migration() {
+        return migration;
+    }
+
+    void setMigration(SessionMigration created) {
+        migration = created;
+        Stream.of(open, implicit, reader).filter(Objects::nonNull).forEach(this::attachMigration);
+    }
+
+    private void attachMigration(Transaction transaction) {
+        if (migration != null) {
+            transaction.setSession(migration);
+            transaction.setWriteListener(migration.rules()::onWrite);
+        }
+    }
+
+    @Nullable
+    Transaction open() {
+        return open;
     }
 
     boolean isMigration() {
-        return open != null && open.migration().isActive();
+        return open != null && open.isMigration();
     }
 
     void onCatalogRead() {
         Transaction transaction = readingTransaction();
         if (transaction != null) {
-            transaction.migration().onCatalogRead();
+            transaction.opened().onCatalogRead();
         }
     }
 
     /** Returns the open transaction if it is a migration or has changed the schema otherwise, and else null. */
     @Nullable
     Transaction transactionWithDdl() {
-        return open != null && (open.hasChangedSchema() || open.migration().isActive()) ? open : null;
-    }
-
-    MigrationRules migrationRules() {
-        return migrationRules;
+        return open != null && (open.hasChangedSchema() || open.isMigration()) ? open : null;
     }
 
     /** Returns the IDs of the committed tables whose writers wait for the open transaction or its explicit locks. */
@@ -720,7 +753,9 @@ final class SessionTransaction {
 
     void onRowsRead(int rows) {
         rowsRead += rows;
-        migrationRules.onRead(rows);
+        if (migration != null) {
+            migration.rules().onRead(rows);
+        }
         if (job != null) {
             job.afterRead(rows);
         }
@@ -730,6 +765,7 @@ final class SessionTransaction {
     void setJob(StatementJob work, Instant start) {
         job = work;
         startTime = start;
+        startCsn = 0;
     }
 
     @Nullable
@@ -991,7 +1027,7 @@ final class SessionTransaction {
     private Transaction attach(Transaction transaction, Durability durability) {
         locks.attach(transaction);
         transaction.setActivity(activity);
-        transaction.setWriteListener(migrationRules.writeListener());
+        attachMigration(transaction);
         transaction.setLockTimeoutNanos(lockTimeoutNanos);
         transaction.setDurability(durability);
         return transaction;
@@ -1005,6 +1041,7 @@ final class SessionTransaction {
 
     void recordStart() {
         if (startTime == null) {
+            startCsn = database.confirmedVersion().csn();
             startTime = database.env().clock().now();
         }
     }
@@ -1013,15 +1050,24 @@ final class SessionTransaction {
     void beforeStatement(StatementContext context) {
         boolean autoCommits = commitsEachStatement();
         activity.beginStatement(autoCommits);
+        if (startTime == null && context.isOutermost()) {
+            startCsn = database.confirmedVersion().csn();
+        }
         if (startTime == null && !autoCommits) {
             startTime = context.statementTime();
         }
     }
 
-    /** Returns the wall-clock start of the transaction, or null if each statement is its own transaction. */
+    /** Returns the value of {@code now()}, or null if each statement is its own transaction. */
     @Nullable
     Instant startTime() {
-        return startTime;
+        Transaction transaction = migration == null ? null : writing();
+        Instant later = transaction == null ? null : transaction.migrationTime();
+        return later != null ? later : startTime;
+    }
+
+    long startCsn() {
+        return startCsn;
     }
 
     @Nullable
@@ -1089,7 +1135,7 @@ final class SessionTransaction {
         long totalBytes = BYTES_PER_SAVEPOINT + (name == null ? 0 : 2L * name.length());
         if (!savepoints.isEmpty()) {
             TransactionSavepoint previous = savepoints.get(savepoints.size() - 1);
-            totalBytes += previous.totalBytes() + previous.undoPoint().bytesNotIn(undoPoint);
+            totalBytes += previous.totalBytes() + previous.undoPoint().get().bytesNotIn(undoPoint);
             if (!previous.settings().equals(settings)) {
                 totalBytes += previous.settings().sizeBytes();
             }
@@ -1101,7 +1147,7 @@ final class SessionTransaction {
         TransactionSavepoint savepoint = new TransactionSavepoint(
                 ++lastSavepointId,
                 name,
-                undoPoint,
+                new AtomicReference<>(undoPoint),
                 locks.transactionLockCount(),
                 settings,
                 lastPortalNumber,
@@ -1134,8 +1180,34 @@ final class SessionTransaction {
     }
 
     private void undoTo(TransactionSavepoint savepoint) {
-        current().rollbackTo(savepoint.undoPoint());
+        current().rollbackTo(savepoint.undoPoint().get());
         locks.releaseTransactionLocksAfter(savepoint.lockCount());
+        if (migration != null) {
+            migration.afterRollback(savepoint.id());
+        }
+    }
+
+    /** Sets a savepoint again in a replay, and returns the action that rolls back to it. */
+    Runnable repeatSavepoint(int id) {
+        Savepoint undoPoint = current().savepoint();
+        int lockCount = locks.transactionLockCount();
+        savepoints.stream()
+                .filter(kept -> kept.id() == id)
+                .forEach(kept -> kept.undoPoint().set(undoPoint));
+        return () -> {
+            current().rollbackTo(undoPoint);
+            locks.releaseTransactionLocksAfter(lockCount);
+        };
+    }
+
+    /** Changes a reservation of the session's memory, or returns false if that exceeds the limit. */
+    boolean tryResize(long fromBytes, long toBytes) {
+        try {
+            retained.resize(fromBytes, toBytes);
+            return true;
+        } catch (TarnException e) {
+            return false;
+        }
     }
 
     void release(SessionSavepoint savepoint) {
@@ -1162,7 +1234,7 @@ final class SessionTransaction {
     record TransactionSavepoint(
             int id,
             @Nullable String name,
-            Savepoint undoPoint,
+            AtomicReference<Savepoint> undoPoint,
             int lockCount,
             SessionSettings.Snapshot settings,
             long lastPortalNumber,

@@ -1,7 +1,7 @@
 package org.tarndb.planner.session;
 
 import java.util.Locale;
-import org.tarndb.parser.script.Highlighter;
+import org.tarndb.parser.Passwords;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.txn.Database;
 
@@ -10,7 +10,6 @@ final class SlowStatementLog implements Cancellation.Registration {
     static final String SETTING = "log_min_duration_statement";
 
     private static final System.Logger LOGGER = System.getLogger("org.tarndb.statement");
-    private static final int MAX_SQL_LENGTH = 4096;
 
     private final Database database;
     private final String sql;
@@ -37,21 +36,8 @@ final class SlowStatementLog implements Cancellation.Registration {
                             "duration: %.3f ms  database: %s  statement: %s",
                             nanos / 1e6,
                             database.name(),
-                            redact(sql)));
+                            Passwords.withoutLiterals(sql)));
         }
         finished = true;
-    }
-
-    /** Returns the start of a statement on one line, without literals and comments, which may contain secrets. */
-    private static String redact(String sql) {
-        StringBuilder text = new StringBuilder();
-        for (Highlighter.Span span : Highlighter.highlight(sql.substring(0, Math.min(sql.length(), MAX_SQL_LENGTH)))) {
-            switch (span.kind()) {
-                case STRING, NUMBER, ERROR -> text.append('?');
-                case COMMENT -> text.append(' ');
-                default -> text.append(sql, span.start(), span.end());
-            }
-        }
-        return text.toString().replaceAll("\\s+", " ").strip() + (sql.length() > MAX_SQL_LENGTH ? " ..." : "");
     }
 }

@@ -21,6 +21,7 @@ import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.parser.ast.statement.TransactionModes.IsolationLevel;
 import org.tarndb.planner.analyzer.CursorKeys;
 import org.tarndb.planner.analyzer.SessionLiterals;
+import org.tarndb.planner.api.ForwardingRows;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.PreparedSql;
 import org.tarndb.planner.api.Result;
@@ -34,7 +35,6 @@ import org.tarndb.planner.command.ddl.OnlineDmlPlan;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.PlanRows;
 import org.tarndb.planner.exec.modify.TableModify;
-import org.tarndb.planner.exec.scan.PartitionScan;
 import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.DmlPlan;
 import org.tarndb.planner.exec.statement.EagerQueryPlan;
@@ -50,6 +50,7 @@ import org.tarndb.planner.function.Routine;
 import org.tarndb.planner.function.RoutineLanguage;
 import org.tarndb.planner.function.SessionInfo;
 import org.tarndb.planner.function.Variables;
+import org.tarndb.planner.migration.SessionMigration;
 import org.tarndb.planner.prepare.PlannedStatement;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.SchemaObject;
@@ -120,8 +121,7 @@ final class StatementExecutor {
     private final ExternalAccess readOnlyAccess;
     private final StatementContext.Host host;
 
-    /** Created when the session first runs a statement under {@code online_ddl}. */
-    private @Nullable SessionBackfills backfills;
+    private boolean isReplaying;
 
     /** Null unless the connection has named a user. */
     private @Nullable SessionLogin login;
@@ -187,7 +187,7 @@ final class StatementExecutor {
             @Nullable StatementContext routine,
             long routineMaxRows) {
         StatementContext caller = routine != null ? routine : admit(cancellation);
-        SlowStatementLog log = caller == null && settings.slowStatementNanos() >= 0
+        SlowStatementLog log = caller == null && !isReplaying && settings.slowStatementNanos() >= 0
                 ? new SlowStatementLog(engine.database(), statement.sql(), settings.slowStatementNanos())
                 : null;
         Cancellation.Registration timer = null;
@@ -207,7 +207,8 @@ final class StatementExecutor {
                 cancellation = cancellation.newChild();
                 timer = engine.timer().schedule(cancellation, limitNanos);
             }
-            boolean online = settings.onlineDdl() != OnlineDdl.OFF;
+            SessionMigration migration = session.migrationInUse();
+            boolean online = migration != null && migration.choice().mayStage();
             if (online && mayBeStage(statement.planned().executable())) {
                 // Row estimates decide whether it becomes a stage, and a stage analyzes the syntax tree again.
                 statement.useCustomPlan(cancellation);
@@ -239,21 +240,9 @@ final class StatementExecutor {
                 transaction.beforeStatement(context);
 
                 // 3. Run the plan. Each branch validates it against the data that it reads.
-                StatementPlan plan = beforeRun(prepared, context, mode);
-                long limit = wantedRows == 0 || prepared.planned().plan() instanceof ExportPlan ? 0 : wantedRows;
-                if (plan instanceof QueryPlan) {
-                    outcome = query(prepared, context, mode, limit);
-                } else if (plan instanceof CommandPlan) {
-                    outcome = command(prepared, context);
-                } else {
-                    StatementBody<Result> body = writeBody(prepared, context, mode, limit);
-                    outcome = online && mayBeStage(plan)
-                            ? backfills().write(prepared, context, () -> write(prepared, context, body))
-                            : inTransaction(prepared, false, prepared.sql(), cancellation, body, Transaction::execute);
-                }
-                if (prepared.planned().plan() instanceof ExportPlan export) {
-                    outcome = export(export, outcome, context);
-                }
+                outcome = migration == null || caller != null
+                        ? run(prepared, context, mode, wantedRows, migration)
+                        : runLogged(statement, prepared, parameters, context, mode, migration);
 
                 // 4. Commit, if nested statements have postponed the auto-commit.
                 if (caller == null && transaction.commitsAfterNested()) {
@@ -291,6 +280,83 @@ final class StatementExecutor {
             login = new SessionLogin(session);
         }
         return login;
+    }
+
+    private Result run(
+            DefaultPreparedSql prepared,
+            StatementContext context,
+            Mode mode,
+            long wantedRows,
+            @Nullable SessionMigration migration) {
+        StatementPlan plan = beforeRun(prepared, context, mode, migration);
+        long limit = wantedRows == 0 || prepared.planned().plan() instanceof ExportPlan ? 0 : wantedRows;
+        Result outcome;
+        if (plan instanceof QueryPlan) {
+            outcome = query(prepared, context, mode, limit);
+        } else if (plan instanceof CommandPlan) {
+            outcome = command(prepared, context, migration);
+        } else {
+            StatementBody<Result> body = writeBody(prepared, context, mode, limit);
+            outcome = migration != null && mayBeStage(plan)
+                    ? migration.choice().write(prepared, context, () -> write(prepared, context, body))
+                    : write(prepared, context, body);
+        }
+        return prepared.planned().plan() instanceof ExportPlan export ? export(export, outcome, context) : outcome;
+    }
+
+    /** Runs a client's statement, which a migration may attempt several times, and repeat later. */
+    private Result runLogged(
+            DefaultPreparedSql statement,
+            DefaultPreparedSql prepared,
+            Parameters parameters,
+            StatementContext context,
+            Mode mode,
+            SessionMigration migration) {
+        long wantedRows = maxRows;
+        int notices = session.sentNotices().position();
+        Supplier<Result> attempt = () -> {
+            beforeAttempt(notices);
+            context.setView(null);
+            context.setStartCatalog(transaction.sharedCatalog());
+            return run(prepared, context, mode, wantedRows, migration);
+        };
+        session.sentNotices().enter();
+        try {
+            return migration.run(prepared, context, attempt, () -> {
+                Parameters values = parameters.copy();
+                return cancellation -> {
+                    maxRows = wantedRows;
+                    return execute(statement, values, NO_TIMEOUT, cancellation, mode, null, 0);
+                };
+            });
+        } finally {
+            session.sentNotices().exit();
+        }
+    }
+
+    /** See {@link MigrationHost#replay}. The running statement, if any, has been undone. */
+    void replay(Runnable statements) {
+        StatementContext outer = running;
+        Phase outerPhase = phase;
+        long outerRows = maxRows;
+        boolean becameReadOnly = transaction.becameReadOnly();
+        running = null;
+        undoNested = null;
+        isReplaying = true;
+        transaction.restoreAccessMode(false);
+        try {
+            statements.run();
+        } finally {
+            running = outer;
+            phase = outerPhase;
+            maxRows = outerRows;
+            isReplaying = false;
+            transaction.restoreAccessMode(becameReadOnly);
+        }
+    }
+
+    boolean isReplaying() {
+        return isReplaying;
     }
 
     private static Result export(ExportPlan plan, Result result, StatementContext context) {
@@ -385,7 +451,7 @@ final class StatementExecutor {
 
     /** Ends the transaction if an error requires it. A nested statement leaves that to the outermost one. */
     void afterError(TarnException error) {
-        if (running == null) {
+        if (running == null && !isReplaying) {
             transaction.afterError(error);
         }
     }
@@ -442,7 +508,8 @@ final class StatementExecutor {
     }
 
     /** Takes the steps that must precede the choice of a read snapshot, and returns the plan to dispatch on. */
-    private StatementPlan beforeRun(DefaultPreparedSql prepared, StatementContext context, Mode mode) {
+    private StatementPlan beforeRun(
+            DefaultPreparedSql prepared, StatementContext context, Mode mode, @Nullable SessionMigration migration) {
         StatementPlan plan = prepared.planned().executable();
         if (mode.isReadOnly() && (plan != prepared.planned().plan() || !(plan instanceof QueryPlan))) {
             throw notReadOnly(prepared);
@@ -457,46 +524,21 @@ final class StatementExecutor {
         if (fixed != null && !fixed.accepts(context.parameters())) {
             fixed.convert(preparer.planningView(prepared.parsed()).catalog(), context);
         }
-        if (transaction.migrationRules().beforeStatement(settings.onlineDdl(), context.isOutermost())) {
-            applyMigrationRules(prepared, plan, context);
+        if (migration != null) {
+            Statement statement = prepared.parsed().statement();
+            migration.rules().beforeStatement(statement, context.isOutermost());
+            if (statement instanceof DoBlock || statement instanceof CallProcedure) {
+                transaction.beginNested(context); // The reads before its first DDL must belong to the transaction.
+            }
+            if (!mayBeStage(plan)) {
+                migration.beforeOrdinary(prepared, context);
+            }
         }
         return plan;
     }
 
-    private void applyMigrationRules(DefaultPreparedSql prepared, StatementPlan plan, StatementContext context) {
-        Statement statement = prepared.parsed().statement();
-        transaction.migrationRules().admit(statement);
-        if (settings.onlineDdl() != OnlineDdl.OFF
-                && (statement instanceof DoBlock || statement instanceof CallProcedure)) {
-            transaction.beginNested(context); // The reads before its first DDL must belong to the transaction.
-        }
-        if (!mayBeStage(plan)) {
-            openTables(prepared, context);
-        }
-    }
-
-    private boolean mayBeStage(StatementPlan plan) {
-        return settings.onlineDdl() != OnlineDdl.OFF
-                && (plan instanceof TableModify || plan instanceof CreateTableAsPlan);
-    }
-
-    SessionBackfills backfills() {
-        if (backfills == null) {
-            backfills = new SessionBackfills(session, this);
-        }
-        return backfills;
-    }
-
-    /** Takes the locks that a migration needs to run a statement in its ordinary form. */
-    void openTables(DefaultPreparedSql prepared, StatementContext context) {
-        MigrationRules rules = transaction.migrationRules();
-        if (rules.appliesTo(prepared)) {
-            try (Pin pin = engine.database().stores().pin()) {
-                preparer.revalidate(prepared, transaction.view(), context);
-                PartitionScan.choosePlans(prepared.planned().plan().operators(), transaction::view, context);
-                rules.openTables(prepared.planned(), context.cancellation());
-            }
-        }
+    private static boolean mayBeStage(StatementPlan plan) {
+        return plan instanceof TableModify || plan instanceof CreateTableAsPlan;
     }
 
     boolean isInRoutine() {
@@ -658,7 +700,8 @@ final class StatementExecutor {
                         || command instanceof SessionStatement.Unlisten;
     }
 
-    private Result command(DefaultPreparedSql prepared, StatementContext context) {
+    private Result command(
+            DefaultPreparedSql prepared, StatementContext context, @Nullable SessionMigration migration) {
         Statement statement = prepared.parsed().statement();
         if (outlastsStatement(statement)) {
             session.identity().requireUnrestricted("execute " + StatementTable.name(statement));
@@ -676,10 +719,10 @@ final class StatementExecutor {
                 && !plan.parameterTypes().isEmpty()
                 && transaction.awaitDdl(starting.dml().table(), context.cancellation())
                 && prepared.isStale()) {
-            return command(prepared, context); // The job stores its arguments with the types of the plan.
+            return command(prepared, context, migration); // The job stores its arguments with the types of the plan.
         }
         if (job != null && plan instanceof OnlineDmlPlan online && context.isOutermost()) {
-            backfills().runJob(job, online, prepared, context);
+            StatementJobs.runDml(job, online, prepared, context);
             return Result.ofCount(0);
         }
         if (job != null && plan instanceof DdlCommand ddl && context.isOutermost()) {
@@ -690,23 +733,16 @@ final class StatementExecutor {
             });
             return Result.ofCount(0);
         }
-        if (plan instanceof CreateTableAsPlan copy && mayBeStage(plan)) {
-            Result staged = backfills().createTableAs(prepared, context, copy);
+        if (migration != null && plan instanceof CreateTableAsPlan copy) {
+            Result staged = migration.choice().createTableAs(prepared, context, copy);
             if (staged != null) {
                 return staged;
             }
-            openTables(prepared, context);
-        } else if (backfills != null
-                && SessionBackfills.mayRunDdl(statement, plan)
-                && settings.onlineDdl() != OnlineDdl.OFF) {
-            backfills
-                    .recentWrites()
-                    .restage(
-                            context,
-                            () -> !(plan instanceof DdlCommand ddl)
-                                    || ddl.startsMigration(new CommandSession(session, prepared, context)));
-        } else if (plan instanceof ExplainPlan explain && !explain.options().analyze()) {
-            return backfills().explain(explain, prepared, context);
+            migration.beforeOrdinary(prepared, context);
+        } else if (migration != null
+                && plan instanceof ExplainPlan explain
+                && !explain.options().analyze()) {
+            return migration.choice().explain(explain, prepared, context);
         }
         return plan.execute(new CommandSession(session, prepared, context));
     }
@@ -1060,6 +1096,10 @@ final class StatementExecutor {
             } finally {
                 calls = outerCalls;
                 transaction.recordStart();
+            }
+            SessionMigration migration = transaction.migration();
+            if (migration != null) {
+                migration.afterInnerEnd();
             }
             if (chain) {
                 transaction.setModes(isolation, readOnly);

@@ -15,10 +15,12 @@ import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.command.ddl.DdlCommand;
 import org.tarndb.planner.command.ddl.OnlineDmlPlan;
 import org.tarndb.planner.exec.statement.StatementContext;
+import org.tarndb.planner.migration.UsedNames;
 import org.tarndb.planner.prepare.ParsedStatement;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.StatementJobDef.Argument;
 import org.tarndb.storage.catalog.StatementJobDef.Request;
 import org.tarndb.storage.error.Cancellation;
@@ -42,11 +44,36 @@ final class StatementJobs {
                     ErrorCode.ACTIVE_TRANSACTION,
                     OnlineDmlPlan.tag(statement) + " ... ONLINE cannot be executed from a function");
         }
-        String reason = session.executor().backfills().blockingReason(statement, prepared, context);
+        String reason = blockingReason(statement, prepared, context);
         if (reason != null) {
             throw OnlineDmlPlan.cannotRun(reason);
         }
         return request(prepared, context, OnlineDmlPlan.deletes(statement), null);
+    }
+
+    /** Returns why no job can run a statement, or null. */
+    static @Nullable String blockingReason(OnlineDml statement, DefaultPreparedSql prepared, StatementContext context) {
+        DefaultSession session = prepared.session();
+        // The privileges of a plan omit the types and the sequences that it uses.
+        Stream<SchemaObject> others = mentionedObjects(prepared)
+                .filter(object ->
+                        object instanceof SequenceDef || !object.kind().isRelation());
+        return Stream.concat(prepared.privileges().requirements().stream().map(used -> used.object()), others)
+                        .anyMatch(object -> object.name()
+                                .schema()
+                                .equals(session.searchPath().temporarySchema()))
+                ? "It uses a temporary object, which the session of a job cannot access."
+                : session.migration().choice().blockingReason(statement, prepared, context);
+    }
+
+    /** Runs the data statement of a job. */
+    static void runDml(StatementJob job, OnlineDmlPlan plan, DefaultPreparedSql prepared, StatementContext context) {
+        requireSameObjects(job, prepared, context);
+        if (plan.dml().table().id() != job.tableId()) {
+            throw changedName();
+        }
+        context.setStatementTime(DateTimes.toInstant(job.request().nowMicros()));
+        prepared.session().migration().choice().runJob(job, plan, prepared, context);
     }
 
     /** @param indexName null for a data statement, and otherwise the {@link Request#indexName} */
@@ -77,9 +104,9 @@ final class StatementJobs {
     }
 
     /** Returns every object whose name occurs as a word in a statement. */
-    static Stream<SchemaObject> mentionedObjects(DefaultPreparedSql prepared) {
+    private static Stream<SchemaObject> mentionedObjects(DefaultPreparedSql prepared) {
         Catalog catalog = prepared.session().catalog();
-        return LateBoundNames.wordsOf(prepared.sql()).stream().flatMap(word -> catalog.objectsWithName(word).stream());
+        return UsedNames.wordsOf(prepared.sql()).stream().flatMap(word -> catalog.objectsWithName(word).stream());
     }
 
     /** Throws UNDEFINED_TABLE if a name in a job's statement no longer refers to the same object. */
@@ -89,7 +116,7 @@ final class StatementJobs {
         }
     }
 
-    static TarnException changedName() {
+    private static TarnException changedName() {
         return new TarnException(
                 ErrorCode.UNDEFINED_TABLE, "a name in the job's statement now refers to another table or column");
     }
@@ -118,6 +145,7 @@ final class StatementJobs {
         try (DefaultSession session = engine.openSession(ExternalAccess.NONE, List.of(), () -> {})) {
             request.settings().forEach((name, value) -> session.applyTrustedDefault(name, value, "session"));
             session.set("online_ddl", "require");
+            session.set("online_dml", "on");
             // Like other jobs, it outlasts the timeouts of its statement.
             session.set("statement_timeout", "0");
             session.set("lock_timeout", "0");

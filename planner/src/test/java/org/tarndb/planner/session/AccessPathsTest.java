@@ -125,6 +125,7 @@ class AccessPathsTest {
             assertTrue(own.text("EXPLAIN " + query, 2999L).contains("IndexScan"));
             assertTrue(own.text("EXPLAIN " + query, 0L).contains("TableScan"));
             own.run("SET online_ddl = require");
+            own.run("SET online_dml = on");
             own.run("BEGIN");
             own.run("ALTER TABLE event ADD note text");
             assertEquals("[[3000]]", own.text(query, 2999L));

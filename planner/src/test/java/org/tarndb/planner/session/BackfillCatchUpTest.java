@@ -47,6 +47,7 @@ class BackfillCatchUpTest {
     void slowsWriterThatOutpacesTheRounds() {
         createTable();
         migration.run("SET online_ddl = require");
+        migration.run("SET online_dml = on");
         Call<String> backfill = migration.start(SLOW_UPDATE);
         int longestWait = 0;
         for (int first = 0; !backfill.isDone(); first = (first + 30) % 3000) {
@@ -71,6 +72,7 @@ class BackfillCatchUpTest {
     void slowsWriterOnlyDuringRoundsBetweenStatements() {
         createTable();
         migration.run("SET online_ddl = require");
+        migration.run("SET online_dml = on");
         migration.run("BEGIN");
         ticksUnderLoad(SLOW_UPDATE);
         int ticks = 0;
@@ -143,6 +145,7 @@ class BackfillCatchUpTest {
                 CREATE FUNCTION slow_zero(id int) RETURNS int IMMUTABLE LANGUAGE plpgsql
                 AS $$BEGIN IF id % 500 = 0 THEN PERFORM pg_sleep(0.1); END IF; RETURN 0; END$$""");
         migration.run("SET online_ddl = require");
+        migration.run("SET online_dml = on");
         migration.run("BEGIN");
         migration.run("DROP TABLE IF EXISTS missing");
     }
@@ -173,6 +176,7 @@ class BackfillCatchUpTest {
         migration.run("CREATE PROCEDURE fill() SECURITY DEFINER LANGUAGE plpgsql"
                 + " AS $$BEGIN UPDATE t SET who = escalate(id); END$$");
         migration.run("SET online_ddl = prefer");
+        migration.run("SET online_dml = on");
         migration.run("BEGIN");
         migration.run("DROP TABLE IF EXISTS missing");
         migration.run(statement);
@@ -199,11 +203,12 @@ class BackfillCatchUpTest {
     }
 
     @Test
-    void deferredViolationThatLaterStatementMayRepairIsRetryable() {
+    void deferredViolationFailsOnlyIfNoLaterStatementRepairsIt() {
         writer.run("CREATE TABLE parent (id int PRIMARY KEY)");
         writer.run("CREATE TABLE child (id int REFERENCES parent DEFERRABLE INITIALLY DEFERRED)");
         writer.run("INSERT INTO parent VALUES (1), (2)");
         migration.run("SET online_ddl = prefer");
+        migration.run("SET online_dml = on");
         for (int id = 1; id <= 2; id++) {
             migration.run("BEGIN");
             migration.run("DROP TABLE IF EXISTS missing");
@@ -212,7 +217,12 @@ class BackfillCatchUpTest {
                 migration.run("DELETE FROM child WHERE id = 1");
             }
             writer.run("INSERT INTO child VALUES (?)", id);
-            migration.fails(id == 1 ? ErrorCode.SERIALIZATION_FAILURE : ErrorCode.FOREIGN_KEY_VIOLATION, "COMMIT");
+            if (id == 1) {
+                migration.run("COMMIT");
+                assertEquals("[]", writer.run("TABLE child"));
+            } else {
+                migration.fails(ErrorCode.FOREIGN_KEY_VIOLATION, "COMMIT");
+            }
         }
     }
 }

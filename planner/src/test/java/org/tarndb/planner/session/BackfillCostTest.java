@@ -33,7 +33,7 @@ class BackfillCostTest {
             Client migrator = db.connect();
             Client writer = db.connect();
             run(writer, "CREATE TABLE t (id int PRIMARY KEY, v int)", "INSERT INTO t SELECT generate_series(1, 3000)");
-            run(migrator, "SET online_ddl = require", "BEGIN", "ALTER TABLE t ADD x int");
+            run(migrator, "SET online_ddl = require", "SET online_dml = on", "BEGIN", "ALTER TABLE t ADD x int");
             run(migrator, "UPDATE t SET x = v WHERE id % 10 = 0");
             run(writer, "UPDATE t SET v = 1");
             long before = db.database().stores().directory().writtenBytes();

@@ -104,6 +104,7 @@ class DataMigrationCrashTest {
                     workload.programs().forEach(program -> clients.add(new Client(engine)));
                     workload.setup().forEach(clients.get(0)::run);
                     clients.get(0).run("SET online_ddl = prefer");
+                    clients.get(0).run("SET online_dml = on");
                 });
                 scheduler.runUntilIdle();
                 setup.result();

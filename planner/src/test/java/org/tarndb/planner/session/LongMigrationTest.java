@@ -149,7 +149,7 @@ class LongMigrationTest {
     @Test
     void tooManyStatementsFailUnderRequire() {
         try (Node node = begin(DatabaseOptions.defaults().withMemoryLimitBytes(8 << 20))) {
-            node.run("SET online_ddl = require");
+            node.run("SET online_ddl = require", "SET online_dml = on");
             repeat(node, UPDATE, 128);
             node.run("SAVEPOINT s");
             node.expect("error 0A000", "UPDATE t SET x = 1 WHERE id = 900");
@@ -168,7 +168,7 @@ class LongMigrationTest {
             for (int i = 0; i < 8; i++) {
                 node.run("CREATE TABLE p" + i + " PARTITION OF p FOR VALUES WITH (MODULUS 8, REMAINDER " + i + ")");
             }
-            node.run("SET online_ddl = require", "BEGIN", "ALTER TABLE t DROP x");
+            node.run("SET online_ddl = require", "SET online_dml = on", "BEGIN", "ALTER TABLE t DROP x");
             repeat(node, "UPDATE p SET n = 1 WHERE id = $", 20);
             for (int i = 1; i <= 20; i++) {
                 int id = 20 + i;
@@ -224,6 +224,7 @@ class LongMigrationTest {
                 "CREATE TABLE roles (id int PRIMARY KEY, token uuid DEFAULT gen_random_uuid())",
                 "CREATE SEQUENCE runs",
                 "SET online_ddl = prefer",
+                "SET online_dml = on",
                 "BEGIN",
                 "ALTER TABLE t ADD x int");
         return node;

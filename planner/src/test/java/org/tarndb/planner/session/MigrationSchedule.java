@@ -144,6 +144,7 @@ final class MigrationSchedule {
             clients.get(clients.size() - 1).run("SET default_transaction_isolation = '" + program.isolation + "'");
         }
         clients.get(0).run("SET online_ddl = " + onlineDdl);
+        clients.get(0).run("SET online_dml = on");
         journal.onAppend((record, csn) -> {
             positions.put(csn, prepared.size());
             prepared.add(attemptOf(CommitRecord.decode(record, "record"), programsByThread));

@@ -149,7 +149,7 @@ class OnlineDmlTest {
             node.pass(2000);
             String now = node.call(() -> String.valueOf(node.client.value("SELECT now()::text")));
             String sql = "UPDATE t SET n = n + ?, v = concat_ws(' ', current_user, current_setting('app.tag'), ?::text,"
-                    + " ?::text, now()::text = ?) ONLINE";
+                    + " ?::text, now() >= ?::text::timestamptz) ONLINE";
             node.call(() -> node.client.run(sql + SLOWLY, 5, "y", null, now));
             node.run("ALTER JOB t PAUSE");
             files = node.shutDown();

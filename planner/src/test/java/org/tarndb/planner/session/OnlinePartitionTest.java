@@ -91,7 +91,7 @@ class OnlinePartitionTest {
     @Test
     void migrationReadsTableThatJobIsRewriting() {
         try (Node node = Node.withRows(3000, 0)) {
-            node.run("ALTER TABLE t ALTER n TYPE text" + SLOWLY, "SET online_ddl = prefer");
+            node.run("ALTER TABLE t ALTER n TYPE text" + SLOWLY, "SET online_ddl = prefer", "SET online_dml = on");
             node.run("BEGIN", "CREATE TABLE copy AS SELECT * FROM t");
             node.call(() -> new Client(node.engine).run("INSERT INTO t (id, n) VALUES (0, 7)"));
             node.run("COMMIT");
@@ -159,7 +159,7 @@ class OnlinePartitionTest {
                 node.run("CREATE TABLE t" + i + " PARTITION OF t FOR VALUES IN (" + i + ")");
             }
             long threads = node.scheduler.backgroundCount();
-            node.run("SET online_ddl = require", "BEGIN", "CREATE INDEX ON t (v)");
+            node.run("SET online_ddl = require", "SET online_dml = on", "BEGIN", "CREATE INDEX ON t (v)");
             assertEquals(threads + 1, node.scheduler.backgroundCount());
             if (!end.equals("crash")) {
                 node.run(end);
@@ -225,6 +225,7 @@ class OnlinePartitionTest {
             node.call(() -> writer.run("SET lock_timeout = 1"));
             node.run(
                     "SET online_ddl = require",
+                    "SET online_dml = on",
                     "BEGIN",
                     "CREATE TABLE copy AS SELECT *, tableoid::regclass::text AS origin FROM t");
             node.call(() -> writer.run("UPDATE t SET id = 3500 WHERE id = 1")
@@ -296,7 +297,7 @@ class OnlinePartitionTest {
     @Test
     void attachValidatesRowsThatAreWrittenMeanwhile() {
         try (Node node = withPartitions(0)) {
-            node.run("ALTER TABLE t DETACH PARTITION c", "SET online_ddl = require", "BEGIN");
+            node.run("ALTER TABLE t DETACH PARTITION c", "SET online_ddl = require", "SET online_dml = on", "BEGIN");
             node.run("ALTER TABLE t ATTACH PARTITION c FOR VALUES FROM (2000) TO (3000)");
             Client writer = new Client(node.engine);
             node.call(
@@ -328,7 +329,7 @@ class OnlinePartitionTest {
         try (Node node = Node.withRows(5000, seed)) {
             Client writer = new Client(node.engine);
             node.call(() -> writer.run("SET lock_timeout = 1"));
-            node.run("SET online_ddl = require", "BEGIN");
+            node.run("SET online_ddl = require", "SET online_dml = on", "BEGIN");
             int step = 0;
             for (String sql : List.of(
                     "CREATE TABLE copy (LIKE t INCLUDING ALL) PARTITION BY RANGE (id)",

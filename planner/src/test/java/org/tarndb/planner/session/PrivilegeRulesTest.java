@@ -238,7 +238,7 @@ class PrivilegeRulesTest {
             administrator.execute(
                     "CREATE ROLE eve; CREATE SCHEMA AUTHORIZATION eve; CREATE TABLE shared (n int PRIMARY KEY)");
             administrator.execute("GRANT SELECT ON shared TO eve");
-            migration.execute("SET ROLE eve; SET online_ddl = require");
+            migration.execute("SET ROLE eve; SET online_dml = on; SET online_ddl = require");
             // The migration's own later REVOKE does not apply to its statement.
             migration.execute("BEGIN; CREATE TABLE a (n int); INSERT INTO a TABLE shared; REVOKE ALL ON a FROM eve");
             administrator.execute("INSERT INTO shared VALUES (1)");

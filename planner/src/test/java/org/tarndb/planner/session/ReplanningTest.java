@@ -141,6 +141,7 @@ class ReplanningTest {
             client.execute("CREATE TABLE t (id int PRIMARY KEY, n int)");
             client.execute("INSERT INTO t SELECT generate_series(1, 3000), 0");
             client.execute("SET online_ddl = require");
+            client.execute("SET online_dml = on");
             client.execute("BEGIN");
             for (int id = 1; id <= 5; id++) {
                 client.execute("UPDATE t SET n = n + %d WHERE id = %<d".formatted(id));
@@ -160,6 +161,7 @@ class ReplanningTest {
             ddl.run("CREATE TABLE rest PARTITION OF t DEFAULT");
             ddl.run("INSERT INTO t SELECT generate_series(1, 2000)");
             backfill.run("SET online_ddl = require");
+            backfill.run("SET online_dml = on");
             String update = "UPDATE t SET code = '00%d', day = '2020-01-01 10:00'";
             for (int code = 1; code <= 4; code++) {
                 backfill.run(update.formatted(code));

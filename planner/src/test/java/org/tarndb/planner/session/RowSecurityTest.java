@@ -258,7 +258,7 @@ class RowSecurityTest {
                 failure("UPDATE t SET n = 5 ONLINE").code());
         run(
                 eve,
-                "SET online_ddl = prefer; BEGIN; ALTER TABLE t ADD m int; UPDATE t SET m = 5; CREATE TABLE c AS TABLE t; COMMIT");
+                "SET online_dml = on; SET online_ddl = prefer; BEGIN; ALTER TABLE t ADD m int; UPDATE t SET m = 5; CREATE TABLE c AS TABLE t; COMMIT");
         assertEquals(List.of("1"), run(admin, "SELECT id FROM t WHERE m = 5 UNION SELECT id FROM c"));
         run(eve, "ALTER TABLE t ALTER n TYPE bigint ONLINE");
         assertEquals(List.of("1"), run(eve, "SELECT count(*) FROM t"));

@@ -21,6 +21,7 @@ class StageChoiceTest {
             backfill.run("INSERT INTO t SELECT i, greatest(i - 2000, 0), 0 FROM generate_series(1, 4000) i");
             backfill.run("PREPARE p (int) AS UPDATE t SET n = n + 1 WHERE k = $1");
             backfill.run("SET online_ddl = require");
+            backfill.run("SET online_dml = on");
             for (int k = 1; k <= 4; k++) {
                 backfill.run(update.formatted(k));
             }
@@ -43,6 +44,7 @@ class StageChoiceTest {
             client.execute("INSERT INTO t SELECT i, 0 FROM generate_series(1, 10001) i");
             client.execute("INSERT INTO p TABLE t");
             client.execute("SET online_ddl = require");
+            client.execute("SET online_dml = on");
             client.text("UPDATE t SET n = n + 1 WHERE id > 1 RETURNING n"); // A batch of 10,000 rows runs as usual.
             for (String sql : List.of(
                     "UPDATE t SET n = n + 1 WHERE id > 0",
@@ -78,6 +80,7 @@ class StageChoiceTest {
             first.fails(ErrorCode.FEATURE_NOT_SUPPORTED, "UPDATE t SET n = n + 1 WHERE id > 0");
             first.run("ROLLBACK TO s");
             first.run("SET online_ddl = prefer");
+            first.run("SET online_dml = on");
             first.run("UPDATE t SET n = n + 1 WHERE id > 0");
             first.run("COMMIT");
             assertEquals("[[11100]]", first.run("SELECT sum(n) FROM t"));
@@ -90,6 +93,7 @@ class StageChoiceTest {
         try (ScheduledDatabase db = new ScheduledDatabase()) {
             ScheduledDatabase.Connection first = beginWithLargeTable(db);
             first.run("SET online_ddl = prefer");
+            first.run("SET online_dml = on");
             first.run("DECLARE c CURSOR FOR SELECT * FROM t FOR UPDATE");
             first.run("FETCH c");
             first.run(write + " WHERE CURRENT OF c");
@@ -104,6 +108,7 @@ class StageChoiceTest {
         connection.run("CREATE TABLE t (id int PRIMARY KEY, n int)");
         connection.run("INSERT INTO t SELECT i, 0 FROM generate_series(1, 11000) i");
         connection.run("SET online_ddl = require");
+        connection.run("SET online_dml = on");
         connection.run("BEGIN");
         return connection;
     }

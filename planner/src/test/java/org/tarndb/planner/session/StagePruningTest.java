@@ -28,7 +28,7 @@ class StagePruningTest {
         ALTER TABLE t ATTACH PARTITION high FOR VALUES FROM (10) TO (20)
         INSERT INTO t SELECT k, nullif(j, 0), 0 FROM generate_series(0, 19) k, generate_series(0, 2) j
         CREATE TABLE u AS SELECT 25 AS k, 1 AS j, 0 AS n
-        SET online_ddl = require
+        SET online_dml = on; SET online_ddl = require
         BEGIN
         DROP TABLE IF EXISTS missing""".lines().forEach(migration::run);
     }

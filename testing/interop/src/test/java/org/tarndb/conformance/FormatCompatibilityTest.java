@@ -202,7 +202,7 @@ class FormatCompatibilityTest {
             try (Connection migration = DriverManager.getConnection("jdbc:tarn:" + closed)) {
                 // The backup contains the shadow table of a migration that never commits.
                 migration.setAutoCommit(false);
-                query(migration, "SET online_ddl = prefer; UPDATE adopted SET n = -1");
+                query(migration, "SET online_dml = on; SET online_ddl = prefer; UPDATE adopted SET n = -1");
                 query(migration, "SELECT max(n) FROM adopted");
                 query(connection, "CHECKPOINT");
                 query(connection, "BACKUP TO '" + files.resolve("backups") + "'");

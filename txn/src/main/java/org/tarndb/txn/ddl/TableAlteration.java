@@ -7,13 +7,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.IndexShape;
 import org.tarndb.storage.catalog.ObjectName;
-import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.type.SqlType;
 
 /** An ALTER TABLE action. Column ordinals refer to the table definition that the statement resolved. */
@@ -23,7 +23,14 @@ public sealed interface TableAlteration {
      *
      * @param missingValue the column's value in existing rows, in the internal form of its type
      */
-    record AddColumn(ColumnDef column, @Nullable Object missingValue) implements TableAlteration {}
+    record AddColumn(
+            ColumnDef column,
+            @Nullable Object missingValue,
+            @Nullable Supplier<@Nullable Object> currentValue) implements TableAlteration {
+        public AddColumn(ColumnDef column, @Nullable Object missingValue) {
+            this(column, missingValue, null);
+        }
+    }
 
     /**
      * Drops a column and its dependents. Rewrites the table only if the column is part of the primary key.
@@ -79,17 +86,15 @@ public sealed interface TableAlteration {
      * @param sql the expression, from which a job compiles the function again, or null if it cannot
      * @param fill whether the expression is a volatile default, which only the leader evaluates
      * @param domain the new domain of the column, which the function and the job check
-     * @param sequences the sequences from which a function without SQL may draw values, or null if they are unknown
      */
     record Using(
             SqlType type,
             Function<byte[], @Nullable Object> value,
             @Nullable String sql,
             boolean fill,
-            DomainDef.@Nullable Use domain,
-            @Nullable List<SchemaObject> sequences) {
+            DomainDef.@Nullable Use domain) {
         public Using(SqlType type, Function<byte[], @Nullable Object> value, @Nullable String sql, boolean fill) {
-            this(type, value, sql, fill, null, List.of());
+            this(type, value, sql, fill, null);
         }
     }
 

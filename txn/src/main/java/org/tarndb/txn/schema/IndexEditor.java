@@ -120,7 +120,7 @@ public final class IndexEditor {
         if (table.replacementOf(index.id()) != null) {
             throw new TarnException(ErrorCode.OBJECT_IN_USE, "index \"" + index.name() + "\" is already being rebuilt");
         }
-        schema.changeTable(table.id(), new TableChange.SetFill(index.id(), schema.nextId(), TimeZones.rulesVersion()));
+        schema.changeTable(table.id(), new TableChange.SetFill(index.id(), schema.freshId(), TimeZones.rulesVersion()));
     }
 
     /**

@@ -51,14 +51,14 @@ import org.tarndb.txn.statement.RunningStatement;
  * The derivation of a job from the difference between a table's committed definition and the one in a transaction's
  * catalog. Work that the transaction's earlier jobs have done is not repeated.
  */
-final class JobPlanner {
+public final class JobPlanner {
     /**
      * A job that is not registered yet.
      *
      * @param table the committed definition
      * @param foreignKeys the changes that add the job's temporary foreign keys
      */
-    record Plan(TableDef table, JobDef job, List<CatalogChange> foreignKeys) {}
+    public record Plan(TableDef table, JobDef job, List<CatalogChange> foreignKeys) {}
 
     private final RunningStatement statement;
     private final DdlRecorder recorder;
@@ -97,7 +97,7 @@ final class JobPlanner {
     }
 
     /** Returns the jobs that the tables of a recorded statement need. Fails like {@link DdlRecorder#requireStages}. */
-    static List<Plan> plan(RunningStatement statement, DdlRecorder recorder) {
+    public static List<Plan> plan(RunningStatement statement, DdlRecorder recorder) {
         List<Plan> plans = new ArrayList<>();
         Set<Long> builtAfterCommit = statement.changes().catalogChanges().stream()
                 .flatMap(change -> change instanceof CatalogChange.CreateIndex create && create.background()
@@ -125,6 +125,10 @@ final class JobPlanner {
     private @Nullable Plan plan(Set<Long> builtAfterCommit) {
         List<CheckDef> checks =
                 target.checks().stream().filter(this::needsCheck).toList();
+        if (!checks.isEmpty() && statement.transaction().evaluator().readsTime(target.retainChecks(checks::contains))) {
+            recorder.requireStages("A check constraint depends on the time at which each row is written.");
+            return null;
+        }
         boolean rekeyed = steps.stream().anyMatch(Step::changesRowKey);
         boolean newKeys = newSteps.stream().anyMatch(Step::changesRowKey);
         List<IndexDef> indexes = target.indexes().stream()
@@ -172,7 +176,7 @@ final class JobPlanner {
             addTask(rows, Task.Kind.CHECK, false); // Only a table with a job has a cut-over that checks constant keys.
         }
         JobDef job = new JobDef(
-                schema.nextId(),
+                schema.freshId(),
                 conversion(checks, uncommittedObjects(fills)),
                 tasks,
                 foreignKeyIds,
@@ -317,7 +321,7 @@ final class JobPlanner {
     private long addTask(IndexDef index, Task.Kind kind, boolean rekeyed) {
         IndexShape shape = rekeyed ? index.shape().withUnique(false) : index.shape();
         IndexDef hidden = new IndexDef(
-                schema.nextId(),
+                schema.freshId(),
                 index.name(),
                 target.id(),
                 shape,
@@ -337,7 +341,7 @@ final class JobPlanner {
                     && steps.stream().anyMatch(step -> step.rewrites(number))
                     && !data.largeValues().stores().isEmpty()) {
                 IndexDef hidden = new IndexDef(
-                        schema.nextId(), rows.name(), target.id(), rows.shape(), false, IndexState.BUILDING);
+                        schema.freshId(), rows.name(), target.id(), rows.shape(), false, IndexState.BUILDING);
                 tasks.add(new Task(hidden, Task.Kind.VALUES, false, i, largeBytes));
             }
         }
@@ -459,7 +463,7 @@ final class JobPlanner {
                 ReferentialAction.NO_ACTION,
                 key.deferrable(),
                 isRenamed ? key.deferrable() : key.initiallyDeferred(), // SET CONSTRAINTS cannot name it.
-                schema.nextId());
+                schema.freshId());
         foreignKeys.addAll(SupportingIndex.register(committed, temporary, new TreeMap<>()));
     }
 }

@@ -61,8 +61,6 @@ import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.statement.DdlRecorder;
 import org.tarndb.txn.statement.KeyMoves;
-import org.tarndb.txn.statement.MigrationGuard;
-import org.tarndb.txn.statement.OnlineDraws;
 import org.tarndb.txn.statement.RunningStatement;
 import org.tarndb.txn.statement.StatementRestart;
 import org.tarndb.txn.statement.TransactionContext;
@@ -132,8 +130,13 @@ public final class SchemaEditor {
         statement.catalog().partitionsOf(statement.requireUnaltered(table)).forEach(this::reservePartitions);
     }
 
-    /** Returns a new object ID. */
+    /** Returns the ID for a new schema object or part of one. */
     public long nextId() {
+        return transaction.migration().objectId(this::freshId);
+    }
+
+    /** Returns an ID that nothing has had, even before a replay of the migration. */
+    long freshId() {
         TransactionContext context = transaction.context();
         return explains() && !context.pipeline.isLeader()
                 ? context.objectIds.nextPlaceholder()
@@ -415,20 +418,22 @@ public final class SchemaEditor {
         putObject(extension);
     }
 
-    /** Replaces a locked sequence and makes {@code value} its next value. See {@link OnlineDraws#beforeMove}. */
-    public void restartSequence(SequenceDef sequence, long value, OnlineDraws.LastValueQuery query) {
-        SequenceDef restarted = sequence.withCounter(nextId(), value);
-        if (transaction.migration().isActive() && !explains()) {
-            transaction.migration().draws().beforeMove(restarted, new SequencePosition(value, false), query);
-        }
+    /** Replaces a locked sequence and makes {@code value} its next value. See {@link MigrationHooks#beforeMove}. */
+    public void restartSequence(SequenceDef sequence, long value) {
+        SequenceDef restarted = sequence.withCounter(freshId(), value);
+        SequencePosition requested = new SequencePosition(value, false);
+        SequencePosition position = transaction.migration().beforeMove(restarted, requested);
         replaceObject(restarted);
+        if (!position.equals(requested)) {
+            transaction.context().sequences.set(restarted, position, statement.cancellation());
+        }
     }
 
     /** Replaces a locked sequence and copies its counter, so that a rollback also undoes the values drawn meanwhile. */
     public void continueSequence(SequenceDef sequence, SequencePosition position) {
         if (statement.defers(sequence.id())
                 || transaction.context().sequences.isUsedByJob(sequence)
-                || !transaction.migration().draws().tryClaim(sequence)) {
+                || transaction.deferred().stages().stream().anyMatch(stage -> stage.sees(sequence.id()))) {
             replaceObject(sequence); // Others keep drawing values until the cut-over, which checks the bounds.
             DdlRecorder recorder = statement.recorder();
             if (recorder != null && !statement.defers(sequence.id())) {
@@ -440,17 +445,23 @@ public final class SchemaEditor {
     }
 
     /** Replaces a locked sequence, from which nothing else can draw, with one that has a new counter. */
-    void copyCounter(SequenceDef sequence, SequencePosition position) {
-        SequenceDef copy = sequence.withCounter(nextId(), position.value());
+    public SequenceDef copyCounter(SequenceDef sequence, SequencePosition position) {
+        SequenceDef copy = sequence.withCounter(freshId(), position.value());
         replaceObject(copy);
         if (position.called()) {
             transaction.context().sequences.set(copy, position, statement.cancellation());
         }
+        return (SequenceDef) statement.catalog().containerOf(ObjectAddress.of(copy));
     }
 
-    /** See {@link OnlineDraws#tryShareCounter}. */
-    public boolean tryShareCounter(SequenceDef sequence) {
-        return transaction.migration().draws().tryShareCounter(sequence);
+    /** See {@link MigrationHooks#tryFillFrom}. */
+    public boolean tryFillFrom(SequenceDef sequence) {
+        return transaction.migration().tryFillFrom(sequence);
+    }
+
+    /** Returns whether stages can do the work that a job cannot. */
+    public boolean allowsStages() {
+        return isOnline() && recorder().allowsStages();
     }
 
     /**
@@ -583,7 +594,7 @@ public final class SchemaEditor {
 
     /** Records that the statement copies a definition, which a migration must not find changed when it uses it. */
     public void onCatalogRead() {
-        transaction.migration().onCatalogRead();
+        transaction.opened().onCatalogRead();
     }
 
     /** Records that the statement would create a temporary object, which starts no migration. */
@@ -591,7 +602,7 @@ public final class SchemaEditor {
         statement.onTemporaryObject();
     }
 
-    /** Runs the work of a DDL statement. See {@link MigrationGuard#runDdl}. */
+    /** Runs the work of a DDL statement. See {@link MigrationHooks#runDdl}. */
     public void runDdl(Runnable ddl) {
         transaction.migration().runDdl(statement, ddl);
     }
@@ -719,7 +730,7 @@ public final class SchemaEditor {
         if (table.name().isTemporary()) {
             statement.onTemporaryObject();
         } else {
-            transaction.migration().beforeLock(statement.cancellation());
+            transaction.migration().beforeLock(table.id(), statement.cancellation());
         }
         lockAltered(table);
     }

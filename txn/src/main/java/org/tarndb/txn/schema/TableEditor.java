@@ -96,6 +96,12 @@ final class TableEditor {
         }
         schema.changeTable(
                 table.id(), new TableChange.AddColumn(table.layout().schemaId(), column, add.missingValue()));
+        if (add.currentValue() != null && schema.allowsStages() && statement.defers(table.id())) {
+            TableDef added = statement.currentTable(table);
+            schema.recorder()
+                    .addTimedDefault(
+                            table.id(), added.columnNumber(added.columns().size() - 1), add.currentValue());
+        }
     }
 
     /** Removes a column whose dependents have been dropped. */
@@ -255,7 +261,7 @@ final class TableEditor {
                 changed == null ? Step.NO_COLUMN : changed.ordinal(),
                 using == null ? null : using.sql(),
                 changed == null ? environment : environment.withZone(changed.zone()),
-                rows == null && using != null && using.fill() ? schema.nextId() : 0);
+                rows == null && using != null && using.fill() ? schema.freshId() : 0);
         if (step.changesRowKey()) {
             schema.forgetKeys(table);
         }
@@ -266,9 +272,7 @@ final class TableEditor {
                 using == null ? step.converter(null, null) : step.converter(using.value(), using.type());
         if (rows == null) {
             transaction.setDeferred(transaction.deferred().withRewrite(step));
-            schema.recorder()
-                    .addRewrite(
-                            new DdlRecorder.Rewrite(step, converter, using == null ? List.of() : using.sequences()));
+            schema.recorder().addRewrite(new DdlRecorder.Rewrite(step, converter));
         } else {
             rows.rewrite(step, converter);
         }

@@ -79,6 +79,17 @@ public final class Sequences {
         }
     }
 
+    /** Returns false if the counter of a sequence has been removed, because its creation was rolled back. */
+    public boolean exists(SequenceDef sequence) {
+        return counters.containsKey(sequence.counterId());
+    }
+
+    /** Returns whether other transactions can use the counter of a sequence. */
+    public boolean isCommitted(SequenceDef sequence) {
+        return pipeline.tip().catalog().object(sequence.id()) instanceof SequenceDef committed
+                && committed.counterId() == sequence.counterId();
+    }
+
     /** Returns whether a job fills a column from the counter of a sequence. */
     public boolean isUsedByJob(SequenceDef sequence) {
         return ofJobs(pipeline.tip()).anyMatch(filled -> filled.counterId() == sequence.counterId());

@@ -8,10 +8,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.ForeignKeyDef;
-import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.RowConversion;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
@@ -27,36 +27,23 @@ import org.tarndb.txn.view.WriteSet;
  * that exclude writers to the cut-over. Not thread-safe.
  */
 public final class DdlRecorder {
-    /**
-     * A rewrite, with the function that converts a row in the transaction's session.
-     *
-     * @param sequences the sequences that the function may use if the step has no SQL, or null if they are unknown
-     */
-    public record Rewrite(
-            RowConversion.Step step,
-            UnaryOperator<byte[]> converter,
-            @Nullable List<SchemaObject> sequences) {
-        /** Returns whether the step's SQL mentions {@code nextval}. This is only a prediction of its draws. */
-        public boolean mentionsNextval() {
-            String sql = step.using();
-            return sql != null && sql.contains("nextval");
-        }
+    /** A rewrite, with the function that converts a row in the transaction's session. */
+    public record Rewrite(RowConversion.Step step, UnaryOperator<byte[]> converter) {}
 
-        private boolean mayDraw() {
-            return sequences == null || !sequences.isEmpty() || mentionsNextval();
-        }
-    }
+    /** The default of a new column, which rows that are written later must evaluate again because it reads the time. */
+    public record TimedDefault(long tableId, int columnNumber, Supplier<@Nullable Object> value) {}
 
     private final RunningStatement statement;
     private final TransactionState transaction;
     private final boolean explains;
 
     /** The only version that explained DDL sees, because it takes no locks that would keep its objects stable. */
-    final DatabaseVersion startVersion;
+    public final DatabaseVersion startVersion;
 
     private final SortedMap<Long, LockMode> locks = new TreeMap<>();
     private final List<DdlPlan.Work> work = new ArrayList<>();
     private final List<Rewrite> rewrites = new ArrayList<>();
+    private final List<TimedDefault> timedDefaults = new ArrayList<>();
     private final Map<Long, List<RowCheck>> conditions = new HashMap<>();
     private final Set<Long> validatedKeyIds = new HashSet<>();
     private final Set<Long> truncatedIds = new HashSet<>();
@@ -90,7 +77,7 @@ public final class DdlRecorder {
         long id = key.objectId();
         locks.merge(id, mode, DeferredDdl::stronger);
         if (mode.excludesWriters() && isShared(id)) {
-            transaction.migration().beforeLock(statement.cancellation());
+            transaction.migration().beforeLock(id, statement.cancellation());
         }
         if (!mode.excludesWriters() || !canDefer(id)) {
             return explains;
@@ -98,7 +85,7 @@ public final class DdlRecorder {
         statement.requireNotWrittenByOuter(id);
         statement.lock(key, LockMode.SHARE_UPDATE_EXCLUSIVE);
         statement.lockDependents(id, LockMode.EXCLUSIVE);
-        transaction.migration().requireDefinitionAsRead(id);
+        transaction.migration().afterLock(id, true);
         transaction.setDeferred(transaction.deferred().withLock(id, mode));
         return true;
     }
@@ -151,6 +138,10 @@ public final class DdlRecorder {
         allowsStages = true;
     }
 
+    public boolean allowsStages() {
+        return allowsStages;
+    }
+
     /** Reports that no job can do the statement's work. Acts like {@link #requireBlocking} unless stages are allowed. */
     public void requireStages(String reason) {
         needsStages = true;
@@ -178,12 +169,13 @@ public final class DdlRecorder {
                 .toList();
     }
 
-    /** Returns the rewritten columns that are expected to receive values from sequences. */
-    public List<ObjectAddress> drawnColumns() {
-        return rewrites.stream()
-                .filter(rewrite -> rewrite.step.ordinal() != RowConversion.Step.NO_COLUMN && rewrite.mayDraw())
-                .map(rewrite -> ObjectAddress.column(rewrite.step.after(), rewrite.step.ordinal()))
-                .toList();
+    public void addTimedDefault(long tableId, int columnNumber, Supplier<@Nullable Object> value) {
+        needsStages = true;
+        timedDefaults.add(new TimedDefault(tableId, columnNumber, value));
+    }
+
+    public List<TimedDefault> timedDefaults() {
+        return timedDefaults;
     }
 
     /** Records a check of all rows that the table's definition does not express. */

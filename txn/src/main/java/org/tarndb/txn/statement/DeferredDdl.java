@@ -15,7 +15,7 @@ import org.tarndb.txn.lock.LockMode;
 
 /**
  * The locks and rewrites that DDL has left to the cut-over. Until then, the transaction's catalog is ahead of the rows
- * of these tables, so {@link MigrationGuard} cuts over before it reads or writes them. Immutable.
+ * of these tables, so the migration cuts over before it reads or writes them. Immutable.
  *
  * @param locks the locks that exclude writers, by object ID
  * @param rewrites the conversions of each table's committed rows, by table ID
@@ -41,7 +41,7 @@ public record DeferredDdl(
         return rewrites.getOrDefault(tableId, List.of());
     }
 
-    DeferredDdl withLock(long objectId, LockMode mode) {
+    public DeferredDdl withLock(long objectId, LockMode mode) {
         LockMode held = locks.get(objectId);
         if (held != null && held.covers(mode)) {
             return this;

@@ -12,4 +12,7 @@ public interface DeferredStage {
     /** Returns that table after the stage, or null. It is current only while the migration holds its locks. */
     @Nullable
     TableVersion result();
+
+    /** Returns whether an object existed at the stage's statement, so that a repair may use it. */
+    boolean sees(long objectId);
 }

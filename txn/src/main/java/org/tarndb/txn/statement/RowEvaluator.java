@@ -7,18 +7,11 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.IndexEvaluator;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.TextStyle;
 
 /** A session's evaluator for CHECK constraints and column defaults, supplied by the SQL layer. Not thread-safe. */
 public interface RowEvaluator {
-    /** The user, the settings and the statement timestamp that a session had at one time. */
-    @FunctionalInterface
-    interface Settings {
-        /** Runs an action with these settings, as a statement of the session's transaction. */
-        void run(Cancellation cancellation, Runnable action);
-    }
 
     /** An evaluator for use without the SQL layer. Fails if it is called. */
     RowEvaluator NONE = new RowEvaluator() {
@@ -93,6 +86,11 @@ public interface RowEvaluator {
     /** Returns the compiled constraints of a table that has CHECK constraints. */
     RowCheck checkOf(TableDef table);
 
+    /** Returns whether a check constraint of a table depends on the current time. */
+    default boolean readsTime(TableDef table) {
+        return false;
+    }
+
     /** Returns whether the validated constraints of a table prove that a column has no nulls. */
     default boolean provesNotNull(TableDef table, int ordinal) {
         return false;
@@ -116,9 +114,4 @@ public interface RowEvaluator {
 
     /** Checks the domains of the assigned columns, computes the generated columns, and encodes the row. */
     byte[] generate(Catalog catalog, TableDef table, List<Integer> assigned, @Nullable Object[] values);
-
-    /** Returns the current settings, with which a stage repeats its work later in the same transaction. */
-    default Settings captureSettings() {
-        return (cancellation, action) -> action.run();
-    }
 }

@@ -1,5 +1,6 @@
 package org.tarndb.txn.statement;
 
+import java.io.Reader;
 import java.lang.ref.SoftReference;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -594,7 +595,7 @@ public final class RunningStatement {
      * Returns false if the table has changed since the checked version, so that the check must be repeated.
      */
     public boolean recordViolation(TableDef table, DatabaseVersion checked) {
-        return transaction.migration().open(table, checked) == checked;
+        return transaction.opened().open(table, checked) == checked;
     }
 
     /**
@@ -767,7 +768,7 @@ public final class RunningStatement {
     }
 
     /** Acquires a lock for an owner in the transaction's group. */
-    void lock(LockOwner owner, LockKey key, LockMode mode) {
+    public void lock(LockOwner owner, LockKey key, LockMode mode) {
         await(owner, key, mode, LockWait.DEFAULT, cancellation);
     }
 
@@ -961,7 +962,14 @@ public final class RunningStatement {
      * A caller that reads a definition or rows must lock them before that.
      */
     public void changeCatalog(CatalogChange change) {
-        transaction.migration().beforeChange(change, this);
+        MigrationHooks migration = transaction.migration();
+        if (migration.isEnabled() && !migration.isActive()) {
+            if (change.isTemporary(catalog())) {
+                onTemporaryObject();
+            } else {
+                migration.beforeLock(CatalogChange.NO_TABLE, cancellation);
+            }
+        }
         for (Map.Entry<Long, LockMode> needed :
                 DdlLocks.of(change, catalog(), dropsConcurrently).entrySet()) {
             if (tip().catalog().object(needed.getKey()) != null) {
@@ -977,7 +985,7 @@ public final class RunningStatement {
         definesTemporaryObject = true;
     }
 
-    boolean definesTemporaryObject() {
+    public boolean definesTemporaryObject() {
         return definesTemporaryObject;
     }
 

@@ -72,6 +72,8 @@ public final class TransactionContext {
 
     /** The number of writing transactions that have committed. */
     public final LongAdder commits = new LongAdder();
+    /** The statements and migrations that have fallen back to blocking writers. */
+    public final LongAdder fallbacks = new LongAdder();
     /** The number of writing transactions that have rolled back or failed to commit. */
     public final LongAdder aborts = new LongAdder();
     /** The total duration of the committed writers, except for migrations and schema changes. */

@@ -16,7 +16,7 @@ public final class TransactionOwner extends LockOwner {
 
     private long requiredCsn;
 
-    TransactionOwner(TransactionState transaction, long startNanos) {
+    public TransactionOwner(TransactionState transaction, long startNanos) {
         super(transaction.id().number(), startNanos);
         this.transaction = transaction;
     }

@@ -1,5 +1,6 @@
 package org.tarndb.txn.statement;
 
+import java.io.Reader;
 import java.lang.ref.SoftReference;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -7,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -43,7 +45,6 @@ import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.memory.TransactionMemory;
 import org.tarndb.txn.notify.NotificationQueue;
-import org.tarndb.txn.sequence.SequenceAccess;
 import org.tarndb.txn.view.VersionReadView;
 import org.tarndb.txn.view.WriteSet;
 import org.tarndb.txn.view.WriteSetIndexes;
@@ -70,7 +71,8 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
     private @Nullable WriteSetIndexes writeSetIndexes;
     private final LockEscalation escalation = new LockEscalation();
     private final TransactionMemory memory;
-    private final MigrationGuard migration = new MigrationGuard(this);
+    private final OpenedObjects opened = new OpenedObjects(this);
+    private MigrationHooks migration = MigrationHooks.NONE;
     /** The changes without the {@link #batch}. */
     private Changes changes = Changes.NONE;
 
@@ -156,12 +158,25 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
         return isolation;
     }
 
-    public MigrationGuard migration() {
+    public OpenedObjects opened() {
+        return opened;
+    }
+
+    public MigrationHooks migration() {
         return migration;
     }
 
-    /** Gives up the read snapshot, once {@link MigrationGuard} has validated and locked everything read from it. */
-    void readNewestVersions() {
+    public void setMigration(MigrationHooks hooks) {
+        migration = hooks;
+    }
+
+    /** Returns the cancellation of the running statement. */
+    public Cancellation cancellation() {
+        return frame == null ? Cancellation.never() : frame.cancellation;
+    }
+
+    /** Gives up the read snapshot, once a migration has validated and locked everything read from it. */
+    public void readNewestVersions() {
         isolation = IsolationLevel.READ_COMMITTED;
         discardSnapshot();
         reads = null;
@@ -259,9 +274,7 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
     public synchronized WriteSetIndexes writeSetIndexes() {
         if (writeSetIndexes == null) {
             writeSetIndexes = new WriteSetIndexes(
-                    context.sorts,
-                    this::throwIfStatementCancelled,
-                    () -> openIndexEvaluator(frame == null ? Cancellation.never() : frame.cancellation));
+                    context.sorts, this::throwIfStatementCancelled, () -> openIndexEvaluator(cancellation()));
         }
         return writeSetIndexes;
     }
@@ -341,7 +354,6 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
      *
      * @param rowKeys selects the rows that it may update or delete
      * @param gate controls its only scan, or null
-     * @param draws records the statement's use of sequences
      * @param outer the frame that encloses the statement
      * @param real the state that the sandbox hides
      */
@@ -349,7 +361,7 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
             long targetId,
             Predicate<byte[]> rowKeys,
             @Nullable ScanGate gate,
-            OnlineDraws.StageDraws draws,
+            SandboxListener listener,
             @Nullable StatementFrame outer,
             Mark real) {}
 
@@ -357,14 +369,13 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
      * Runs a statement with an earlier catalog and private tables, and returns its row changes, which do not become part
      * of the transaction.
      *
-     * @param draws records the statement's use of sequences
      * @param bases the only tables that the statement may read
      * @param targetId the only table that it may write
      * @throws BlockingRequiredException if it uses another table, or if a function that it calls uses any
      */
     public WriteSet runInSandbox(
             List<CatalogChange> catalogChanges,
-            OnlineDraws.StageDraws draws,
+            SandboxListener listener,
             WriteSet bases,
             long targetId,
             Predicate<byte[]> rowKeys,
@@ -373,7 +384,8 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
         Mark before = mark();
         Sandbox enclosing = sandbox;
         try {
-            sandbox = new Sandbox(targetId, rowKeys, gate, draws, frame, enclosing == null ? before : enclosing.real);
+            sandbox =
+                    new Sandbox(targetId, rowKeys, gate, listener, frame, enclosing == null ? before : enclosing.real);
             changes = new Changes(catalogChanges, bases, Map.of());
             deferred = DeferredDdl.NONE;
             body.run();
@@ -392,13 +404,24 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
         return sandbox == null ? null : sandbox.gate;
     }
 
-    /** Returns whether the running statement must leave a row unchanged, because a repair does not concern it. */
+    /** Announces a row to update or delete. Returns true if it must stay unchanged, because a repair omits it. */
     public boolean skipsRow(byte[] key) {
-        return sandbox != null && !sandbox.rowKeys.test(key);
+        boolean skips = sandbox != null && !sandbox.rowKeys.test(key);
+        if (sandbox != null && !skips) {
+            sandbox.listener.beforeRow(key);
+        }
+        return skips;
+    }
+
+    /** Reports a row that the running statement has written. */
+    public void afterRow(byte[] key, byte[] row) {
+        if (sandbox != null) {
+            sandbox.listener.afterRow(key, row);
+        }
     }
 
     /** Throws {@link BlockingRequiredException} if a statement in a sandbox must not use a table. */
-    void checkSandbox(SchemaObject table, boolean writes) {
+    public void checkSandbox(SchemaObject table, boolean writes) {
         if (sandbox != null
                 && (frame == null
                         || frame.outer != sandbox.outer
@@ -409,21 +432,9 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
         }
     }
 
-    /** Throws {@link BlockingRequiredException} unless the statement in the sandbox makes a permitted draw. */
-    void checkSandboxDraw(SequenceDef sequence, SequenceAccess access) {
-        if (access != SequenceAccess.DRAW) {
-            throw new BlockingRequiredException("It reads or sets " + sequence.describe() + ".");
-        }
-        OnlineDraws.StageDraws draws = Objects.requireNonNull(sandbox).draws;
-        if (draws.isClaimed(sequence)) {
-            throw new BlockingRequiredException(
-                    "It draws from " + sequence.describe() + ", which a later statement uses or alters.");
-        }
-        if (!migration().draws().tryShareCounter(sequence)) {
-            throw new BlockingRequiredException("It draws from " + sequence.describe()
-                    + ", which the migration has altered. Alter the sequence afterward.");
-        }
-        draws.beforeDraw(sequence);
+    /** See {@link SandboxListener#draw}. */
+    public long draw(SequenceDef sequence, LongSupplier next) {
+        return sandbox == null ? next.getAsLong() : sandbox.listener.draw(sequence, next);
     }
 
     /** Returns the heap size of the stages, and of the changes that a sandbox hides. */
@@ -481,7 +492,7 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
                 reads,
                 stale,
                 hasDdl || deferred != DeferredDdl.NONE ? bases() : null,
-                migration);
+                opened);
     }
 
     private TableBases bases() {
@@ -489,14 +500,19 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
     }
 
     /** Returns the recorder of the running statement or of an enclosing one, whose jobs may not be ready. */
-    @Nullable
-    DdlRecorder recorder() {
+    public @Nullable DdlRecorder recorder() {
         for (StatementFrame running = frame; running != null; running = running.outer) {
             if (running.recorder != null) {
                 return running.recorder;
             }
         }
         return null;
+    }
+
+    /** Returns whether the running statement is only being explained. */
+    public boolean isExplaining() {
+        DdlRecorder recorder = recorder();
+        return recorder != null && recorder.explains();
     }
 
     /** Returns the IDs of the tables, views, sequences and types whose writers the transaction excludes. */
@@ -531,7 +547,7 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
         staleTables.add(tableId);
     }
 
-    void addExclusiveTable(long tableId) {
+    public void addExclusiveTable(long tableId) {
         if (exclusiveTables.isEmpty()) {
             exclusiveTables = new HashSet<>();
         }
@@ -539,6 +555,7 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
         if (frame != null) {
             frame.hasExcludedWriters = true;
         }
+        migration.afterLock(tableId, false);
     }
 
     /** Returns whether a statement is running, and has neither changed a row nor run a nested statement. */
@@ -638,7 +655,7 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
     @Override
     protected void beforeVisible(PendingCommit commit) {
         if (migration.isActive()) {
-            migration.beforeVisible(exclusiveTables);
+            ReplacedRoutines.beforeVisible(this, exclusiveTables);
         }
         if (!keyMoves.isEmpty()) {
             context.keyMoves.append(keyMoves, commit);
@@ -890,12 +907,24 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
 
     /** The state that a failed statement or a rollback to a savepoint restores, apart from locks. */
     public static sealed class Mark permits StatementFrame {
+        /** The state of a new transaction. */
+        public static final Mark START = new Mark();
+
         private final Changes changes;
         private final DeferredDdl deferred;
         private final ConstraintModes constraintModes;
         private final int notificationCount;
         private final int keyMoveCount;
         private final long keyMoveBytes;
+
+        private Mark() {
+            this.changes = Changes.NONE;
+            this.deferred = DeferredDdl.NONE;
+            this.constraintModes = ConstraintModes.INITIAL;
+            this.notificationCount = 0;
+            this.keyMoveCount = 0;
+            this.keyMoveBytes = 0;
+        }
 
         Mark(TransactionState state) {
             this.changes = state.changes();

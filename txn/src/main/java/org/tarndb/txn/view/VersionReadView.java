@@ -94,7 +94,7 @@ public final class VersionReadView implements ReadView {
     public static TarnException staleTableError(TableDef table) {
         return new TarnException(ErrorCode.SERIALIZATION_FAILURE, "could not serialize access due to concurrent update")
                 .withDetail("Rows of table \"" + table.name() + "\" were changed by another transaction.")
-                .withHint("Retry the transaction, and start it with LOCK TABLE.");
+                .withHint("Retry the transaction, and start it with LOCK TABLE ... IN EXCLUSIVE MODE.");
     }
 
     /** Keeps full scans of a table out of the block cache, because the statement replaces all of its rows. */

@@ -71,7 +71,7 @@ final class Migrations {
     private static void runProvisionally(
             LocalNode leader, String alter, long holdMillis, CompletableFuture<Boolean> committed) {
         try (Connection connection = leader.connect()) {
-            Endpoint.run(connection, "SET online_ddl = require");
+            Endpoint.run(connection, "SET online_dml = on; SET online_ddl = require");
             connection.setAutoCommit(false);
             Endpoint.run(connection, alter);
             Thread.sleep(holdMillis);

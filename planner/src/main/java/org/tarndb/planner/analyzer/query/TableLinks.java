@@ -62,8 +62,8 @@ import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
-import org.tarndb.txn.backfill.DataStatement.Extent;
-import org.tarndb.txn.backfill.DataStatement.Source;
+import org.tarndb.txn.migration.DataStatement.Extent;
+import org.tarndb.txn.migration.DataStatement.Source;
 
 /**
  * The equality conditions that link the table references of a query. A link from one reference to another means that a
@@ -77,6 +77,8 @@ public final class TableLinks {
         public final TableDef table;
         /** The columns that the query reads, followed by a bit for the version of the row. */
         private final BitSet reads;
+        /** The columns that decide about other rows or values than their own. */
+        private final BitSet compares;
         /** The conditions that every relevant row satisfies. */
         public final List<Expr> filters = new ArrayList<>();
         /** Whether this is a second view of a reference, which only leads from a row to the others of its group. */
@@ -84,15 +86,21 @@ public final class TableLinks {
         /** The rows that matter among those that pass the filters. */
         public Extent extent = Extent.MATCHES;
 
-        private Reference(TableDef table, BitSet reads, boolean isOptional) {
+        /** @param original the reference whose columns this one shares, or null */
+        private Reference(TableDef table, @Nullable Reference original, boolean isOptional) {
             this.table = table;
-            this.reads = reads;
+            this.reads = original == null ? new BitSet() : original.reads;
+            this.compares = original == null ? new BitSet() : original.compares;
             this.isOptional = isOptional;
         }
 
         /** Returns whether the query reads a column, or {@link Source#VERSION}. */
         public boolean reads(int ordinal) {
             return reads.get(ordinal == Source.VERSION ? table.columns().size() : ordinal);
+        }
+
+        public boolean compares(int ordinal) {
+            return compares.get(ordinal);
         }
     }
 
@@ -111,6 +119,7 @@ public final class TableLinks {
      * @param readsRows whether it depends on the data at all
      * @param isInexact whether it stands for a group of equal values that an expression can tell apart, as 1.0 and 1.00
      * @param isUnique whether each row gets a new value, from a sequence or as a random UUID
+     * @param readsTime whether it may depend on the clock
      */
     public record Column(
             List<Term> terms,
@@ -119,12 +128,13 @@ public final class TableLinks {
             boolean isVolatile,
             boolean readsRows,
             boolean isInexact,
-            boolean isUnique) {
+            boolean isUnique,
+            boolean readsTime) {
         /** A value that no condition can restrict. */
         public static final Column OPAQUE = new Column(List.of(), Set.of(), false, false);
 
         private Column(List<Term> terms, Set<Term> inputs, boolean isOuter, boolean isInexact) {
-            this(terms, inputs, isOuter, false, true, isInexact, false);
+            this(terms, inputs, isOuter, false, true, isInexact, false, false);
         }
 
         /** Returns whether any new value is as good as another, like the next value of a sequence. */
@@ -133,12 +143,12 @@ public final class TableLinks {
         }
 
         private Column withTerms(List<Term> changed) {
-            return new Column(changed, inputs, isOuter, isVolatile, readsRows, isInexact, isUnique);
+            return new Column(changed, inputs, isOuter, isVolatile, readsRows, isInexact, isUnique, readsTime);
         }
 
         private Column asGroupKey() {
             boolean isExact = Lists.noneMatch(terms, term -> TieBreaker.isInexact(term.expr.type()));
-            return new Column(terms, inputs, isOuter, isVolatile, readsRows, !isExact, isUnique);
+            return new Column(terms, inputs, isOuter, isVolatile, readsRows, !isExact, isUnique, readsTime);
         }
     }
 
@@ -162,13 +172,16 @@ public final class TableLinks {
     private final QueryCompilation compilation;
     private final List<Reference> references = new ArrayList<>();
     private final List<Link> links = new ArrayList<>();
-    private final List<Expr> sequenceNames = new ArrayList<>();
     private final Map<Integer, List<Column>> outerRows = new HashMap<>();
     private final List<Column> output;
     private @Nullable String blockingReason;
     private @Nullable String changingFunction;
     private final boolean isOrdered;
     private boolean hasOrderDependentCall;
+    private boolean selectsByTime;
+
+    private boolean computesAhead;
+    private boolean callsChangingFunction;
     private boolean isDistinct;
     private int expansions;
     /** Whether the query has only filtered and projected one table so far, and its filters are all known. */
@@ -241,9 +254,19 @@ public final class TableLinks {
         return hasOrderDependentCall;
     }
 
-    /** Returns the arguments of the calls that draw values from a sequence. */
-    public List<Expr> sequenceNames() {
-        return sequenceNames;
+    /** Returns whether the clock may decide about rows, and not only supply values. */
+    public boolean selectsByTime() {
+        return selectsByTime;
+    }
+
+    /** Returns whether the query may compute the volatile values of several rows before it returns the first. */
+    public boolean computesAhead() {
+        return computesAhead;
+    }
+
+    /** Returns whether a function may have another result or an effect when the query runs again. */
+    public boolean callsChangingFunction() {
+        return callsChangingFunction;
     }
 
     /** Returns whether the query ends in DISTINCT. */
@@ -281,7 +304,7 @@ public final class TableLinks {
         if (rel instanceof Sort sort && !limits(sort)) {
             List<Column> input = visit(sort.getInput());
             sort.getCollation().getKeys().forEach(key -> consume(input.get(key)));
-            return input;
+            return buffered(input);
         }
         isPlain = false;
         if (rel instanceof Join || rel instanceof Correlate) {
@@ -290,7 +313,7 @@ public final class TableLinks {
         CommonTableDefinition common = compilation.commonTableOf(rel);
         if (common != null) {
             if (++expansions <= MAX_EXPANSIONS) {
-                return visit(common.rel());
+                return buffered(visit(common.rel()));
             }
             blockingReason = "Its WITH queries read each other too often. Store one of them in a table first.";
             return Collections.nCopies(Rels.width(rel), Column.OPAQUE);
@@ -324,7 +347,7 @@ public final class TableLinks {
                 return row;
             }
             if (operator.readColumns() != null) {
-                return partition(operator, row);
+                return partition(operator, buffered(row));
             }
         }
         inputs.forEach(input -> input.forEach(this::consume));
@@ -357,6 +380,11 @@ public final class TableLinks {
                 || plan instanceof DistinctOn
                 || plan instanceof org.tarndb.planner.exec.aggregate.Aggregate
                 || (plan instanceof TopN withTies && withTies.offset() == null);
+    }
+
+    private List<Column> buffered(List<Column> columns) {
+        computesAhead |= columns.stream().anyMatch(Column::isVolatile);
+        return columns;
     }
 
     private Input visitInput(RelNode rel) {
@@ -404,7 +432,7 @@ public final class TableLinks {
             return Collections.nCopies(Rels.width(scan), Column.OPAQUE);
         }
 
-        Reference reference = new Reference(stored.table(), new BitSet(), false);
+        Reference reference = new Reference(stored.table(), null, false);
         references.add(reference);
         List<Column> columns = new ArrayList<>();
         for (int i = 0; i < stored.table().columns().size(); i++) {
@@ -505,7 +533,7 @@ public final class TableLinks {
 
     /** Adds a copy of a reference, for which it only matters whether a row passes its filters. */
     private Reference addExistenceTest(Reference reference) {
-        Reference copy = new Reference(reference.table, reference.reads, false);
+        Reference copy = new Reference(reference.table, reference, false);
         copy.filters.addAll(reference.filters);
         copy.extent = Extent.ANY_ROW;
         references.add(copy);
@@ -589,7 +617,7 @@ public final class TableLinks {
             if (key.terms.size() == 1 && !key.isOuter) {
                 Term term = key.terms.get(0);
                 Reference view = views.computeIfAbsent(term.reference, grouped -> {
-                    references.add(new Reference(grouped.table, grouped.reads, true));
+                    references.add(new Reference(grouped.table, grouped, true));
                     return references.get(references.size() - 1);
                 });
                 links.add(new Link(new Term(view, term.expr), term, true));
@@ -605,6 +633,8 @@ public final class TableLinks {
     /** Records that a value decides about other rows or values than its own. */
     private void consume(Column column) {
         markInputs(column);
+        column.inputs.forEach(input -> input.reference.compares.set(((ColumnRef) input.expr).index()));
+        selectsByTime |= column.readsTime;
         if (column.isVolatile) {
             blockingReason = "A volatile function occurs in a condition, a join or a subquery.";
         }
@@ -624,9 +654,11 @@ public final class TableLinks {
         boolean isVolatile = Exprs.isVolatile(expr) || used.stream().anyMatch(Column::isVolatile);
         boolean isOuter = used.stream().anyMatch(Column::isOuter);
         List<Reference> origins = used.isEmpty() ? List.of() : originsOf(used.get(0));
+        boolean readsTime = Exprs.mayReadTime(expr) || used.stream().anyMatch(Column::readsTime);
         boolean hasTerms = !isVolatile
                 && !Subqueries.occurIn(expr)
                 && (used.isEmpty() || !Exprs.contains(expr, this::mayChange))
+                && !readsTime
                 && used.stream().allMatch(column -> originsOf(column).equals(origins) && !column.isInexact)
                 && (!isOuter || (expr instanceof CastExpr cast && cast.operand() instanceof ColumnRef));
         List<Term> terms = IntStream.range(0, hasTerms ? origins.size() : 0)
@@ -641,7 +673,8 @@ public final class TableLinks {
                 isVolatile,
                 Subqueries.occurIn(expr) || used.stream().anyMatch(Column::readsRows),
                 false,
-                isUnique(expr, row));
+                isUnique(expr, row),
+                readsTime);
     }
 
     private boolean mayChange(Expr expr) {
@@ -675,11 +708,13 @@ public final class TableLinks {
         } else if (expr instanceof Subquery subquery) {
             visit(subquery, row);
         } else {
+
             if (expr instanceof Call call && !call.function().isRandom()) {
                 hasOrderDependentCall |= call.function().input() == Function.Input.LEADER;
-                if (call.function().onlyDrawsValues()) {
-                    sequenceNames.add(call.arguments().get(0));
-                } else if (call.function().hasSideEffects()) {
+                callsChangingFunction |= !call.function().isReproducible()
+                        || Exprs.isStoredCall(call)
+                        || call.function().readsTime();
+                if (call.function().hasSideEffects() && !call.function().onlyDrawsValues()) {
                     blockingReason = "Function " + call.function().sqlName() + " has side effects.";
                 }
             }

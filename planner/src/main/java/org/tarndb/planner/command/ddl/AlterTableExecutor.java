@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.SqlParser;
@@ -40,6 +41,7 @@ import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.function.Coercions;
+import org.tarndb.planner.function.SessionServices;
 import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.ColumnDef;
@@ -441,16 +443,21 @@ final class AlterTableExecutor {
             names.tree().setUnprintable(null);
             Set<String> sequences =
                     lockSequences(ObjectReferences.inRowExpression(source, table.name(), current, names));
-            boolean fill = conversion.isFill(sequences)
+            // A job has one time for all rows, including those that are written later.
+            boolean needsStage = conversion.mayReadTime() && ddl.schema().allowsStages();
+            boolean fill = !needsStage
+                    && conversion.isFill(sequences)
                     && !context.session().services().isSeeded();
-            boolean runsAsJob = fill || conversion.isReproducible();
+            boolean runsAsJob = fill || (!needsStage && conversion.isReproducible());
+            if (needsStage) {
+                onTimeStored(column);
+            }
             using = new TableAlteration.Using(
                     column.type(),
                     row -> conversion.evaluate(current.layout(), row),
                     runsAsJob ? ddl.store(source, table.name(), current, names).text() : null,
                     fill,
-                    ddl.lockType(column, table.name()).domain(),
-                    runsAsJob ? List.of() : sequencesOf(conversion, names));
+                    ddl.lockType(column, table.name()).domain());
         }
         TextStyle style = context.session().style();
         if (Casts.dependsOnStyle(before.type(), column.type())
@@ -487,7 +494,7 @@ final class AlterTableExecutor {
                 ddl.schema().lock(sequence, LockMode.ROW_EXCLUSIVE);
                 Authorizer user = ddl.latestAuthorizer();
                 if ((user.has(sequence, Privilege.USAGE) || user.has(sequence, Privilege.UPDATE))
-                        && ddl.schema().tryShareCounter(sequence)) {
+                        && ddl.schema().tryFillFrom(sequence)) {
                     permitted.add(NameResolver.print(sequence.name()));
                 }
             }
@@ -495,18 +502,24 @@ final class AlterTableExecutor {
         return permitted;
     }
 
-    /** Returns the sequences from which a conversion may draw values, or null if they are unknown. */
-    private @Nullable List<SchemaObject> sequencesOf(ColumnConversion conversion, BindContext names) {
-        List<Expr> arguments = conversion.sequenceNames();
-        return arguments == null
-                ? null
-                : ddl.session().sequencesOf(arguments, names.coercer().routines(), ddl.catalog());
+    private void onTimeStored(ColumnDef column) {
+        StatementContext context = ddl.session().context();
+        if (!ddl.schema().explains()) {
+            TableDef current = ddl.current(table);
+            context.session().services().transactionTime(context.statementTime());
+            context.session().services().onTimeStored(current, current.ordinalOf(column.name()));
+        }
     }
 
     /** Adds a column without a rewrite. Returns false if its domain rejects the value, which only a row may report. */
     private boolean addWithConstant(ColumnDef column, Expr value) {
         StatementContext context = ddl.session().context();
-        Object missing = ColumnConversion.assign(value, column.type(), table.name() + "." + column.name(), context);
+        SessionServices services = context.session().services();
+        Supplier<@Nullable Object> current =
+                () -> ColumnConversion.assign(value, column.type(), table.name() + "." + column.name(), context);
+        long timeReads = services.timeReads();
+        Object missing = current.get();
+        boolean readsTime = services.timeReads() != timeReads;
         try {
             if (column.domain() != null) {
                 new RowExpr(DomainBinder.checkColumn(column, ddl.newBindContext()))
@@ -515,7 +528,10 @@ final class AlterTableExecutor {
         } catch (TarnException e) {
             return false;
         }
-        alter(new TableAlteration.AddColumn(column, missing));
+        alter(new TableAlteration.AddColumn(column, missing, readsTime ? current : null));
+        if (readsTime) {
+            onTimeStored(column);
+        }
         return true;
     }
 

@@ -165,7 +165,7 @@ public abstract class DdlCommand implements CommandPlan {
         if (required) {
             throw BlockingRequiredException.wouldBlock(reason);
         }
-        session.services().notice("this statement blocks writers while it reads rows");
+        session.onFallback(reason);
         return false;
     }
 

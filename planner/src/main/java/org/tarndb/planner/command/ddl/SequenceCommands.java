@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.statement.AlterSequence;
 import org.tarndb.parser.ast.statement.CreateSequence;
@@ -17,9 +16,6 @@ import org.tarndb.parser.ast.statement.SequenceOption.Kind;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.analyzer.TypeNames;
-import org.tarndb.planner.api.Parameters;
-import org.tarndb.planner.api.Rows;
-import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ObjectAddress;
@@ -35,7 +31,6 @@ import org.tarndb.storage.type.Numbers;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.version.SequencePosition;
 import org.tarndb.txn.lock.LockMode;
-import org.tarndb.txn.statement.OnlineDraws.LastValueQuery;
 
 /** CREATE SEQUENCE and ALTER SEQUENCE, and the same operations on behalf of identity and serial columns. */
 public final class SequenceCommands {
@@ -120,9 +115,7 @@ public final class SequenceCommands {
         if (options.containsKey(Kind.RESTART)) {
             ddl.schema()
                     .restartSequence(
-                            changed,
-                            requireInRange("RESTART", value(Kind.RESTART, null, resolved.start()), resolved),
-                            lastValueQuery(ddl.session().context()));
+                            changed, requireInRange("RESTART", value(Kind.RESTART, null, resolved.start()), resolved));
         } else {
             SequencePosition position = ddl.session().database().sequences().position(sequence);
             requireInRange("RESTART", position.value(), resolved);
@@ -132,28 +125,6 @@ public final class SequenceCommands {
                 ddl.schema().continueSequence(changed, position);
             }
         }
-    }
-
-    /** Returns the query with which a migration checks the new position of a sequence. */
-    public static LastValueQuery lastValueQuery(EvaluationContext context) {
-        return (table, column, sequence) -> {
-            Authorizer user = new Authorizer(
-                    context.statements().catalog(),
-                    context.session().services().authorizer().userId());
-            if (!column.type().baseType().kind().isNumeric() || !user.canReadAll(table)) {
-                return null;
-            }
-            String query =
-                    "SELECT v::int8 FROM (SELECT pg_catalog.%s(%s) AS v FROM %s) AS q WHERE v BETWEEN -9e18 AND 9e18"
-                            .formatted(
-                                    sequence.options().increment() > 0 ? "max" : "min",
-                                    Identifiers.quote(column.name()),
-                                    NameResolver.print(table.name()));
-            try (Rows rows = Objects.requireNonNull(
-                    context.statements().execute(query, new Parameters(0)).rows())) {
-                return rows.next() ? rows.getLong(0) : null;
-            }
-        };
     }
 
     /** Combines the options with the previous ones, if any, and with the defaults. */

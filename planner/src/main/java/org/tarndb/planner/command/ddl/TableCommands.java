@@ -431,12 +431,7 @@ public final class TableCommands {
             if (node.restartIdentity()) {
                 for (SequenceDef sequence : ddl.catalog().sequencesOf(table)) {
                     ddl.schema().lock(sequence);
-                    ddl.schema()
-                            .restartSequence(
-                                    sequence,
-                                    sequence.options().start(),
-                                    SequenceCommands.lastValueQuery(
-                                            ddl.session().context()));
+                    ddl.schema().restartSequence(sequence, sequence.options().start());
                 }
             }
         }

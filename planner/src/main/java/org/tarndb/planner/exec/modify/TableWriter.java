@@ -19,6 +19,7 @@ import org.tarndb.planner.exec.modify.TableModify.Action;
 import org.tarndb.planner.exec.modify.TableModify.OnConflict;
 import org.tarndb.planner.exec.modify.TableModify.Operation;
 import org.tarndb.planner.exec.statement.StatementContext;
+import org.tarndb.planner.function.SessionServices;
 import org.tarndb.storage.catalog.Partitions;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
@@ -163,6 +164,8 @@ public final class TableWriter {
         for (int i = 0; proposed != null && old != null && i < proposed.length; i++) {
             proposed[i] = isKept(proposed[i]) ? old[i] : proposed[i];
         }
+        SessionServices services = context.session().services();
+        long timeReads = services.timeReads();
         @Nullable Object[] result = before.beforeRow(old, proposed);
         if (result == null || values == null || proposed == null) {
             return result;
@@ -170,6 +173,9 @@ public final class TableWriter {
         for (int i = 0; i < values.length; i++) {
             if (result[i] != proposed[i]) { // An unchanged large value keeps its reference.
                 values[i] = result[i];
+                if (services.timeReads() != timeReads) {
+                    services.onTimeStored(current.newIn.table, i);
+                }
             }
         }
         return values;
@@ -392,6 +398,9 @@ public final class TableWriter {
     private void change(Action action, byte[] sourceKey, byte[] row) {
         TableDef stored = current.oldIn.table;
         byte[] key = partitions == null ? sourceKey : Partitions.rowKey(sourceKey);
+        if (rows.skips(key)) {
+            return;
+        }
         current.oldKey = key;
         if (hasChecks) {
             check(action.kind() == Action.Kind.DELETE ? ModifyCheck.Point.TO_DELETE : ModifyCheck.Point.TO_UPDATE);
@@ -586,6 +595,7 @@ public final class TableWriter {
 
     /** Ends the changes, and returns the rows of RETURNING, or else the number of changed rows. */
     public Result result() {
+        context.session().services().afterWrite(table);
         endTriggers();
         return returned == null ? Result.ofCount(count) : Result.ofRows(returned);
     }

@@ -8,11 +8,8 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.statement.OnCommit;
 import org.tarndb.parser.ast.statement.OnlineDml;
 import org.tarndb.parser.ast.statement.Statement;
-import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.function.SessionServices;
 import org.tarndb.storage.catalog.Authorizer;
-import org.tarndb.storage.catalog.Catalog;
-import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.TableDef;
@@ -156,14 +153,12 @@ public interface SessionControl {
 
     SearchPath searchPath();
 
-    /**
-     * Returns the sequences from which an expression may draw values, or null if they are unknown.
-     *
-     * @param names the arguments of its calls of {@code nextval}
-     * @param routines the stored routines that it calls
-     */
+    /** Reports that the statement blocks writers although {@code online_ddl} is on. */
+    void onFallback(String reason);
+
+    /** Returns a routine of the explained statement that would make it block if it used a table, or null. */
     @Nullable
-    List<SchemaObject> sequencesOf(List<Expr> names, Set<RoutineDef> routines, Catalog catalog);
+    SchemaObject findRoutine();
 
     default SessionServices services() {
         return context().session().services();

@@ -19,6 +19,7 @@ final class AdvisoryLockFunctions implements FunctionLibrary {
         declareMode(d, LockMode.EXCLUSIVE, "", "an exclusive");
         declareMode(d, LockMode.SHARE, "_shared", "a shared");
         d.scalar("pg_advisory_unlock_all() -> void", "Releases all session-level locks.", a -> {
+                    SystemFunctions.services(a).beforeAdvisoryLock(Scope.SESSION);
                     SystemFunctions.services(a).locks().releaseSessionLocks();
                     return "";
                 })
@@ -67,6 +68,7 @@ final class AdvisoryLockFunctions implements FunctionLibrary {
     }
 
     private static boolean lock(Arguments a, Scope scope, LockMode mode, LockWait wait) {
+        SystemFunctions.services(a).beforeAdvisoryLock(scope);
         SessionServices session = SystemFunctions.services(a);
         session.confirmLeader(a.context().cancellation());
         return session.locks().lock(scope, key(a), mode, wait, a.context().cancellation());
@@ -74,6 +76,7 @@ final class AdvisoryLockFunctions implements FunctionLibrary {
 
     private static boolean unlock(Arguments a, LockMode mode) {
         SessionServices session = SystemFunctions.services(a);
+        session.beforeAdvisoryLock(Scope.SESSION);
         boolean held = session.locks().unlock(key(a), mode);
         if (!held) {
             session.warn("you don't own a lock of type " + (mode == LockMode.SHARE ? "ShareLock" : "ExclusiveLock"));

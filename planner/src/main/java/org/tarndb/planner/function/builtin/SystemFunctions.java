@@ -104,7 +104,8 @@ final class SystemFunctions implements FunctionLibrary {
         d.scalar(
                         "statement_timestamp() -> timestamptz",
                         "Start of the statement.",
-                        a -> DateTimes.toMicros(a.context().statementTime()))
+                        // A migration can take a later time than that of its statement.
+                        a -> Math.max(DateTimes.toMicros(a.context().statementTime()), now(a)))
                 .stable();
         d.scalar("clock_timestamp() -> timestamptz", "Actual current time.", SystemFunctions::clockTime)
                 .volatileResult(Input.LEADER);
@@ -253,6 +254,7 @@ final class SystemFunctions implements FunctionLibrary {
     }
 
     private static long clockTime(Arguments a) {
+        long unused = now(a); // A migration must not compare the result with a later value of now().
         return DateTimes.toMicros(services(a).env().clock().now());
     }
 

@@ -17,7 +17,7 @@ record DataMigrations(Trial trial, Connection connection) {
     void run() throws SQLException, InterruptedException, ExecutionException {
         load();
         if (trial.engine == Engine.TARN) {
-            execute("SET online_ddl = require");
+            execute("SET online_ddl = require; SET online_dml = on");
         }
         measure(
                 "Local backfill",

@@ -137,13 +137,13 @@ record Worker(Bank bank, String properties) {
                         "CREATE INDEX payment_memo ON payment USING gin (to_tsvector('simple', memo)) ONLINE"),
                 sql(connection, "migration", """
                         BEGIN;
-                        SET LOCAL online_ddl = require;
+                        SET LOCAL online_ddl = require; SET LOCAL online_dml = on;
                         ALTER TABLE account ADD region text NOT NULL DEFAULT 'eu';
                         ALTER TABLE payment ADD CONSTRAINT positive CHECK (amount > 0);
                         COMMIT"""),
                 sql(connection, "backfill", """
                         BEGIN;
-                        SET LOCAL online_ddl = require;
+                        SET LOCAL online_ddl = require; SET LOCAL online_dml = on;
                         ALTER TABLE account ADD place vector(3);
                         UPDATE account SET place = ARRAY[sin(id), cos(id), sin(7 * id)];
                         ALTER TABLE account ALTER place SET NOT NULL;

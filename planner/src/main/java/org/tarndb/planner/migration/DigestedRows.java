@@ -1,0 +1,84 @@
+package org.tarndb.planner.migration;
+
+import java.time.ZoneOffset;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.api.ForwardingRows;
+import org.tarndb.planner.api.ListRows;
+import org.tarndb.planner.api.ResultColumn;
+import org.tarndb.planner.api.Rows;
+import org.tarndb.storage.type.SqlType;
+
+/** A result that keeps a digest of the rows that the client has fetched. Not thread-safe. */
+final class DigestedRows extends ForwardingRows {
+    private static final long MULTIPLIER = 0x9e3779b97f4a7c15L;
+
+    private long digest;
+    /** The number of calls to {@link #next} up to the end of the rows. */
+    private long fetches;
+
+    private boolean hasEnded;
+    private boolean isOpen = true;
+
+    DigestedRows(Rows source) {
+        super(source);
+    }
+
+    @Override
+    public boolean next() {
+        boolean found = source.next();
+        if (!hasEnded) {
+            fetches++;
+            hasEnded = !found;
+            mix(found ? 1 : 0);
+        }
+        List<ResultColumn> columns = source.columns();
+        for (int i = 0; found && i < columns.size(); i++) {
+            add(columns.get(i).type(), source.get(i));
+        }
+        return found;
+    }
+
+    private void add(SqlType type, @Nullable Object value) {
+        if (value instanceof Long number) {
+            mix(number);
+        } else if (value != null) {
+            String text = value instanceof String string ? string : type.format(value, ZoneOffset.UTC);
+            for (int i = 0; i < text.length(); i++) {
+                mix(text.charAt(i));
+            }
+        }
+        mix(value == null ? -1 : -2);
+    }
+
+    private void mix(long value) {
+        digest = Long.rotateLeft((digest ^ value) * MULTIPLIER, Integer.SIZE - 1);
+    }
+
+    /**
+     * Fetches as many rows from a replay of the statement, and returns whether they are the same. If so, the client
+     * continues with the remaining ones.
+     */
+    boolean continueWith(Rows replayed) {
+        DigestedRows other = new DigestedRows(replayed);
+        Rows unused = replayed;
+        try {
+            while (other.fetches < fetches && other.next()) {}
+            boolean isSame = other.fetches == fetches && other.digest == digest;
+            if (isSame && isOpen) {
+                unused = source;
+                source = replayed;
+            }
+            return isSame;
+        } finally {
+            unused.close();
+        }
+    }
+
+    @Override
+    public void close() {
+        isOpen = false;
+        source.close();
+        source = new ListRows(source.columns(), List.of()); // The log must not retain the rows.
+    }
+}

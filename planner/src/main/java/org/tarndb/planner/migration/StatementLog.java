@@ -1,0 +1,293 @@
+package org.tarndb.planner.migration;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.function.LongPredicate;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.api.Result;
+import org.tarndb.planner.api.Rows;
+import org.tarndb.storage.catalog.SequenceDef;
+import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.version.SequencePosition;
+import org.tarndb.txn.Transaction;
+import org.tarndb.txn.migration.DataStatement;
+import org.tarndb.txn.sequence.Sequences;
+
+/**
+ * The client's statements in a transaction under {@code online_ddl}, with a digest of their results. A replay runs them
+ * again, and the client notices nothing unless a result differs (invariant M4). Not thread-safe.
+ */
+final class StatementLog {
+    private static final long MAX_BYTES = Runtime.getRuntime().maxMemory() / 32;
+    private static final long RESERVATION_BYTES = 64 << 10;
+    private static final long ENTRY_BYTES = 256;
+    private static final long BYTES_PER_CHARACTER = 16;
+    private static final long DRAW_BYTES = 32;
+
+    /** The number of sequence values that a statement draws again in a replay. Further ones are new. */
+    private static final int MAX_DRAWS = 100_000;
+
+    /** The state of the session and its transaction before an entry. */
+    record Position(int index, Transaction.Position transaction, Runnable restoreSettings, int timeUses) {}
+
+    /** The values that a statement has drawn from a shared counter, and the counter's number of rewinds until then. */
+    private record Draws(SequenceDef sequence, Deque<Long> values, long rewinds) {}
+
+    /** A statement, or another call that has changed the session. */
+    static final class Entry {
+        final String sql;
+        /** The table whose rows the update count describes, or null. */
+        @Nullable
+        Long tableId;
+
+        private Function<Cancellation, Result> action = cancellation -> Result.ofCount(0);
+        private @Nullable DigestedRows rows;
+        /** The update count, or -1 if the client ignores it. */
+        private long count = -1;
+
+        private @Nullable String sqlState;
+        /** The actions that undo what a rollback does not, by the ID of their counter, negated for {@code setval}. */
+        private Map<Long, Runnable> undo = Map.of();
+
+        private Map<Long, Draws> drawn = Map.of();
+        private Map<Long, Draws> reusable = Map.of();
+
+        Entry(String sql) {
+            this.sql = sql;
+        }
+    }
+
+    private final MigrationHost host;
+    private final List<Entry> entries = new ArrayList<>();
+    /** The rollback to each savepoint that the log has set, by ID. The actions exist only during a replay. */
+    private final Map<Integer, @Nullable Runnable> savepoints = new HashMap<>();
+    /** The statement that is running or being replayed, or null. */
+    private @Nullable Entry running;
+    /** The client's statement that waits for a replay, or null. */
+    private @Nullable Entry interrupted;
+
+    private long bytes;
+    private long reservedBytes;
+
+    StatementLog(MigrationHost host) {
+        this.host = host;
+    }
+
+    int size() {
+        return entries.size();
+    }
+
+    @Nullable
+    Entry running() {
+        return running;
+    }
+
+    void setRunning(@Nullable Entry entry) {
+        running = entry;
+    }
+
+    /** Returns whether the log has outgrown its memory, and reserves more otherwise. */
+    boolean isFull() {
+        if (bytes - reservedBytes > RESERVATION_BYTES && bytes <= MAX_BYTES && host.tryResize(reservedBytes, bytes)) {
+            reservedBytes = bytes;
+        }
+        return bytes - reservedBytes > RESERVATION_BYTES;
+    }
+
+    void clear() {
+        entries.clear();
+        savepoints.clear();
+        if (reservedBytes > 0 && host.tryResize(reservedBytes, 0)) {
+            reservedBytes = 0;
+        }
+        bytes = 0;
+    }
+
+    /** Adds a statement that has succeeded, and returns the result for the client. */
+    Result add(
+            Entry entry, Function<Cancellation, Result> action, long parameterBytes, Result result, boolean hasCount) {
+        Rows rows = result.rows();
+        entry.count = hasCount ? result.updateCount() : -1;
+        add(entry, action, parameterBytes);
+        if (rows == null) {
+            return result;
+        }
+        entry.rows = new DigestedRows(rows);
+        return new Result(entry.rows, result.updateCount(), result.following(), result.tag());
+    }
+
+    /** Adds a statement whose error tells the client something about the data. */
+    void addFailure(Entry entry, Function<Cancellation, Result> action, long parameterBytes, TarnException error) {
+        entry.sqlState = error.sqlState();
+        add(entry, action, parameterBytes);
+    }
+
+    private void add(Entry entry, Function<Cancellation, Result> action, long parameterBytes) {
+        // The executions of a prepared statement share its text and its plan.
+        boolean isRepeated =
+                !entries.isEmpty() && entries.get(entries.size() - 1).sql.equals(entry.sql);
+        bytes += ENTRY_BYTES + parameterBytes + (isRepeated ? 0 : BYTES_PER_CHARACTER * entry.sql.length());
+        entry.action = action;
+        entry.reusable = Map.of();
+        entries.add(entry);
+    }
+
+    /** Adds a change to the session that is not a statement. */
+    void addChange(Runnable redo, Runnable undo) {
+        Entry entry = new Entry("");
+        entry.undo = Map.of(0L, undo);
+        add(
+                entry,
+                cancellation -> {
+                    redo.run();
+                    entry.undo = Map.of(0L, undo);
+                    return Result.ofCount(0);
+                },
+                0);
+    }
+
+    void addSavepoint(int id) {
+        savepoints.put(id, null);
+        addChange(() -> savepoints.put(id, host.repeatSavepoint(id)), () -> {});
+    }
+
+    /** Adds a rollback to a savepoint, or returns false if that precedes the log. */
+    boolean addRollback(int id) {
+        addChange(() -> Objects.requireNonNull(savepoints.get(id)).run(), () -> {});
+        return savepoints.containsKey(id);
+    }
+
+    /**
+     * Reports that the running statement is about to advance or set a sequence.
+     *
+     * @param markSession returns an action that restores the result of {@code currval}
+     */
+    void beforeChange(SequenceDef sequence, boolean sets, Supplier<Runnable> markSession) {
+        Entry entry = running;
+        long key = sets ? -sequence.counterId() : sequence.counterId();
+        if (entry != null && !entry.undo.containsKey(key)) {
+            Sequences counters = host.database().sequences();
+            // A migration has locked a shared sequence that it sets.
+            SequencePosition position = sets || !counters.isCommitted(sequence) ? counters.position(sequence) : null;
+            Runnable restoreSession = markSession.get();
+            entry.undo = entry.undo.isEmpty() ? new LinkedHashMap<>(2) : entry.undo;
+            entry.undo.put(key, () -> {
+                restoreSession.run();
+                if (position != null && counters.exists(sequence)) {
+                    counters.set(sequence, position, Cancellation.never());
+                }
+            });
+        }
+        if (sets) { // Later draws must follow the new position.
+            Stream.concat(entries.stream(), Stream.of(entry, interrupted).filter(Objects::nonNull))
+                    .filter(later -> !later.reusable.isEmpty())
+                    .forEach(later -> later.reusable.remove(sequence.counterId()));
+        }
+    }
+
+    /** Returns the next value of a sequence. A replay draws the same ones from a counter that it cannot set back. */
+    long draw(SequenceDef sequence, LongSupplier next) {
+        Entry entry = running;
+        Sequences counters = host.database().sequences();
+        if (entry == null || !counters.isCommitted(sequence)) {
+            return next.getAsLong();
+        }
+
+        Draws earlier = entry.reusable.get(sequence.counterId());
+        long value = earlier != null && !earlier.values.isEmpty() ? earlier.values.remove() : next.getAsLong();
+        entry.drawn = entry.drawn.isEmpty() ? new HashMap<>(2) : entry.drawn;
+        Deque<Long> values = entry.drawn.computeIfAbsent(
+                        sequence.counterId(),
+                        id -> new Draws(sequence, new ArrayDeque<>(1), counters.rewindCount(sequence)))
+                .values;
+        if (values.size() < MAX_DRAWS) {
+            values.add(value);
+            bytes += DRAW_BYTES;
+        }
+        return value;
+    }
+
+    /** Undoes the effects from a position on that a rollback does not undo. The locks must still be held. */
+    void rewind(Position from) {
+        Sequences counters = host.database().sequences();
+        List<Runnable> undo = new ArrayList<>();
+        for (Entry entry : Stream.concat(entries.stream().skip(from.index), Stream.ofNullable(running))
+                .toList()) {
+            undo.addAll(entry.undo.values());
+            entry.undo = Map.of();
+            if (!entry.drawn.isEmpty()) {
+                entry.drawn
+                        .values()
+                        .removeIf(draws -> !counters.exists(draws.sequence)
+                                || counters.rewindCount(draws.sequence) != draws.rewinds);
+                entry.reusable = entry.drawn;
+                entry.drawn = Map.of();
+            }
+        }
+        Collections.reverse(undo);
+        undo.forEach(Runnable::run);
+    }
+
+    /**
+     * Runs the entries from a position on again. The transaction must have been rewound to it.
+     *
+     * @param toleratesCount tests whether the update count for a table may differ
+     * @return the first statement whose result differs, or null
+     */
+    @Nullable
+    String replay(Position from, Transaction transaction, LongPredicate toleratesCount, Cancellation cancellation) {
+        interrupted = running;
+        try {
+            from.restoreSettings.run();
+            for (Entry entry : entries.subList(from.index, entries.size())) {
+                running = entry;
+                if (!repeat(entry, transaction, toleratesCount, cancellation)) {
+                    return entry.sql;
+                }
+            }
+            return null;
+        } finally {
+            running = interrupted;
+            interrupted = null;
+            savepoints.replaceAll((id, rollback) -> null);
+        }
+    }
+
+    /** Runs an entry, and returns whether the client would have received the same result. */
+    private boolean repeat(
+            Entry entry, Transaction transaction, LongPredicate toleratesCount, Cancellation cancellation) {
+        long progress = transaction.progress();
+        Result result;
+        try {
+            result = entry.action.apply(cancellation);
+        } catch (TarnException e) {
+            // A client that sets savepoints might have recovered from the error.
+            if ((entry.sqlState == null && savepoints.isEmpty()) || e.isDeferred() || !DataStatement.dependsOnRow(e)) {
+                throw e;
+            }
+            return e.sqlState().equals(entry.sqlState);
+        }
+        Rows rows = result.rows();
+        if (rows != null && entry.rows != null) {
+            // A query that uses no table, such as SELECT now(), cannot have seen the effect of another transaction.
+            return entry.rows.continueWith(rows) || transaction.progress() == progress;
+        }
+        result.discard();
+        return entry.sqlState == null
+                && (entry.count < 0
+                        || entry.count == result.updateCount()
+                        || (entry.tableId != null && toleratesCount.test(entry.tableId)));
+    }
+}

@@ -1,0 +1,86 @@
+package org.tarndb.planner.migration;
+
+import java.util.HashSet;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.SearchPath;
+import org.tarndb.txn.job.StatementJob;
+
+/**
+ * The names that stages have looked up while they ran: each word in their routines, and their sequences. No lock
+ * protects the meaning of a name, so the migration checks after each round that all rows have used the same one. Not
+ * thread-safe.
+ */
+public final class UsedNames {
+    private static final Pattern WORD = Pattern.compile("(?U)[\\w$]+|\"(?=([^\"]+)\")");
+
+    /** The number of texts above which all names count as used. */
+    private static final int MAX_TEXTS = 1_000;
+
+    private final Set<String> texts = new HashSet<>();
+    private final Set<String> names = new HashSet<>();
+    private final Set<SearchPath> paths = new HashSet<>();
+    private boolean usesAll;
+    private Catalog checked;
+
+    UsedNames(Catalog committed) {
+        this.checked = committed;
+    }
+
+    void add(String text, SearchPath path) {
+        usesAll |= texts.size() == MAX_TEXTS;
+        if (!usesAll && texts.add(text)) {
+            names.addAll(wordsOf(text));
+        }
+        paths.add(path);
+    }
+
+    /** Reports a function that may read any part of the catalog. */
+    void addAll() {
+        usesAll = true;
+    }
+
+    /** Returns the words of a text, folded like identifiers. */
+    public static Set<String> wordsOf(String text) {
+        Set<String> words = new HashSet<>();
+        for (Matcher word = WORD.matcher(text); word.find(); ) {
+            words.add(word.group(1) != null ? word.group(1) : word.group().toLowerCase(Locale.ROOT));
+        }
+        return words;
+    }
+
+    /** Returns a name whose meaning another transaction has changed, or null. */
+    @Nullable
+    String findChanged(Catalog committed) {
+        Stream<String> candidates = committed == checked
+                ? Stream.empty()
+                : usesAll
+                        ? Stream.concat(checked.objects().stream(), committed.objects().stream())
+                                .map(object -> object.name().name())
+                                .distinct()
+                        : names.stream();
+        String changed = candidates
+                .filter(name -> !meaning(name, checked).equals(meaning(name, committed)))
+                .findFirst()
+                .orElse(null);
+        checked = changed == null ? committed : checked;
+        return changed;
+    }
+
+    private Set<String> meaning(String name, Catalog catalog) {
+        return catalog.objectsWithName(name).stream()
+                .filter(object -> !object.name().isTemporary())
+                .filter(object -> usesAll
+                        || names.contains(object.name().schema())
+                        || paths.stream()
+                                .anyMatch(path -> path.includes(object.name().schema())))
+                .map(StatementJob::definitionOf)
+                .collect(Collectors.toSet());
+    }
+}

@@ -1,0 +1,293 @@
+package org.tarndb.planner.session;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.analyzer.PrivilegeCollector;
+import org.tarndb.planner.analyzer.QueryPlanner;
+import org.tarndb.planner.api.Notice;
+import org.tarndb.planner.api.Parameters;
+import org.tarndb.planner.api.Rows;
+import org.tarndb.planner.exec.modify.TableModify;
+import org.tarndb.planner.exec.statement.SessionControl;
+import org.tarndb.planner.exec.statement.StatementContext;
+import org.tarndb.planner.migration.HostStatement;
+import org.tarndb.planner.migration.MigrationHost;
+import org.tarndb.planner.optimizer.statistics.PlanGuards;
+import org.tarndb.planner.prepare.PlannedStatement;
+import org.tarndb.storage.catalog.Authorizer;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.SearchPath;
+import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.run.Pin;
+import org.tarndb.txn.Database;
+import org.tarndb.txn.StatementBody;
+import org.tarndb.txn.Transaction;
+import org.tarndb.txn.migration.DataStatement;
+import org.tarndb.txn.migration.MigrationSession;
+import org.tarndb.txn.schema.OnlineDdl;
+import org.tarndb.txn.view.ReadView;
+
+/** The adapter through which migrations access their session. */
+record MigrationAdapter(DefaultSession session) implements MigrationHost {
+    private SessionTransaction transaction() {
+        return session.transaction();
+    }
+
+    private StatementExecutor executor() {
+        return session.executor();
+    }
+
+    @Override
+    public Database database() {
+        return session.engine().database();
+    }
+
+    @Override
+    public OnlineDdl onlineDdl() {
+        return session.settings().onlineDdl();
+    }
+
+    @Override
+    public boolean onlineDml() {
+        return session.settings().onlineDml();
+    }
+
+    @Override
+    public boolean isReplica() {
+        return session.settings().isReplica();
+    }
+
+    @Override
+    public SearchPath searchPath() {
+        return session.searchPath();
+    }
+
+    @Override
+    public Authorizer authorizer() {
+        return session.identity().authorizer();
+    }
+
+    @Override
+    public void authorize(PlannedStatement planned, Catalog catalog) {
+        session.identity().authorize(planned.privileges(), catalog);
+    }
+
+    @Override
+    public void warn(String message) {
+        session.send(new Notice(Notice.Severity.WARNING, "01000", message, null, null));
+    }
+
+    @Override
+    public @Nullable Transaction open() {
+        return transaction().open();
+    }
+
+    @Override
+    public @Nullable Transaction writing() {
+        return transaction().writing();
+    }
+
+    @Override
+    public Transaction join(StatementContext context) {
+        transaction().beginNested(context);
+        transaction().countEffect();
+        return transaction().current();
+    }
+
+    @Override
+    public boolean commitsEachStatement() {
+        return transaction().commitsEachStatement();
+    }
+
+    @Override
+    public boolean readOnly() {
+        return transaction().readOnly();
+    }
+
+    @Override
+    public boolean isJob() {
+        return transaction().job() != null;
+    }
+
+    @Override
+    public ReadView view() {
+        return transaction().view();
+    }
+
+    @Override
+    public Set<Long> blockedTableIds() {
+        return transaction().blockedTableIds();
+    }
+
+    @Override
+    public void openDefinitions(PlannedStatement planned, boolean isUsed, Cancellation cancellation) {
+        transaction().openDefinitions(planned, isUsed, cancellation);
+    }
+
+    @Override
+    public long rowsRead() {
+        return transaction().rowsRead();
+    }
+
+    @Override
+    public long startCsn() {
+        return transaction().startCsn();
+    }
+
+    @Override
+    public void setCurrentValue(long sequenceId, @Nullable Long value) {
+        session.services().catalog().setCurrentValue(sequenceId, value);
+    }
+
+    @Override
+    public StatementContext currentContext() {
+        return executor().currentContext();
+    }
+
+    @Override
+    public StatementContext newContext(Parameters parameters, Cancellation cancellation) {
+        return executor().newContext(parameters, cancellation);
+    }
+
+    @Override
+    public boolean isInRoutine() {
+        return executor().isInRoutine();
+    }
+
+    @Override
+    public boolean dependsOnOutcome() {
+        return executor().dependsOnOutcome();
+    }
+
+    @Override
+    public SessionControl control(HostStatement statement, StatementContext context, Set<Long> assumedReadLocks) {
+        CommandSession control = new CommandSession(session, (DefaultPreparedSql) statement, context);
+        control.assumeReadLocks(assumedReadLocks);
+        return control;
+    }
+
+    @Override
+    public void chooseVariant(HostStatement statement, StatementContext context) {
+        if (!statement.planned().guards().isEmpty()) {
+            ((DefaultPreparedSql) statement)
+                    .setVariant(session.preparer()
+                            .forValues(
+                                    statement.parsed(),
+                                    statement.planned(),
+                                    context.parameters(),
+                                    context.cancellation()));
+        }
+    }
+
+    @Override
+    public void refresh(HostStatement statement, StatementContext context) {
+        DefaultPreparedSql prepared = (DefaultPreparedSql) statement;
+        try (Pin pin = database().stores().pin()) {
+            session.preparer().revalidate(prepared, view(), context);
+        }
+    }
+
+    @Override
+    public QueryPlanner planner(
+            HostStatement statement,
+            StatementContext context,
+            PrivilegeCollector privileges,
+            PlanGuards guards,
+            ReadView view) {
+        return new StatementPlanner(session, statement.parsed(), view, context, privileges, guards).queries();
+    }
+
+    @Override
+    public ReadView forPlanning(ReadView view) {
+        return transaction().forPlanning(view);
+    }
+
+    @Override
+    public long run(TableModify plan, String sql, Parameters parameters) {
+        long[] count = {0};
+        executor()
+                .runInternal(
+                        sql,
+                        currentContext().cancellation(),
+                        parameters,
+                        scope -> count[0] = plan.run(scope, currentContext()).updateCount());
+        return count[0];
+    }
+
+    @Override
+    public @Nullable String explain(
+            String sql, Cancellation cancellation, boolean alone, StatementBody<List<DataStatement>> planner) {
+        return executor()
+                .inTransaction(
+                        null,
+                        alone,
+                        sql,
+                        cancellation,
+                        planner,
+                        (current, text, stop, body) -> Optional.ofNullable(current.explainBackfill(text, stop, body)))
+                .orElse(null);
+    }
+
+    @Override
+    public Rows materialize(Rows rows) {
+        return session.materialize(rows, 0);
+    }
+
+    @Override
+    public Runnable markSettings() {
+        SessionSettings.Snapshot before = session.settings().snapshot();
+        return () -> session.settings().rollbackTo(before);
+    }
+
+    @Override
+    public Runnable repeatSavepoint(int id) {
+        Runnable settings = markSettings();
+        Runnable changes = transaction().repeatSavepoint(id);
+        return () -> {
+            changes.run();
+            settings.run();
+        };
+    }
+
+    @Override
+    public void replay(Runnable statements) {
+        executor().replay(statements);
+    }
+
+    @Override
+    public void restartUnit() {
+        session.rollBackUnit();
+    }
+
+    @Override
+    public void abort(TarnException error) {
+        transaction().abort(error);
+    }
+
+    @Override
+    public boolean tryResize(long fromBytes, long toBytes) {
+        return transaction().tryResize(fromBytes, toBytes);
+    }
+
+    @Override
+    public MigrationSession.Settings captureSettings() {
+        transaction().beginNested(currentContext()); // The statements of a stage need an open transaction.
+        Consumer<Runnable> settings = session.settings().capture();
+        long userId = session.triggers().currentUserId();
+        Consumer<Runnable> restrictions = session.identity().captureRestrictions();
+        Instant time = currentContext().statementTime();
+        return (cancellation, action) -> {
+            Runnable statement = () -> executor().runInternal("a backfill", cancellation, scope -> {
+                currentContext().setStatementTime(time);
+                currentContext().setView(null); // Routines must see the catalog of the sandbox instead.
+                action.run();
+            });
+            settings.accept(() -> session.triggers().runAs(userId, () -> restrictions.accept(statement)));
+        };
+    }
+}

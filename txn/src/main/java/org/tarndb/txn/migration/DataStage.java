@@ -1,0 +1,815 @@
+package org.tarndb.txn.migration;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
+import java.util.function.IntPredicate;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.AccessControl;
+import org.tarndb.storage.catalog.IndexColumn;
+import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.IndexEntries;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.store.SortedStore;
+import org.tarndb.storage.store.StoreEditor;
+import org.tarndb.storage.tree.Cursor;
+import org.tarndb.storage.tree.DiffCursor;
+import org.tarndb.storage.tree.KeyRange;
+import org.tarndb.storage.version.TableVersion;
+import org.tarndb.txn.ddl.BlockingRequiredException;
+import org.tarndb.txn.ddl.CatalogChange;
+import org.tarndb.txn.index.DuplicateKeys;
+import org.tarndb.txn.migration.DataStatement.Extent;
+import org.tarndb.txn.migration.DataStatement.Kind;
+import org.tarndb.txn.migration.DataStatement.Source;
+import org.tarndb.txn.view.WriteSet;
+
+/**
+ * The stage of an INSERT, UPDATE or DELETE. The first round runs the statement on whole tables. A repair follows the
+ * links from the changed rows up to the affected units, and down to the rows that these units need. It then runs the
+ * same plan on tables that hold only those rows.
+ */
+final class DataStage extends Stage {
+    private static final int UNITS_PER_RUN = 1024;
+    private static final byte[] EMPTY = {};
+
+    /** The number of written rows up to which a complete run costs no more than a typical repair. */
+    private static final int FEW_ROWS = 10;
+
+    /** The size of the tables up to which a run with assertions verifies the repairs. */
+    private static final int MAX_VERIFIED_ROWS = 5_000;
+
+    private final DataStatement statement;
+    private final List<Source> sources;
+    private final TableDef target;
+    private final boolean inserts;
+    private final Set<Long> watchedIds;
+    private final MigrationSession.Settings settings;
+    private final Numbering numbering;
+    private final @Nullable ResumableScan firstRun;
+
+    // By the position of the source.
+    private final List<@Nullable LinkIndex> ownIndexes = new ArrayList<>();
+    private final List<@Nullable LinkIndex> parentIndexes = new ArrayList<>();
+    private final List<@Nullable FirstRow> firstRows = new ArrayList<>();
+
+    /** The inputs of the result, by table ID. */
+    private Map<Long, TableVersion> lastInputs = Map.of();
+
+    private @Nullable TableVersion result;
+    /** The keys of the rows that a small statement or an INSERT has written, each after the hash of its {@linkplain #unitOf unit}. Null until they are needed. */
+    private @Nullable SortedStore written;
+    /** The rows of the last complete run, from which {@link #written} is derived. */
+    private SortedStore lastRunRows = SortedStore.empty();
+
+    /** The privileges against which the statement was last checked. */
+    private @Nullable AccessControl authorizedBy;
+
+    private long count;
+    /** Whether the stage keeps the keys of the rows that it writes. */
+    private boolean keepsKeys;
+    /** The counts of the latest run of the plan. */
+    private DataStatement.Counts lastCounts = new DataStatement.Counts(0, 0);
+
+    /** Whether the last complete run has read and written only a few rows. */
+    private boolean isSmall;
+
+    /** Whether the result is the current input with a few rows changed, so that comparing the two is cheap. */
+    private boolean isNearInput;
+
+    /**
+     * @param watchedIds the tables whose foreign keys later stages enforce for this one
+     * @param firstRun null unless a job keeps the statement's progress
+     */
+    DataStage(
+            Inputs inputs,
+            DataStatement statement,
+            Migration migration,
+            Set<Long> watchedIds,
+            @Nullable ResumableScan firstRun) {
+        super(inputs);
+        this.firstRun = firstRun;
+        this.watchedIds = watchedIds;
+        this.statement = statement;
+        this.sources = statement.sources();
+        this.target = inputs.table(statement.target().id());
+        this.inserts = statement.kind() == Kind.INSERT;
+        this.settings = migration.session().captureSettings();
+        this.numbering = new Numbering(migration.draws(), !inserts);
+        Map<DataStatement.Link, LinkIndex> indexes = new HashMap<>(); // The sources of partitions share links.
+        BiFunction<Source, DataStatement.@Nullable Link, @Nullable LinkIndex> indexOf = (source, link) -> link == null
+                ? null
+                : indexes.computeIfAbsent(link, unused -> new LinkIndex(source.table(), source.reads(), link));
+        for (Source source : sources) {
+            LinkIndex own = indexOf.apply(source, source.own());
+            ownIndexes.add(own);
+            firstRows.add(own == null ? null : new FirstRow(own));
+            parentIndexes.add(indexOf.apply(sources.get(Math.max(0, source.parent())), source.inParent()));
+        }
+    }
+
+    @Override
+    public long tableId() {
+        return target.isPartitioned() ? CatalogChange.NO_TABLE : target.id();
+    }
+
+    @Override
+    public @Nullable TableVersion result() {
+        return result;
+    }
+
+    @Override
+    long writtenRows() {
+        return count;
+    }
+
+    @Override
+    Numbering numbering() {
+        return numbering;
+    }
+
+    @Override
+    @Nullable
+    SavedResult savedResult() {
+        return firstRun == null ? null : firstRun.savedResult();
+    }
+
+    @Override
+    void advance(Round round) {
+        if (result != null || firstRun == null) {
+            update(round);
+            return;
+        }
+        lastInputs = Map.of(target.id(), firstRun.open(round, inputs.read(round, target.id())));
+        evaluate(round, () -> runAll(round, lastInputs, firstRun));
+        firstRun.catchUp(Objects.requireNonNull(result), () -> update(round));
+    }
+
+    private void evaluate(Round round, Runnable work) {
+        inputs.evaluate(round, settings, numbering, work);
+    }
+
+    private void update(Round round) {
+        Map<Long, TableVersion> current = new HashMap<>();
+        boolean changed = result == null;
+        for (Source source : sources) {
+            long id = source.table().id();
+            TableVersion input = inputs.read(round, id);
+            current.put(id, input);
+            changed = changed || Objects.requireNonNull(lastInputs.get(id)).rows() != input.rows();
+        }
+        if (changed) {
+            evaluate(round, () -> {
+                authorize(round);
+                SortedStore units =
+                        result == null || isRepeatedIn(round, current) ? null : affectedUnits(round, current);
+                if (units == null || !tryRepair(round, current, units)) {
+                    runAll(round, current, null);
+                }
+            });
+        }
+        watchedIds.forEach(id -> current.put(id, inputs.read(round, id)));
+        lastInputs = current;
+        SortedStore surplus = numbering.surplusUnits(round);
+        if (!surplus.isEmpty()) {
+            evaluate(round, () -> tryRepair(round, current, surplus));
+        }
+    }
+
+    /** Keeps a user from reading the rows that were written after a REVOKE. */
+    @SuppressWarnings("ReferenceEquality") // A miss only repeats the check.
+    private void authorize(Round round) {
+        AccessControl access = round.version().catalog().access();
+        if (result != null && access != authorizedBy) {
+            statement.body().authorize();
+            authorizedBy = access;
+        }
+    }
+
+    /** Returns whether a round runs the whole statement, so that its work is independent of the number of changes. */
+    private boolean isRepeatedIn(Round round, Map<Long, TableVersion> tables) {
+        boolean readsTables = !inserts || sources.size() > 1;
+        return statement.isDeterministic() && readsTables && followsInput(round, tables);
+    }
+
+    /**
+     * Returns whether a round may derive the result from the new input, instead of the previous result. It is then
+     * neither forked nor spilled, so comparing two results is as cheap as comparing their inputs, even across a dump.
+     */
+    private boolean followsInput(Round round, Map<Long, TableVersion> tables) {
+        return isSmall
+                && round.isLong()
+                && (inserts || statement.isDeterministic())
+                && Round.hasIndexes(target, data(tables, sources.get(0)));
+    }
+
+    /** Returns whether a later version of a watched table is cheap to compare with its {@linkplain #inputOf input}. */
+    boolean isNearInput(long tableId, TableVersion data) {
+        return data == inputOf(tableId) || (data == result && isNearInput);
+    }
+
+    /** Returns a watched table as it is before the statement. */
+    TableVersion inputOf(long tableId) {
+        return Objects.requireNonNull(lastInputs.get(tableId));
+    }
+
+    private static TableVersion data(Map<Long, TableVersion> tables, Source source) {
+        return Objects.requireNonNull(tables.get(source.table().id()));
+    }
+
+    private void runAll(Round round, Map<Long, TableVersion> current, @Nullable ResumableScan scan) {
+        numbering.update(round, values -> runAll(round, current, scan, values));
+    }
+
+    private void runAll(
+            Round round, Map<Long, TableVersion> current, @Nullable ResumableScan scan, Numbering.Update values) {
+        Map<Long, TableVersion> tables = new HashMap<>(current);
+        TableVersion input = data(current, sources.get(0));
+        TableVersion base = followsInput(round, current) ? Round.retain(target, input) : round.fork(target, input);
+        tables.put(target.id(), base);
+        SortedStore restored = scan == null ? SortedStore.empty() : scan.start(round);
+        WriteSet rows = run(round, tables, restored, null, scan, values);
+        SortedStore changed = rows.changesOf(target.id());
+        if (scan != null) {
+            scan.end(changed);
+        }
+        isSmall = firstRun == null && changed.size() <= FEW_ROWS && lastCounts.excessReads() == 0;
+        boolean follows = followsInput(round, current);
+        TableVersion fresh =
+                follows ? round.applyOnHeap(target, base, rows, true) : round.apply(target, base, rows, true);
+        if (statement.kind() == Kind.UPDATE
+                && changed.hasRuns()
+                && changed.size() == base.rows().size()
+                && rows.isAdoptable(target.id())) {
+            // Later scans need not read the old rows, which have all been replaced.
+            fresh = fresh.withRows(changed.asLayer(changed.size()).apply(SortedStore.empty()));
+        }
+
+        isNearInput = follows || (isSmall && result == null);
+        if (result == null) {
+            result = fresh;
+            keepsKeys = inserts || isSmall;
+        } else {
+            result = follows ? keepStamps(round, result, fresh, changed) : keepUnchanged(round, result, fresh, changed);
+        }
+
+        lastRunRows = keepsKeys ? changed : SortedStore.empty();
+        written = null;
+        count = restored.size() + lastCounts.affected();
+    }
+
+    /**
+     * Returns the result of a repeated run as a change to the previous one, unless many rows differ. Each written row
+     * has a new stamp, so later stages and the shadow table would otherwise process them all again.
+     */
+    private TableVersion keepUnchanged(Round round, TableVersion previous, TableVersion fresh, SortedStore rewritten) {
+        RowChanges rows = new RowChanges(round);
+        long remaining = fresh.rows().size() / 4;
+        DiffCursor<byte[]> change = fresh.rows().changesSince(previous.rows(), KeyRange.all(), round::throwIfCancelled);
+        while (change.next()) {
+            if (!Arrays.equals(change.before(), change.after())
+                    && !(haveSameValues(target, ordinal -> true, change.before(), change.after())
+                            && rewritten.get(change.key()) != null)) {
+                if (--remaining < 0) {
+                    return fresh;
+                }
+                rows.copy(target, fresh, change.key());
+            }
+        }
+        return round.apply(target, previous, WriteSet.EMPTY.with(target.id(), rows.build()), false);
+    }
+
+    /** Returns the new result, with the previous stamps on the few rewritten rows whose values are unchanged. */
+    private TableVersion keepStamps(Round round, TableVersion previous, TableVersion fresh, SortedStore rewritten) {
+        StoreEditor kept = SortedStore.empty().edit();
+        for (Cursor<byte[]> row = rewritten.cursor(KeyRange.all()); row.next(); ) {
+            byte[] old = previous.rows().get(row.key());
+            if (haveSameValues(target, ordinal -> true, old, fresh.rows().get(row.key()))) {
+                kept.put(row.key(), Objects.requireNonNull(Round.attach(target, previous, old)));
+            }
+        }
+        return round.applyOnHeap(target, fresh, WriteSet.EMPTY.with(target.id(), kept.build()), false);
+    }
+
+    /**
+     * Runs the statement on private tables, and returns its changes together with the restored ones.
+     *
+     * @param units the units to compute, or null for all
+     */
+    private WriteSet run(
+            Round round,
+            Map<Long, TableVersion> tables,
+            SortedStore restored,
+            @Nullable Set<byte[]> units,
+            @Nullable ResumableScan scan,
+            Numbering.Update values) {
+        WriteSet bases = WriteSet.EMPTY;
+        for (Map.Entry<Long, TableVersion> table : tables.entrySet()) {
+            bases = bases.withBase(table.getKey(), table.getValue());
+        }
+        bases = restored.isEmpty() ? bases : bases.with(target.id(), restored);
+        TableVersion base = data(tables, sources.get(0));
+        Predicate<byte[]> rowKeys = key -> inserts || units == null || units.contains(key);
+        WriteSet rows = round.statement()
+                .transaction()
+                .runInSandbox(
+                        inputs.catalogChanges(),
+                        numbering,
+                        bases,
+                        target.id(),
+                        rowKeys,
+                        scan,
+                        () -> values.run(
+                                units,
+                                (key, row) -> inserts ? unitOf(base, row) : key,
+                                () -> lastCounts = statement.body().execute()));
+        round.countRows(lastCounts.excessReads());
+        if (statement.updatesOnConflict()) {
+            requireSameKeys(round, base, rows.changesOf(target.id()));
+        }
+        return rows;
+    }
+
+    /**
+     * Rejects an upsert that has changed the unit or a unique key of a row. A repair would not find that row, and no
+     * stage checks the foreign keys that reference the target of an INSERT.
+     */
+    private void requireSameKeys(Round round, TableVersion base, SortedStore changed) {
+        if (target.indexes().stream().noneMatch(IndexDef::unique)) {
+            return; // The sandbox protects the primary key.
+        }
+        List<Integer> unique = target.indexes().stream()
+                .filter(IndexDef::unique)
+                .flatMap(index -> index.columns().stream())
+                .map(IndexColumn::ordinal)
+                .filter(ordinal -> ordinal != IndexColumn.EXPRESSION)
+                .toList();
+        round.runUncounted(() -> round.forEach(changed, (key, row) -> {
+            byte[] old = base.rows().get(key);
+            if (old != null
+                    && !(unique.stream().allMatch(ordinal -> target.layout().sameValueAcrossSchemas(old, row, ordinal))
+                            && Arrays.equals(unitOf(base, old), unitOf(base, row)))) {
+                throw new BlockingRequiredException(
+                        "A trigger or generated column changes a key of a conflicting row.");
+            }
+        }));
+    }
+
+    @Override
+    void prepareRepair(Round round) {
+        if (isRepeatedIn(round, lastInputs)) {
+            return;
+        }
+        numbering.prepareRepair(round);
+        evaluate(round, () -> {
+            written(round);
+            for (int i = 1; i < sources.size(); i++) {
+                LinkIndex own = ownIndexes.get(i);
+                LinkIndex parent = parentIndexes.get(i);
+                if (needsOneRow(sources.get(i))) {
+                    byte[] unused = firstRow(round, i, lastInputs);
+                } else if (own != null) {
+                    own.update(round, data(lastInputs, sources.get(i)));
+                }
+                if (parent != null) {
+                    parent.update(
+                            round, data(lastInputs, sources.get(sources.get(i).parent())));
+                }
+            }
+        });
+    }
+
+    @Override
+    boolean verify(Round round) {
+        if (statement.isDeterministic()
+                && statement.body().isReproducible()
+                && lastInputs.values().stream().allMatch(input -> input.rows().size() <= MAX_VERIFIED_ROWS)) {
+            DataStage fresh = new DataStage(inputs, statement, round.migration(), Set.of(), null);
+            round.runUncounted(() -> evaluate(round, () -> fresh.runAll(round, lastInputs, null)));
+            TableVersion expected = Objects.requireNonNull(fresh.result);
+            TableVersion actual = Objects.requireNonNull(result);
+            round.runUncounted(() -> round.forEachChange(expected, actual, change -> {
+                if (!haveSameValues(
+                        target,
+                        ordinal -> true,
+                        Round.attach(target, expected, change.before()),
+                        Round.attach(target, actual, change.after()))) {
+                    throw new AssertionError(
+                            "wrong repair of row " + target.describeKey(change.key()) + ": " + inputs.sql);
+                }
+            }));
+        }
+        return true;
+    }
+
+    private SortedStore written(Round round) {
+        if (written == null) {
+            TableVersion data = Objects.requireNonNull(result);
+            written = LinkIndex.entriesOf(round, lastRunRows, row -> unitOf(data, row));
+            lastRunRows = SortedStore.empty();
+        }
+        return written;
+    }
+
+    /** Returns the unit of an inserted row, or {@link #EMPTY} for any other row. */
+    private byte[] unitOf(TableVersion data, byte[] row) {
+        LinkIndex unit = ownIndexes.get(0);
+        return unit == null ? EMPTY : Objects.requireNonNull(unit.valueOf(data, row));
+    }
+
+    /** Returns the units whose effect may have changed, or null if that is true of all. */
+    private @Nullable SortedStore affectedUnits(Round round, Map<Long, TableVersion> current) {
+        List<RowChanges> affected = new ArrayList<>();
+        sources.forEach(source -> affected.add(new RowChanges(round)));
+        for (int i = sources.size() - 1; i > 0; i--) {
+            Source source = sources.get(i);
+            SortedStore values = affectedValues(
+                    round,
+                    i,
+                    data(lastInputs, source),
+                    data(current, source),
+                    affected.get(i).build());
+            if (values.get(DataStatement.Link.FAILS) != null) {
+                return null;
+            }
+            boolean affectsAll = needsOneRow(source)
+                    ? !hasSameFirstRow(round, i, current)
+                    : source.parent() == Source.UNLINKED && !values.isEmpty();
+            if (affectsAll && !(inserts && ownIndexes.get(0) == null)) {
+                return null;
+            }
+            RowChanges parentKeys = affected.get(Math.max(0, source.parent()));
+            LinkIndex parent = parentIndexes.get(i);
+            if (affectsAll) {
+                parentKeys.add(EMPTY);
+            } else if (source.parent() == Source.UNLINKED) {
+                continue;
+            } else if (parent == null) {
+                round.forEach(values, (unit, ignored) -> parentKeys.add(unit));
+            } else {
+                TableVersion parentData = data(current, sources.get(source.parent()));
+                round.forEach(
+                        values,
+                        (value, ignored) -> parent.find(round, parentData, value, key -> {
+                            parentKeys.add(key);
+                            return true;
+                        }));
+            }
+        }
+        if (!inserts) {
+            round.forEachChange(
+                    data(lastInputs, sources.get(0)),
+                    data(current, sources.get(0)),
+                    change -> affected.get(0).add(change.key()));
+        }
+        return affected.get(0).build();
+    }
+
+    private static boolean needsOneRow(Source source) {
+        return source.extent() == Extent.ANY_ROW || source.extent() == Extent.FIRST_ROW;
+    }
+
+    private byte @Nullable [] firstKey(Round round, int position, Map<Long, TableVersion> tables) {
+        return Objects.requireNonNull(firstRows.get(position)).keyIn(round, data(tables, sources.get(position)));
+    }
+
+    private byte @Nullable [] firstRow(Round round, int position, Map<Long, TableVersion> tables) {
+        TableVersion data = data(tables, sources.get(position));
+        byte[] key = firstKey(round, position, tables);
+        return key == null ? null : data.rows().get(key);
+    }
+
+    private boolean hasSameFirstRow(Round round, int position, Map<Long, TableVersion> current) {
+        Source source = sources.get(position);
+        byte[] before = firstRow(round, position, lastInputs);
+        byte[] after = firstRow(round, position, current);
+        return before == null || after == null || source.extent() == Extent.ANY_ROW
+                ? (before == null) == (after == null)
+                : looksSame(source, before, after);
+    }
+
+    /** Returns the old and new values of a source's changed rows, and those of the rows that its children affect. */
+    private SortedStore affectedValues(
+            Round round, int position, TableVersion before, TableVersion after, SortedStore affectedKeys) {
+        LinkIndex own = ownIndexes.get(position);
+        RowChanges values = new RowChanges(round);
+        BiConsumer<TableVersion, byte @Nullable []> add = (data, row) -> {
+            byte[] value = own != null ? own.valueOf(data, row) : row == null ? null : EMPTY;
+            if (value != null) {
+                values.add(value);
+            }
+        };
+        Source source = sources.get(position);
+        // A repair copies each changed row of the target over the result, so an upsert must then update it again.
+        boolean isOverwritten = statement.updatesOnConflict() && source.table().id() == target.id();
+        round.forEachChange(before, after, change -> {
+            if (isOverwritten || !looksSame(source, change.before(), change.after())) {
+                add.accept(before, change.before());
+                add.accept(after, change.after());
+            }
+        });
+        round.forEach(
+                affectedKeys, (key, ignored) -> add.accept(after, after.rows().get(key)));
+        return values.build();
+    }
+
+    /** Returns whether the statement cannot tell two versions of a source's row apart. */
+    private static boolean looksSame(Source source, byte @Nullable [] first, byte @Nullable [] second) {
+        return source.reads().test(Source.VERSION)
+                ? Arrays.equals(first, second)
+                : haveSameValues(source.table(), source.reads(), first, second);
+    }
+
+    private static boolean haveSameValues(
+            TableDef table, IntPredicate ordinals, byte @Nullable [] first, byte @Nullable [] second) {
+        boolean same = first != null && second != null;
+        for (int i = 0;
+                same && first != null && second != null && i < table.columns().size();
+                i++) {
+            same = !ordinals.test(i) || table.layout().sameValue(first, second, i);
+        }
+        return same;
+    }
+
+    /**
+     * Returns false if only a complete run can tell whether a row fails. In a self-join, the statement also evaluates
+     * the rows that a unit merely needs, without the rows that these need in turn.
+     */
+    private boolean tryRepair(Round round, Map<Long, TableVersion> current, SortedStore units) {
+        try {
+            numbering.update(round, values -> repair(round, current, units, values));
+            return true;
+        } catch (TarnException e) {
+            List<Long> readIds = sources.stream()
+                    .skip(inserts ? 1 : 0)
+                    .map(source -> source.table().id())
+                    .toList();
+            if (!DataStatement.dependsOnRow(e) || Set.copyOf(readIds).size() == readIds.size()) {
+                throw e;
+            }
+            return false;
+        }
+    }
+
+    private void repair(Round round, Map<Long, TableVersion> current, SortedStore units, Numbering.Update values) {
+        if (inserts
+                && units.isEmpty()
+                && followsInput(round, current)
+                && written(round).size() <= FEW_ROWS) {
+            reapply(round, data(current, sources.get(0)));
+            return;
+        }
+        isNearInput = false;
+        Repair repair = new Repair(round, current, values);
+        round.forEach(units, (unit, ignored) -> repair.undo(unit));
+        if (inserts) {
+            round.forEachChange(data(lastInputs, sources.get(0)), repair.input, repair::passThrough);
+        }
+        List<byte[]> batch = new ArrayList<>();
+        round.forEach(units, (unit, ignored) -> {
+            batch.add(unit);
+            if (batch.size() == UNITS_PER_RUN) {
+                repair.redo(batch);
+                batch.clear();
+            }
+        });
+        repair.redo(batch);
+        result = round.apply(target, repair.old, repair.rows.build());
+        written = repair.unitRows.build();
+    }
+
+    /** Writes the few rows of an unaffected INSERT to its new target, without reading the changes to that table. */
+    private void reapply(Round round, TableVersion input) {
+        TableVersion old = Objects.requireNonNull(result);
+        SortedStore before = data(lastInputs, sources.get(0)).rows();
+        if (before == input.rows()) {
+            return; // Later stages then find the same input too.
+        }
+        StoreEditor rows = SortedStore.empty().edit();
+        for (Cursor<byte[]> entry = written(round).cursor(KeyRange.all()); entry.next(); ) {
+            byte[] key = rowKeyOf(entry.key());
+            if (before.get(key) == null && input.rows().get(key) != null) {
+                throw DuplicateKeys.primaryKeyViolation(target, key);
+            }
+            rows.put(
+                    key,
+                    Objects.requireNonNull(Round.attach(target, old, old.rows().get(key))));
+        }
+        result = round.applyOnHeap(
+                target, Round.retain(target, input), WriteSet.EMPTY.with(target.id(), rows.build()), true);
+        isNearInput = true;
+    }
+
+    private static byte[] entryOf(byte[] unit, byte[] rowKey) {
+        return IndexEntries.join(LinkIndex.hash(unit), rowKey);
+    }
+
+    /** Returns the row key in an entry of {@link #written}. */
+    private static byte[] rowKeyOf(byte[] entry) {
+        return Arrays.copyOfRange(entry, Long.BYTES, entry.length);
+    }
+
+    /** The changes that bring the result up to date. */
+    private final class Repair {
+        private final Round round;
+        private final Map<Long, TableVersion> current;
+        private final TableVersion input;
+        private final Numbering.Update values;
+        private final TableVersion old = Objects.requireNonNull(result);
+        private final RowChanges rows;
+        private final SortedStore oldUnitRows;
+        private StoreEditor unitRows;
+
+        Repair(Round round, Map<Long, TableVersion> current, Numbering.Update values) {
+            this.values = values;
+            this.round = round;
+            this.current = current;
+            this.input = data(current, sources.get(0));
+            this.rows = new RowChanges(round);
+            this.oldUnitRows = written(round);
+            this.unitRows = oldUnitRows.edit();
+        }
+
+        /** Restores the rows that a unit has written. */
+        void undo(byte[] unit) {
+            if (!inserts) {
+                rows.copy(target, input, unit);
+                if (!oldUnitRows.isEmpty() && oldUnitRows.get(entryOf(EMPTY, unit)) != null) {
+                    unitRows.remove(entryOf(EMPTY, unit));
+                }
+                return;
+            }
+            for (byte[] key : keysOf(unit, Integer.MAX_VALUE)) {
+                rows.copy(target, input, key);
+                unitRows.remove(entryOf(unit, key));
+            }
+        }
+
+        private List<byte[]> keysOf(byte[] unit, int limit) {
+            List<byte[]> keys = new ArrayList<>();
+            Cursor<byte[]> entry = oldUnitRows.cursor(KeyRange.prefix(LinkIndex.hash(unit)));
+            while (keys.size() < limit && entry.next()) {
+                byte[] key = rowKeyOf(entry.key());
+                byte[] row = old.rows().get(key);
+                if (row != null && Arrays.equals(unit, unitOf(old, row))) {
+                    keys.add(key);
+                }
+            }
+            return keys;
+        }
+
+        /** Copies a change that a writer has made to the target of an INSERT. */
+        void passThrough(DiffCursor<byte[]> change) {
+            byte[] key = change.key();
+            if (change.before() == null && rows.get(key) == null && old.rows().get(key) != null) {
+                throw DuplicateKeys.primaryKeyViolation(target, key);
+            }
+            rows.copy(target, input, key);
+        }
+
+        /** Runs the statement for some units. */
+        void redo(List<byte[]> batch) {
+            if (batch.isEmpty()) {
+                return;
+            }
+            Set<byte[]> units = new TreeSet<>(Arrays::compareUnsigned);
+            units.addAll(batch);
+            Map<Long, TableVersion> slices = slices(units);
+            TableVersion slice = data(slices, sources.get(0));
+            WriteSet changed = run(round, slices, SortedStore.empty(), units, null, values);
+            round.forEach(changed.changesOf(target.id()), (key, row) -> {
+                if (!inserts) {
+                    rows.put(key, row == WriteSet.DELETED ? null : Round.attach(target, slice, row));
+                    keepKey(EMPTY, key);
+                } else if (units.contains(unitOf(slice, row))) {
+                    insert(slice, key, row);
+                }
+            });
+        }
+
+        private void insert(TableVersion slice, byte[] newKey, byte[] newRow) {
+            byte[] unit = unitOf(slice, newRow);
+            byte[] key = newKey;
+            byte[] row = Round.attach(target, slice, newRow);
+            if (slice.rows().get(key) == null) {
+                // Keeping the generated values of an unchanged row spares the later stages that have used them. A row
+                // that an upsert has only updated has no such values.
+                List<byte[]> before = keysOf(unit, 2);
+                if (before.size() == 1
+                        && ownIndexes.get(0) != null
+                        && rows.get(before.get(0)) == WriteSet.DELETED
+                        && data(lastInputs, sources.get(0)).rows().get(before.get(0)) == null
+                        && haveSameValues(target, statement.stable(), old.rows().get(before.get(0)), newRow)
+                        && values.tryKeep(unit, newKey)) {
+                    key = before.get(0);
+                    row = Round.attach(target, old, old.rows().get(key));
+                }
+                byte[] pending = rows.get(key);
+                if (pending == null ? old.rows().get(key) != null : pending != WriteSet.DELETED) {
+                    throw DuplicateKeys.primaryKeyViolation(target, key);
+                }
+            }
+            rows.put(key, row);
+            keepKey(unit, key);
+        }
+
+        private void keepKey(byte[] unit, byte[] key) {
+            if (keepsKeys) {
+                unitRows.put(entryOf(unit, key), SortedStore.NO_VALUE);
+                unitRows = round.spillIfLarge(unitRows);
+            }
+        }
+
+        /** Returns tables with the rows that some units need. */
+        private Map<Long, TableVersion> slices(Set<byte[]> units) {
+            Map<Long, TableVersion> slices = new HashMap<>();
+            Map<Long, RowChanges> copies = new HashMap<>();
+            List<@Nullable SortedStore> needed = new ArrayList<>(); // Null stands for the whole table.
+            for (int i = 0; i < sources.size(); i++) {
+                Source source = sources.get(i);
+                TableVersion data = data(current, source);
+                RowChanges keys = new RowChanges(round);
+                if (i == 0) {
+                    units.forEach(keys::add);
+                } else if (needsOneRow(sources.get(i))) {
+                    Optional.ofNullable(firstKey(round, i, current)).ifPresent(keys::add);
+                } else if (!findNeeded(i, needed, keys)) {
+                    boolean lacksIndexes = source.table().id() == target.id() && !Round.hasIndexes(target, data);
+                    slices.put(source.table().id(), lacksIndexes ? round.fork(target, data) : data);
+                    needed.add(null);
+                    continue;
+                }
+                SortedStore found = keys.build();
+                needed.add(found);
+                RowChanges copy = copies.computeIfAbsent(source.table().id(), id -> new RowChanges(round));
+                round.forEach(i == 0 && inserts ? SortedStore.empty() : found, (key, ignored) -> {
+                    if (data.rows().get(key) != null) {
+                        copy.copy(source.table(), data, key);
+                    }
+                });
+            }
+            copies.forEach((id, copy) -> slices.computeIfAbsent(
+                    id,
+                    absent -> round.apply(
+                            inputs.table(id),
+                            Round.empty(inputs.table(id)),
+                            WriteSet.EMPTY.with(id, copy.build()),
+                            false)));
+            return slices;
+        }
+
+        /**
+         * Adds the keys of the rows of a source that match the needed rows of its parent. Returns false if the plan needs
+         * the whole table.
+         */
+        private boolean findNeeded(int position, List<@Nullable SortedStore> needed, RowChanges keys) {
+            Source source = sources.get(position);
+            LinkIndex own = ownIndexes.get(position);
+            SortedStore parentKeys = source.parent() == Source.UNLINKED ? null : needed.get(source.parent());
+            if (own == null || (parentKeys == null && source.parent() != Source.UNLINKED)) {
+                return false;
+            }
+            TableVersion data = data(current, source);
+            LinkIndex parent = parentIndexes.get(position);
+            RowChanges wanted = new RowChanges(round);
+            if (parentKeys == null) {
+                wanted.add(EMPTY);
+            } else {
+                TableVersion parentData = data(current, sources.get(source.parent()));
+                round.forEach(parentKeys, (key, ignored) -> {
+                    byte[] value = parent == null
+                            ? key
+                            : parent.valueOf(parentData, parentData.rows().get(key));
+                    if (value != null) {
+                        wanted.add(value);
+                    }
+                });
+            }
+            SortedStore links = wanted.build();
+            if (links.get(DataStatement.Link.FAILS) != null) {
+                // A join raises the error only if its other side has a row, and a further join could reject any one.
+                if (sources.stream().anyMatch(child -> child.parent() == position)) {
+                    return false;
+                }
+                Optional.ofNullable(firstKey(round, position, current)).ifPresent(keys::add);
+            }
+            round.forEach(
+                    links,
+                    (value, ignored) -> own.find(round, data, value, key -> {
+                        keys.add(key);
+                        return source.extent() != Extent.ONE_MATCH;
+                    }));
+            return true;
+        }
+    }
+}

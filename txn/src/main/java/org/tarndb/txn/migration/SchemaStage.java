@@ -1,0 +1,292 @@
+package org.tarndb.txn.migration;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.CheckDef;
+import org.tarndb.storage.catalog.ObjectKind;
+import org.tarndb.storage.catalog.RowConversion;
+import org.tarndb.storage.catalog.RowConversion.Step;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.codec.KeyCodec;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.store.SortedStore;
+import org.tarndb.storage.store.StoreEditor;
+import org.tarndb.storage.version.TableVersion;
+import org.tarndb.txn.index.DuplicateKeys;
+import org.tarndb.txn.statement.DdlRecorder;
+import org.tarndb.txn.statement.RowCheck;
+import org.tarndb.txn.statement.RowEvaluator;
+import org.tarndb.txn.view.WriteSet;
+
+/**
+ * The stage of DDL that converts, checks or indexes the rows of one table. A repair does the same for each changed row.
+ * DDL needs a stage if an earlier one has written its table, or if a job could not do its work.
+ */
+final class SchemaStage extends Stage {
+    private final TableDef before;
+    private final TableDef after;
+    private final List<DdlRecorder.Rewrite> rewrites;
+    private final List<RowCheck> conditions;
+    private final Predicate<CheckDef> needsCheck;
+    private final int[] required;
+    private final boolean checksKeyLengths;
+    private final boolean isRekeyed;
+    private final boolean changesRows;
+    private final List<DdlRecorder.TimedDefault> defaults;
+    private final MigrationSession.Settings settings;
+    private final Numbering numbering;
+
+    private final Inputs altered;
+
+    private @Nullable TableVersion lastInput;
+    private @Nullable TableVersion result;
+    /** The new key of each row by its old key, if the primary key changes. */
+    private SortedStore newKeys = SortedStore.empty();
+
+    /**
+     * @param inputs the tables before the DDL
+     * @param altered the tables after the DDL
+     */
+    SchemaStage(Inputs inputs, Inputs altered, long tableId, DdlRecorder recorder, Migration migration) {
+        super(inputs);
+        this.altered = altered;
+        this.before = inputs.table(tableId);
+        this.after = altered.table(tableId);
+        this.rewrites = recorder.rewritesOf(tableId);
+        this.conditions = recorder.conditionsOf(tableId);
+        this.defaults = recorder.timedDefaults().stream()
+                .filter(value -> value.tableId() == tableId
+                        && after.ordinalOfNumber(value.columnNumber()) >= 0
+                        && !rewrites(value.columnNumber()))
+                .toList();
+        this.settings = migration.session().captureSettings();
+        this.numbering = new Numbering(migration.draws(), true);
+        this.needsCheck = check -> check.validated()
+                && (before.checks().stream().noneMatch(old -> old.id() == check.id() && old.validated())
+                        || check.condition().uses().stream()
+                                .anyMatch(used -> used.kind() == ObjectKind.COLUMN && rewrites((int) used.part())));
+        this.required = IntStream.range(0, after.columns().size())
+                .filter(this::mayHaveNulls)
+                .toArray();
+        this.checksKeyLengths = after.needsKeyLengthCheck(before);
+        this.isRekeyed = rewrites.stream().map(DdlRecorder.Rewrite::step).anyMatch(Step::changesRowKey);
+        this.changesRows = !rewrites.isEmpty()
+                || after.filledIndexes().stream().anyMatch(index -> !before.hasIndexFill(index.fillId()));
+    }
+
+    private boolean rewrites(int columnNumber) {
+        return rewrites.stream().anyMatch(rewrite -> rewrite.step().rewrites(columnNumber));
+    }
+
+    private boolean mayHaveNulls(int ordinal) {
+        int old = before.ordinalOfId(after.columnId(ordinal));
+        return !after.columns().get(ordinal).nullable()
+                && (old < 0
+                        ? after.missingValue(ordinal) == null
+                        : before.columns().get(old).nullable());
+    }
+
+    private boolean checksRows() {
+        return required.length > 0
+                || checksKeyLengths
+                || !conditions.isEmpty()
+                || after.checks().stream().anyMatch(needsCheck.and(check -> !check.notNull()));
+    }
+
+    /** Returns whether the DDL concerns the rows at all. */
+    boolean isNeeded() {
+        return changesRows
+                || !defaults.isEmpty()
+                || checksRows()
+                || after.indexes().stream().anyMatch(index -> before.index(index.id()) == null);
+    }
+
+    @Override
+    Numbering numbering() {
+        return numbering;
+    }
+
+    @Override
+    void prepareRepair(Round round) {
+        numbering.prepareRepair(round);
+    }
+
+    @Override
+    public boolean sees(long objectId) {
+        return altered.catalog().object(objectId) != null;
+    }
+
+    @Override
+    boolean replacesRows() {
+        return !rewrites.isEmpty();
+    }
+
+    @Override
+    public long tableId() {
+        return after.id();
+    }
+
+    @Override
+    public @Nullable TableVersion result() {
+        return result;
+    }
+
+    @Override
+    long writtenRows() {
+        return changesRows && result != null ? result.rows().size() : 0;
+    }
+
+    @Override
+    void advance(Round round) {
+        TableVersion input = inputs.read(round, after.id());
+        if (lastInput == null || lastInput.rows() != input.rows()) {
+            run(round, input, SortedStore.empty());
+        }
+        lastInput = input;
+        SortedStore surplus = numbering.surplusUnits(round);
+        if (!surplus.isEmpty()) {
+            run(round, input, surplus);
+        }
+    }
+
+    /** @param again the keys of the rows to convert although they are unchanged */
+    private void run(Round round, TableVersion input, SortedStore again) {
+        altered.evaluate(
+                round,
+                settings,
+                numbering,
+                () -> numbering.update(round, values -> new Pass(round, input, values).run(again)));
+    }
+
+    private final class Pass {
+        private final Round round;
+        private final TableVersion input;
+        private final Numbering.Update values;
+        private final RowEvaluator evaluator;
+        private final RowCheck check;
+        private final RowChanges rows;
+        private StoreEditor keys = newKeys.edit();
+
+        Pass(Round round, TableVersion input, Numbering.Update values) {
+            this.values = values;
+            this.round = round;
+            this.input = input;
+            this.evaluator = round.statement().transaction().evaluator();
+            this.rows = new RowChanges(round);
+            TableDef checked = after.retainChecks(needsCheck);
+            this.check = checked.rowChecks().isEmpty() ? RowCheck.NONE : evaluator.checkOf(checked);
+        }
+
+        void run(SortedStore again) {
+            TableVersion old = result;
+            if (old == null || lastInput == null) {
+                if (changesRows || checksRows()) {
+                    values.run(
+                            null,
+                            (key, row) -> key,
+                            () -> round.scan(input, (key, row) -> add(key, row, changesRows, SortedStore.empty())));
+                }
+                old = changesRows ? withoutIndexes() : input;
+                old = round.fork(after, old);
+            } else {
+                SortedStore oldRows = old.rows();
+                TableVersion previous = lastInput;
+                Consumer<Consumer<byte[]>> changed = action -> {
+                    round.forEachChange(previous, input, change -> action.accept(change.key()));
+                    round.forEach(again, (key, ignored) -> action.accept(key));
+                };
+                if (isRekeyed) { // A key can pass from one row to another.
+                    changed.accept(this::remove);
+                }
+                changed.accept(key -> values.run(Set.of(key), (unit, row) -> unit, () -> repair(key, oldRows)));
+                old = round.apply(after, old, rows.build());
+            }
+            result = old;
+            newKeys = keys.build();
+        }
+
+        private void repair(byte[] key, SortedStore oldRows) {
+            byte[] row = input.rows().get(key);
+            if (row != null) {
+                add(key, row, true, oldRows);
+            } else if (!isRekeyed) {
+                rows.put(key, null);
+            }
+        }
+
+        /** Returns the converted rows. Sorting then builds the indexes faster than inserting would. */
+        private TableVersion withoutIndexes() {
+            return round.apply(after.rowsOnly(after.id()), TableVersion.empty(), rows.build());
+        }
+
+        private void remove(byte[] oldKey) {
+            byte[] key = keys.remove(oldKey);
+            if (key != null) {
+                rows.put(key, null);
+            }
+        }
+
+        private void add(byte[] oldKey, byte[] stored, boolean writes, SortedStore oldRows) {
+            numbering.beforeRow(oldKey);
+            byte[] row = convert(oldKey, Objects.requireNonNull(Round.attach(before, input, stored)));
+            byte[] key = oldKey;
+            if (isRekeyed) {
+                key = after.hasPrimaryKey()
+                        ? after.keyCodec().keyOf(after.layout(), row)
+                        : KeyCodec.ROW_ID.encode(
+                                round.statement().transaction().context().nextRowId(after.id()));
+                byte[] pending = rows.get(key);
+                if (pending == null ? oldRows.get(key) != null : pending != WriteSet.DELETED) {
+                    throw DuplicateKeys.primaryKeyViolation(after, key);
+                }
+                after.checkKeyLength(key.length);
+                keys.put(oldKey, key);
+                keys = round.spillIfLarge(keys);
+            }
+            check(key, row);
+            numbering.afterRow(oldKey, row);
+            if (writes) {
+                rows.put(
+                        key,
+                        changesRows || !defaults.isEmpty()
+                                ? round.statement().values().toStored(before, stored, after, key, row)
+                                : row);
+            }
+        }
+
+        private byte[] convert(byte[] key, byte[] stored) {
+            try {
+                byte[] row = stored;
+                for (DdlRecorder.Rewrite rewrite : rewrites) {
+                    row = rewrite.converter().apply(row);
+                }
+                for (DdlRecorder.TimedDefault value : result == null ? List.<DdlRecorder.TimedDefault>of() : defaults) {
+                    row = after.layout()
+                            .copierTo(after.layout(), after.ordinalOfNumber(value.columnNumber()))
+                            .apply(row, value.value().get());
+                }
+                RowConversion.requireValues(after, required, row);
+                return row;
+            } catch (TarnException e) {
+                throw RowConversion.isRowError(e) ? RowConversion.inRow(e, before, key) : e;
+            }
+        }
+
+        private void check(byte[] key, byte[] row) {
+            if (checksKeyLengths) {
+                after.checkKeyLengths(row);
+            }
+            if (check != RowCheck.NONE) {
+                evaluator.runAsOwner(altered.catalog().ownerOf(after), () -> check.checkStored(after, key, row));
+            }
+            for (RowCheck condition : conditions) {
+                condition.check(key, row);
+            }
+        }
+    }
+}

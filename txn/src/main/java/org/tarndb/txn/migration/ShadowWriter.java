@@ -1,0 +1,153 @@
+package org.tarndb.txn.migration;
+
+import java.util.Arrays;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.TableEngine;
+import org.tarndb.storage.env.Signal;
+import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.store.SortedStore;
+import org.tarndb.storage.store.StoreLoader;
+import org.tarndb.storage.store.StoreSpace;
+import org.tarndb.storage.store.StoreStatus;
+import org.tarndb.storage.tree.DiffCursor;
+import org.tarndb.storage.tree.KeyRange;
+import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.storage.version.TableVersion;
+import org.tarndb.txn.commit.Changes;
+import org.tarndb.txn.commit.PendingCommit;
+import org.tarndb.txn.statement.TransactionContext;
+import org.tarndb.txn.statement.TransactionState;
+import org.tarndb.txn.view.WriteSet;
+
+/** The ordinary commits of bounded size with which a transaction fills shadow tables. Not thread-safe. */
+final class ShadowWriter {
+    /** The size of one commit, whose journal record delays other commits. */
+    private static final long COMMIT_BYTES = 8 << 20;
+
+    private static final long HEAP_COMMIT_BYTES = 256 << 10;
+    private static final int MAX_LAYERS = 8;
+    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
+    private final TransactionState transaction;
+    private final TransactionContext context;
+    private final Cancellation cancellation;
+    private final Runnable onRow;
+
+    /** @param onRow runs for each row, and may wait or throw */
+    ShadowWriter(TransactionState transaction, Cancellation cancellation, Runnable onRow) {
+        this.transaction = transaction;
+        this.context = transaction.context();
+        this.cancellation = cancellation;
+        this.onRow = onRow;
+    }
+
+    /** Applies the differences between two versions of a table to a shadow table that equals the first. */
+    void copy(TableDef into, TableVersion before, TableVersion after, Runnable cancellationCheck) {
+        if (before.rows() == after.rows()) {
+            return;
+        }
+        DiffCursor<byte[]> change = after.rows().changesSince(before.rows(), KeyRange.all(), cancellationCheck);
+        try (Rows rows = open(into, lastKey -> WriteSet.EMPTY)) {
+            while (change.next()) {
+                if (!Arrays.equals(change.before(), change.after())) {
+                    byte[] row = Round.attachNew(into, after, change.after(), change.before());
+                    rows.put(change.key(), row == null ? WriteSet.DELETED : row);
+                }
+            }
+            rows.flush();
+        }
+    }
+
+    /** @param withRows returns the additional changes of a commit, given the key of its last row */
+    Rows open(TableDef into, Function<byte[], WriteSet> withRows) {
+        return new Rows(into, withRows);
+    }
+
+    /** A receiver of changed rows in key order. Closing it discards the rows that have not been committed. */
+    final class Rows implements AutoCloseable {
+        private final TableDef into;
+        private final Function<byte[], WriteSet> withRows;
+        private final boolean hasRuns;
+        private @Nullable StoreLoader loader;
+        private byte[] lastKey = {};
+        private long bytes;
+
+        private Rows(TableDef into, Function<byte[], WriteSet> withRows) {
+            this.into = into;
+            this.withRows = withRows;
+            this.hasRuns = context.stores.engineOf(into) == TableEngine.LSM && context.stores.hasDirectory();
+        }
+
+        void put(byte[] key, byte[] row) {
+            onRow.run();
+            if (loader == null) {
+                loader = (hasRuns ? context.stores.changeSpace() : StoreSpace.HEAP).loader(HEAP_COMMIT_BYTES);
+            }
+            loader.add(key, row);
+            lastKey = key;
+            bytes += key.length + row.length;
+            if (bytes >= (hasRuns ? COMMIT_BYTES : HEAP_COMMIT_BYTES)) {
+                flush();
+            }
+        }
+
+        void flush() {
+            if (loader != null) {
+                SortedStore changed = loader.build();
+                close();
+                if (changed.hasRuns()) {
+                    awaitCompaction(into);
+                }
+                commit(Changes.ofRows(withRows.apply(lastKey).with(into.id(), changed)));
+            }
+        }
+
+        @Override
+        public void close() {
+            if (loader != null) {
+                loader.close();
+            }
+            loader = null;
+            bytes = 0;
+        }
+    }
+
+    /** Waits briefly for compaction, because too many layers in the shadow table delay all commits. */
+    private void awaitCompaction(TableDef into) {
+        long deadline = context.env.clock().deadlineAfter(TimeUnit.SECONDS.toNanos(1));
+        for (TableVersion data;
+                (data = context.pipeline.confirmed().table(into.id())) != null
+                        && StoreStatus.of(data.rows()).layers() > MAX_LAYERS
+                        && context.env.clock().nanoTime() - deadline < 0; ) {
+            cancellation.throwIfCancelled();
+            context.env
+                    .waits()
+                    .awaitUninterruptibly(new Signal(), context.env.clock().deadlineAfter(POLL_NANOS));
+        }
+    }
+
+    /** Commits changes beside the transaction's own, and returns the confirmed version that they create. */
+    DatabaseVersion commit(Changes changes) {
+        context.pipeline.awaitCapacity(context.env.waits());
+        context.awaitWriteCapacity(cancellation);
+        DatabaseVersion before = context.pipeline.confirmed();
+        PendingCommit commit = context.pipeline.prepareFor(transaction, changes);
+        DatabaseVersion after = commit.version();
+        try {
+            commit.awaitConfirmed(context.env.waits());
+        } catch (TarnException e) {
+            throw e.code() == ErrorCode.OUTCOME_UNKNOWN
+                    ? new TarnException(ErrorCode.COMMIT_ROLLED_BACK, "could not store the rows of a backfill", e)
+                    : e;
+        } finally {
+            commit.releaseWhenDecided();
+        }
+        context.afterCommit(changes, before);
+        return after;
+    }
+}

@@ -1,0 +1,63 @@
+package org.tarndb.txn.migration;
+
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.version.TableVersion;
+import org.tarndb.txn.statement.DeferredStage;
+
+/**
+ * One step of a migration, with a private result that follows the committed tables.
+ *
+ * <p>After {@link #advance}, the result is the one that the step would have if the migration had started at the
+ * round's version. If that method throws, the stage stays at its earlier version. Not thread-safe.
+ */
+abstract sealed class Stage implements DeferredStage
+        permits DataStage, PartitionStage, SchemaStage, ReferenceStage, TruncateStage {
+    /**
+     * A shadow table that has most rows of the result.
+     *
+     * @param rows the stage's first result if the shadow table has exactly its rows, and otherwise null
+     */
+    record SavedResult(long shadowId, @Nullable TableVersion rows) {}
+
+    final Inputs inputs;
+
+    Stage(Inputs inputs) {
+        this.inputs = inputs;
+    }
+
+    /** Computes the result, or repairs the rows that the changes since the previous round may affect. */
+    abstract void advance(Round round);
+
+    @Override
+    public boolean sees(long objectId) {
+        return inputs.catalog().object(objectId) != null;
+    }
+
+    /** Builds the structures that a repair needs, so that the round under the locks depends only on its changes. */
+    void prepareRepair(Round round) {}
+
+    /** Returns the values that the stage has drawn from sequences, or null if it evaluates no expressions. */
+    @Nullable
+    Numbering numbering() {
+        return null;
+    }
+
+    /** Returns true, or throws AssertionError if the result differs from that of a complete run. */
+    boolean verify(Round round) {
+        return true;
+    }
+
+    /** Returns whether the result shares no row with the input. */
+    boolean replacesRows() {
+        return false;
+    }
+
+    /** Returns the result that the stage has stored as its job's progress, or null. */
+    @Nullable
+    SavedResult savedResult() {
+        return null;
+    }
+
+    /** Returns the number of rows that the first round has written. */
+    abstract long writtenRows();
+}
