@@ -118,6 +118,7 @@ class TarnStatement implements Statement, JdbcWrapper, JobWatcher, CopyStreams {
     protected final Outcome executePrepared(PreparedSql prepared, Parameters parameters) throws SQLException {
         connection.lockSession();
         tookEffect = false;
+        long commits = connection.session().commitCount();
         try {
             requireOpen();
             closeResultSet();
@@ -145,6 +146,7 @@ class TarnStatement implements Statement, JdbcWrapper, JobWatcher, CopyStreams {
             }
             return resultSet == null && updateCount == 1 ? ONE_ROW : new Outcome(resultSet, updateCount);
         } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
+            tookEffect |= e instanceof Error && connection.session().commitCount() != commits;
             throw tookEffect ? lostResult(SqlErrors.of(e)) : connection.onFetchError(SqlErrors.of(e));
         } finally {
             // An idle session must not keep this statement and its rows reachable.

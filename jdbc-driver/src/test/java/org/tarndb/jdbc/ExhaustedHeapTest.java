@@ -14,6 +14,7 @@ import java.sql.Savepoint;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -27,6 +28,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -90,6 +92,35 @@ class ExhaustedHeapTest {
         }
     }
 
+    /** An application may repeat a statement that has failed with 53200. */
+    @Test
+    void committedStatementDoesNotReportOutOfMemory() throws SQLException {
+        url = "jdbc:tarn:mem:";
+        try (Connection connection = connect()) {
+            execute(connection, "CREATE TABLE t (id int PRIMARY KEY)");
+            PreparedStatement insert =
+                    connection.prepareStatement("INSERT INTO t SELECT ? * i FROM generate_series(-1, 1, 2) i");
+            Map<Integer, String> states = new HashMap<>();
+            long failures = -1;
+            for (int id = 1; failures != FailingAllocations.failureCount() || id < 10; id++) {
+                failures = FailingAllocations.failureCount();
+                insert.setInt(1, id);
+                FailingAllocations.failOnly(Math.max(0, id - 5)); // The first executions plan the statement.
+                try {
+                    insert.execute();
+                } catch (SQLException e) {
+                    states.put(id, e.getSQLState());
+                } catch (OutOfMemoryError e) {
+                    // This error says nothing about the outcome.
+                } finally {
+                    FailingAllocations.failOnly(0);
+                }
+            }
+            states.keySet().retainAll(query(connection, "SELECT id FROM t"));
+            assertEquals(Set.of("08007"), Set.copyOf(states.values()));
+        }
+    }
+
     private void runClients(int steps, boolean ddl) throws InterruptedException {
         List<Thread> threads = new ArrayList<>();
         for (int i = 0; i < 3; i++) {
@@ -147,7 +178,7 @@ class ExhaustedHeapTest {
 
     private void check(Throwable error) {
         if (!(error instanceof OutOfMemoryError
-                || (error instanceof SQLException e && e.getSQLState().matches("53200|55006|40...")))) {
+                || (error instanceof SQLException e && e.getSQLState().matches("53200|55006|08007|40...")))) {
             unexpected.add(error);
         }
     }

@@ -23,6 +23,8 @@ public final class FailingAllocations extends ClassLoader {
     /** The number of allocations that fail next on this thread. Error handling must also survive a full heap. */
     private static final ThreadLocal<int[]> BURST = ThreadLocal.withInitial(() -> new int[1]);
 
+    private static final ThreadLocal<int[]> COUNTDOWN = ThreadLocal.withInitial(() -> new int[1]);
+
     private static volatile int period;
 
     FailingAllocations() {
@@ -34,6 +36,11 @@ public final class FailingAllocations extends ClassLoader {
         period = allocations;
     }
 
+    /** Makes only one allocation of this thread fail, counted from 1, or none if the argument is 0. */
+    static void failOnly(int allocation) {
+        COUNTDOWN.get()[0] = allocation;
+    }
+
     static long failureCount() {
         return FAILURES.get();
     }
@@ -41,11 +48,13 @@ public final class FailingAllocations extends ClassLoader {
     /** Called by the instrumented classes. */
     public static void allocate() {
         int bound = period;
-        if (bound == 0) {
-            return;
-        }
+        int[] countdown = COUNTDOWN.get();
         int[] burst = BURST.get();
-        if (burst[0] == 0 && ThreadLocalRandom.current().nextInt(bound) == 0) {
+        if (countdown[0] > 0 && --countdown[0] == 0) {
+            burst[0] = 1;
+        } else if (bound == 0) {
+            return;
+        } else if (burst[0] == 0 && ThreadLocalRandom.current().nextInt(bound) == 0) {
             burst[0] = 1 << ThreadLocalRandom.current().nextInt(4);
         }
         // The JVM never repeats a failed class initialization, so no library can survive one.

@@ -177,6 +177,9 @@ public interface Session extends AutoCloseable {
 
     void rollback();
 
+    /** Returns the number of transactions that the session has committed. Allocates nothing. */
+    long commitCount();
+
     /** Creates a savepoint, which hides any older one of the same name. A null name creates an unnamed savepoint. */
     SessionSavepoint setSavepoint(@Nullable String name);
 

@@ -420,6 +420,11 @@ public final class DefaultSession implements Session {
         commit(Cancellation.never());
     }
 
+    @Override
+    public long commitCount() {
+        return transaction.commitCount();
+    }
+
     void commit(Cancellation cancellation) {
         requireOpen();
         endTransaction(() -> transaction.commit(cancellation));

@@ -133,6 +133,7 @@ final class SessionTransaction {
 
     // The settings of the session, and those that override them for the next transaction
     private boolean autoCommit = true;
+    private long commitCount;
     private ReadConsistency consistency = ReadConsistency.LINEARIZABLE;
     private long lockTimeoutNanos;
 
@@ -279,8 +280,7 @@ final class SessionTransaction {
         }
         try {
             if (transaction != null) {
-                beforeCommit(transaction, cancellation);
-                transaction.commitCancellable(cancellation);
+                commit(transaction, cancellation);
             }
         } finally {
             end(transaction);
@@ -305,8 +305,19 @@ final class SessionTransaction {
         }
     }
 
-    /** Cuts over and runs the ON COMMIT actions. After a failure, the caller must roll back. */
-    void beforeCommit(Transaction transaction, Cancellation cancellation) {
+    /** Commits a transaction. After a failure, the caller must roll back. */
+    void commit(Transaction transaction, Cancellation cancellation) {
+        beforeCommit(transaction, cancellation);
+        transaction.commitCancellable(cancellation);
+        commitCount++;
+    }
+
+    long commitCount() {
+        return commitCount;
+    }
+
+    /** Cuts over and runs the ON COMMIT actions. */
+    private void beforeCommit(Transaction transaction, Cancellation cancellation) {
         if (onCommit.isEmpty() || !transaction.hasChanges()) {
             return;
         }

@@ -777,8 +777,7 @@ final class StatementExecutor {
                         transaction.beginNested(currentContext()); // Their statements need an open transaction.
                     }
                     if (isImplicit && !transaction.commitsAfterNested()) {
-                        transaction.beforeCommit(current, cancellation);
-                        current.commitCancellable(cancellation);
+                        transaction.commit(current, cancellation);
                     }
                     return result;
                 } catch (RuntimeException | Error e) {
