@@ -982,7 +982,7 @@
             </configuration>
             <executions>
               <execution>
-                <!-- Each check costs build time, so Error Prone skips the tests and most of its style warnings. -->
+                <!-- Each check costs build time, so Error Prone skips most of its style warnings. -->
                 <id>default-compile</id>
                 <configuration>
                   <compilerArgs combine.children="append">
@@ -1000,6 +1000,23 @@
                       <groupId>com.uber.nullaway</groupId>
                       <artifactId>nullaway</artifactId>
                       <version>${nullaway.version}</version>
+                    </path>
+                  </annotationProcessorPaths>
+                </configuration>
+              </execution>
+              <execution>
+                <id>default-testCompile</id>
+                <configuration>
+                  <compilerArgs combine.children="append">
+                    <arg>-XDcompilePolicy=simple</arg>
+                    <arg>--should-stop=ifError=FLOW</arg>
+                    <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/generated-.* -XepDisableAllWarnings</arg>
+                  </compilerArgs>
+                  <annotationProcessorPaths combine.children="append">
+                    <path>
+                      <groupId>com.google.errorprone</groupId>
+                      <artifactId>error_prone_core</artifactId>
+                      <version>${errorprone.version}</version>
                     </path>
                   </annotationProcessorPaths>
                 </configuration>
