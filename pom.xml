@@ -1005,12 +1005,13 @@
                 </configuration>
               </execution>
               <execution>
+                <!-- Tests advance a result with "rows.next() && rows.next()". -->
                 <id>default-testCompile</id>
                 <configuration>
                   <compilerArgs combine.children="append">
                     <arg>-XDcompilePolicy=simple</arg>
                     <arg>--should-stop=ifError=FLOW</arg>
-                    <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/generated-.* -XepDisableAllWarnings</arg>
+                    <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/generated-.* -XepDisableAllWarnings -Xep:IdentityBinaryExpression:OFF</arg>
                   </compilerArgs>
                   <annotationProcessorPaths combine.children="append">
                     <path>

@@ -96,7 +96,7 @@ public class Samples extends ArrayList<String> implements Supplier<List<Object>>
         add(() ->
                 ((Supplier<Comparator<String>>) Comparator::reverseOrder).get().compare("a", "b"));
         add(() -> ((Supplier<String> & Serializable) () -> text).get());
-        ((BiFunction<Integer, Integer, Object>)
+        Object unused = ((BiFunction<Integer, Integer, Object>)
                         (from, to) -> results.add(subList(from, to).size()))
                 .apply(0, 1);
         ((Consumer<Long>) Math::abs).accept(wide);

@@ -389,7 +389,7 @@ public final class SessionMigration implements MigrationSession {
             return true;
         };
         if (isRetrying || start == null) {
-            attempt.get();
+            boolean unused = attempt.get();
         } else {
             retry(host.newContext(new Parameters(0), cancellation), false, attempt);
         }

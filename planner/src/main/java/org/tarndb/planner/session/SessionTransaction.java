@@ -1146,7 +1146,7 @@ final class SessionTransaction {
         long totalBytes = BYTES_PER_SAVEPOINT + (name == null ? 0 : 2L * name.length());
         if (!savepoints.isEmpty()) {
             TransactionSavepoint previous = savepoints.get(savepoints.size() - 1);
-            totalBytes += previous.totalBytes() + previous.undoPoint().get().bytesNotIn(undoPoint);
+            totalBytes += previous.totalBytes() + previous.target().bytesNotIn(undoPoint);
             if (!previous.settings().equals(settings)) {
                 totalBytes += previous.settings().sizeBytes();
             }
@@ -1191,7 +1191,7 @@ final class SessionTransaction {
     }
 
     private void undoTo(TransactionSavepoint savepoint) {
-        current().rollbackTo(savepoint.undoPoint().get());
+        current().rollbackTo(savepoint.target());
         locks.releaseTransactionLocksAfter(savepoint.lockCount());
         if (migration != null) {
             migration.afterRollback(savepoint.id());
@@ -1251,5 +1251,9 @@ final class SessionTransaction {
             long lastPortalNumber,
             boolean becameReadOnly,
             long totalBytes)
-            implements SessionSavepoint {}
+            implements SessionSavepoint {
+        Savepoint target() {
+            return Objects.requireNonNull(undoPoint.get());
+        }
+    }
 }
