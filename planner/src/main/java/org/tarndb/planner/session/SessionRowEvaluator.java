@@ -16,6 +16,7 @@ import org.tarndb.planner.expr.ExprCompiler;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.IndexEvaluator;
+import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.type.DateTimes;
 import org.tarndb.storage.type.TextStyle;
@@ -49,8 +50,8 @@ final class SessionRowEvaluator implements RowEvaluator {
     }
 
     @Override
-    public void runAs(long userId, Runnable action) {
-        triggers().runAs(userId, action);
+    public void runAs(long userId, SchemaObject relation, Runnable action) {
+        triggers().runAs(userId, relation, action);
     }
 
     @Override

@@ -961,11 +961,29 @@ final class SessionSettings {
     String temporarySchema() {
         String name = info.searchPath().temporarySchema();
         if (name == null) {
+            if (hasTemporarySchema) {
+                throw new TarnException(
+                        ErrorCode.INSUFFICIENT_PRIVILEGE,
+                        "cannot create a temporary object in a trigger that runs as another user");
+            }
             name = session.engine().database().newTemporarySchemaName();
             info = info.withSearchPath(info.searchPath().withTemporarySchema(name));
             hasTemporarySchema = true;
         }
         return name;
+    }
+
+    /** Runs an action for which the temporary objects that the session already has do not exist. */
+    void hideTemporarySchema(Runnable action) {
+        String name = info.searchPath().temporarySchema();
+        info = info.withSearchPath(info.searchPath().withTemporarySchema(null));
+        try {
+            action.run();
+        } finally {
+            if (name != null) {
+                info = info.withSearchPath(info.searchPath().withTemporarySchema(name));
+            }
+        }
     }
 
     /** Returns whether the session may have temporary objects. Thread-safe. */

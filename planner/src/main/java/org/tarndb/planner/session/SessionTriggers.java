@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.SyntaxCache;
@@ -15,10 +18,15 @@ import org.tarndb.planner.exec.modify.RowExpr;
 import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.function.Routine;
 import org.tarndb.planner.function.RoutineLanguage.TriggerData;
+import org.tarndb.storage.catalog.Acl;
+import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.PredefinedRole;
+import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.catalog.TriggerDef;
 import org.tarndb.storage.catalog.UserDef;
@@ -54,7 +62,50 @@ final class SessionTriggers implements TriggerEvaluator {
     }
 
     @Override
-    public void runAs(long userId, Runnable action) {
+    public void runAs(long userId, SchemaObject relation, Runnable action) {
+        Authorizer caller = session.identity().authorizer();
+        if (caller.inherits(userId)) {
+            runAs(userId, action);
+            return;
+        }
+        switchUser(userId, () -> {
+            SearchPath path = session.searchPath();
+            String home = relation.name().schema();
+            String trusted = path.schemas().stream()
+                    .map(path::expand)
+                    .filter(schema -> schema.equals(home) || isTrusted(schema, userId, caller.catalog()))
+                    .map(Identifiers::quote)
+                    .collect(Collectors.joining(", "));
+            SessionSettings settings = session.settings();
+            settings.with(Map.of("search_path", trusted), () -> {
+                if (relation.name().isTemporary()) {
+                    action.run();
+                } else {
+                    settings.hideTemporarySchema(action);
+                }
+                return true;
+            });
+        });
+    }
+
+    /** Returns whether only roles that have the privileges of a user can create objects in a schema. */
+    private static boolean isTrusted(String schema, long userId, Catalog catalog) {
+        if (SearchPath.isTemporary(schema) || Catalog.isSystemSchema(schema) || !catalog.hasSchema(schema)) {
+            return false; // Unless pg_catalog is listed, it comes first.
+        }
+        long databaseOwner = catalog.access().acl(ObjectAddress.DATABASE).owner();
+        Acl acl = catalog.access().acl(ObjectAddress.schema(schema));
+        return Stream.concat(
+                        Stream.of(acl.owner()),
+                        acl.entries().stream()
+                                .filter(entry -> entry.privilege() == Privilege.CREATE)
+                                .map(Acl.Entry::grantee))
+                .map(role -> role == PredefinedRole.DATABASE_OWNER.id() ? databaseOwner : role)
+                .allMatch(role -> new Authorizer(catalog, role).inherits(userId));
+    }
+
+    /** Runs an action as a user, with the session's search path. */
+    void runAs(long userId, Runnable action) {
         if (currentUserId() == userId) {
             action.run();
         } else {

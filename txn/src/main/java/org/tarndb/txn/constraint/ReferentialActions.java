@@ -138,7 +138,7 @@ final class ReferentialActions {
         } else {
             // The owner's functions must not get the privileges of the user who changes the referenced table.
             long owner = statement.catalog().ownerOf(table);
-            statement.transaction().evaluator().runAs(owner, () -> run(mapping, removal));
+            statement.transaction().evaluator().runAs(owner, table, () -> run(mapping, removal));
         }
     }
 

@@ -6,6 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.IndexEvaluator;
+import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.TextStyle;
@@ -57,8 +58,8 @@ public interface RowEvaluator {
         return false;
     }
 
-    /** Runs an action during which expressions and triggers have the privileges of a user. */
-    default void runAs(long userId, Runnable action) {
+    /** See {@link TriggerEvaluator#runAs}. */
+    default void runAs(long userId, SchemaObject relation, Runnable action) {
         action.run();
     }
 

@@ -30,8 +30,11 @@ public interface TriggerEvaluator {
 
     long currentUserId();
 
-    /** Runs an action as a user. Throws UNDEFINED_OBJECT if the user has been dropped. */
-    void runAs(long userId, Runnable action);
+    /**
+     * Runs the expressions and triggers of a relation as a user, in such a way that the current user cannot substitute
+     * other objects for those that they name. Throws UNDEFINED_OBJECT if the user has been dropped.
+     */
+    void runAs(long userId, SchemaObject relation, Runnable action);
 
     /** See {@link RowEvaluator#runAsOwner}. */
     void runAsOwner(long ownerId, Runnable action);

@@ -160,7 +160,7 @@ public record DeferredTriggers(RunningStatement statement) {
         TriggerEvaluator.Call call = new TriggerEvaluator.Call(
                 table, trigger, event, row(table, value), row(table, value), List.of(), List.of(), false, Set.of());
         TriggerEvaluator evaluator = statement.transaction().evaluator().triggers();
-        evaluator.runAs(userId, () -> evaluator.call(statement.catalog(), call));
+        evaluator.runAs(userId, table, () -> evaluator.call(statement.catalog(), call));
     }
 
     /** Runs a check, unless a later statement has changed its row. */

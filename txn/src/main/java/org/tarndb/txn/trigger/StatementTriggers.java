@@ -367,7 +367,7 @@ public final class StatementTriggers {
                     if (userId == null) {
                         evaluator.call(catalogForCall(), call);
                     } else {
-                        evaluator.runAs(userId, () -> evaluator.call(catalogForCall(), call));
+                        evaluator.runAs(userId, relation, () -> evaluator.call(catalogForCall(), call));
                     }
                 }
             });
