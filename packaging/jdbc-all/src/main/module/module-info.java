@@ -30,7 +30,7 @@ module org.tarndb.jdbc.all {
     provides java.sql.Driver with
             org.tarndb.jdbc.TarnDriver;
     provides org.tarndb.planner.api.SessionFactory with
-            org.tarndb.planner.session.DatabaseRegistry;
+            org.tarndb.planner.registry.DatabaseRegistry;
     provides org.tarndb.planner.function.Extension with
             org.tarndb.planner.contrib.BtreeGinExtension,
             org.tarndb.planner.contrib.BtreeGistExtension,

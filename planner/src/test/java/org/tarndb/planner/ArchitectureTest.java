@@ -16,8 +16,10 @@ class ArchitectureTest extends ArchitectureSuite {
     private static final List<String> LAYERS = List.of(
             "upgrade",
             "contrib",
+            "registry",
             "session",
             "migration",
+            "settings",
             "prepare",
             "security",
             "command..",
@@ -39,7 +41,7 @@ class ArchitectureTest extends ArchitectureSuite {
 
     ArchitectureTest() {
         // The registry creates and resolves a directory before any database environment exists.
-        super("org.tarndb.planner", "org.tarndb.planner.session.DatabaseRegistry");
+        super("org.tarndb.planner", "org.tarndb.planner.registry.DatabaseRegistry");
     }
 
     @Test

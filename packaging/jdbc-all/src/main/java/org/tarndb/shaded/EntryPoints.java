@@ -2,7 +2,7 @@ package org.tarndb.shaded;
 
 import java.util.List;
 import org.tarndb.jdbc.TarnDriver;
-import org.tarndb.planner.session.DatabaseRegistry;
+import org.tarndb.planner.registry.DatabaseRegistry;
 
 /**
  * A list of classes that speeds up the minimization of the jar. The shade plugin traverses all dependencies once for

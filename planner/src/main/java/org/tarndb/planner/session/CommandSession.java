@@ -123,7 +123,7 @@ final class CommandSession implements SessionControl {
 
     /** Authorizes the command again, because its names may denote other objects in each catalog that it reads. */
     private ReadView authorized(ReadView view) {
-        session.identity().authorize(parsed.statement(), view);
+        session.checks().authorize(parsed.statement(), view);
         return view;
     }
 
@@ -261,7 +261,7 @@ final class CommandSession implements SessionControl {
 
     @Override
     public Set<Long> blockedTableIds() {
-        return session.transaction().blockedTableIds();
+        return session.transaction().relationLocks().blockedTableIds();
     }
 
     /** Makes {@link #readLockedTableIds} include the tables that an explained statement would lock. */
@@ -319,7 +319,7 @@ final class CommandSession implements SessionControl {
     private void authorizeUnderLocks(StatementScope scope) {
         Catalog newest = scope.schema().concurrentCatalog();
         if (newest != null) {
-            session.identity().authorize(parsed.statement(), scope.view(), newest);
+            session.checks().authorize(parsed.statement(), scope.view(), newest);
         }
     }
 
@@ -335,7 +335,7 @@ final class CommandSession implements SessionControl {
 
     @Override
     public boolean readOnly() {
-        return session.readOnly() && !session.ignoresAccessMode(parsed.statement());
+        return session.readOnly() && !session.modes().ignoresAccessMode(parsed.statement());
     }
 
     @Override
@@ -345,7 +345,7 @@ final class CommandSession implements SessionControl {
 
     @Override
     public void lock(long tableId, LockMode mode, boolean nowait) {
-        session.transaction().lockTable(tableId, mode, nowait, cancellation());
+        session.transaction().relationLocks().lockTable(tableId, mode, nowait, cancellation());
     }
 
     @Override
@@ -356,13 +356,13 @@ final class CommandSession implements SessionControl {
     @Override
     public void runAs(
             long userId, Map<String, String> settings, Cancellation cancellation, Consumer<StatementContext> part) {
-        UserDef user = Objects.requireNonNull(
-                session.transaction().latestCatalog().access().user(userId));
+        UserDef user =
+                Objects.requireNonNull(session.views().latestCatalog().access().user(userId));
         Function<StatementContext, Boolean> action = own -> {
             part.accept(own);
             return true;
         };
-        session.identity()
+        session.checks()
                 .runRestricted(() -> session.routines()
                         .runAs(user, settings, () -> session.executor().inNewContext(context, cancellation, action)));
     }
@@ -384,7 +384,7 @@ final class CommandSession implements SessionControl {
 
     @Override
     public String temporarySchema() {
-        session.identity().requireUnrestricted("create a temporary object");
+        session.checks().requireUnrestricted("create a temporary object");
         return session.settings().temporarySchema();
     }
 

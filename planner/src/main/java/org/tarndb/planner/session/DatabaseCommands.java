@@ -28,6 +28,7 @@ import org.tarndb.planner.command.ddl.DdlContext;
 import org.tarndb.planner.command.ddl.UserCommands;
 import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.planner.function.ClientConnection;
+import org.tarndb.planner.settings.SettingDefinitions;
 import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.DatabaseDef;
@@ -259,9 +260,9 @@ final class DatabaseCommands {
                 setting.values().isEmpty() ? null : SettingValues.ofList(name, setting.values(), session.style());
         SortedMap<String, String> settings = new TreeMap<>(before);
         if (name.equals("all") && value == null) {
-            settings.keySet().removeIf(key -> user().isAdministrator() || !SessionSettings.isPrivileged(key));
+            settings.keySet().removeIf(key -> user().isAdministrator() || !SettingDefinitions.isPrivileged(key));
         } else {
-            session.settings().checkDefault(name, value);
+            session.settings().changes().checkDefault(name, value);
             settings.compute(name, (key, old) -> value);
         }
         return settings;

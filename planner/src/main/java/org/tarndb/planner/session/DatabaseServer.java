@@ -13,6 +13,7 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Function;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.planner.function.ClientConnection;
+import org.tarndb.planner.prepare.RetainedMemory;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.DatabaseDef;
 import org.tarndb.storage.catalog.SharedCatalog;
@@ -24,8 +25,8 @@ import org.tarndb.txn.Databases;
 /**
  * The engines of a server's databases, and the state that they share. An embedded database has one too. Thread-safe.
  */
-final class DatabaseServer {
-    final Databases databases;
+public final class DatabaseServer {
+    public final Databases databases;
     final RetainedMemory retainedMemory =
             new RetainedMemory(Runtime.getRuntime().maxMemory() / 4);
     final Map<Integer, ClientConnection> connections = new ConcurrentHashMap<>();
@@ -58,12 +59,12 @@ final class DatabaseServer {
     }
 
     /** Runs a login. Waits for a concurrent DROP DATABASE to end first. */
-    <T> T logIn(String name, Function<SqlEngine, T> login) {
+    public <T> T logIn(String name, Function<SqlEngine, T> login) {
         return logIn(name, false, login);
     }
 
     /** @param isEmbedded whether to ignore ALLOW_CONNECTIONS, as a dump must, unless the database has no files yet */
-    <T> T logIn(String name, boolean isEmbedded, Function<SqlEngine, T> login) {
+    public <T> T logIn(String name, boolean isEmbedded, Function<SqlEngine, T> login) {
         DatabaseDef definition = definition(name);
         ReadWriteLock logins = loginLock(definition);
         logins.readLock().lock();

@@ -13,7 +13,7 @@ import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.StatementKind;
 import org.tarndb.planner.exec.statement.EagerQueryPlan;
 import org.tarndb.planner.exec.statement.QueryPlan;
-import org.tarndb.planner.session.RetainedMemory.Footprint;
+import org.tarndb.planner.prepare.RetainedMemory.Footprint;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.SchemaObject;

@@ -21,7 +21,7 @@ import org.tarndb.planner.api.RowBuffer;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.prepare.PlannedStatement;
-import org.tarndb.planner.session.RetainedMemory.Footprint;
+import org.tarndb.planner.prepare.RetainedMemory.Footprint;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TypeDef;
@@ -220,7 +220,7 @@ final class DefaultPortal implements Portal {
         }
         DefaultPreparedSql prepared = statement.prepared();
         if (started && lifetime == Lifetime.UNTIL_CLOSED && prepared != null) {
-            requireCurrentTypes(prepared.session().transaction().latestCatalog());
+            requireCurrentTypes(prepared.session().views().latestCatalog());
         }
         if (!started) {
             skip(statement.command());
@@ -449,7 +449,7 @@ final class DefaultPortal implements Portal {
             return source.next();
         } catch (TarnException e) {
             DefaultPreparedSql prepared = Objects.requireNonNull(statement.prepared());
-            throw prepared.session().identity().redact(e, prepared);
+            throw prepared.session().checks().redact(e, prepared);
         } finally {
             fetchHadEffects |= effectCount.getAsLong() != effectsBefore;
             active = false;

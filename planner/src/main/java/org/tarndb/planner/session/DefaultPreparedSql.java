@@ -188,7 +188,7 @@ final class DefaultPreparedSql implements PreparedSql, HostStatement {
                 || !(parsed.readsReplicatedData() || privileges().callsRoutines())) {
             return false;
         }
-        session.transaction().awaitCurrent(cancellation);
+        session.views().awaitCurrent(cancellation);
         return isStale();
     }
 

@@ -44,9 +44,10 @@ import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeOids;
 import org.tarndb.txn.activity.Counter;
 import org.tarndb.txn.activity.DatabaseActivity;
+import org.tarndb.txn.snapshot.PublicationStatus.State;
 
 /** The implementation of {@link RemoteSession}. */
-final class DefaultRemoteSession implements RemoteSession, ClientConnection {
+public final class DefaultRemoteSession implements RemoteSession, ClientConnection {
 
     private static final int MAX_SHOWN_QUERY_LENGTH = 1024;
 
@@ -101,7 +102,7 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
     }
 
     /** Makes a session a client connection, which other sessions can see and terminate. */
-    static DefaultRemoteSession attach(
+    public static DefaultRemoteSession attach(
             DefaultSession session,
             InetSocketAddress client,
             InetSocketAddress server,
@@ -175,9 +176,10 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
     public NamedStatement parse(String name, String sql, int[] parameterOids, Admission admission) {
         while (true) {
             try {
-                return admission.run(() -> transaction.withoutDdlWaits(() -> parse(name, sql, parameterOids)));
-            } catch (SessionTransaction.DdlPendingException e) {
-                transaction.awaitDdl(e.table, Objects.requireNonNull(running));
+                return admission.run(
+                        () -> transaction.relationLocks().withoutDdlWaits(() -> parse(name, sql, parameterOids)));
+            } catch (RelationLocks.DdlPendingException e) {
+                transaction.relationLocks().awaitDdl(e.table, Objects.requireNonNull(running));
             }
         }
     }
@@ -246,7 +248,8 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
                 && !prepared.parameterTypes().isEmpty()
                 && !prepared.planned().targets().isEmpty()
                 && Stream.concat(prepared.planned().targets().stream(), prepared.planned().sources().stream())
-                        .anyMatch(used -> used instanceof TableDef table && transaction.awaitDdl(table, cancellation));
+                        .anyMatch(used -> used instanceof TableDef table
+                                && transaction.relationLocks().awaitDdl(table, cancellation));
     }
 
     private DefaultNamedStatement prepare(String sql, List<ColumnDef> types) {
@@ -289,7 +292,7 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
         FixedParameters fixed = prepared == null ? null : prepared.fixedParameters();
         if (fixed != null && fixed.hasUserTypes() && session.engine().database().isReplicated()) {
             // The caller decodes the arguments with the current definitions of their types.
-            transaction.awaitCurrent(start(statement.sql(), session.newCancellation()));
+            transaction.views().awaitCurrent(start(statement.sql(), session.newCancellation()));
         }
         if (prepared != null && prepared.isStale()) {
             PlannedStatement earlier = prepared.planned();
@@ -424,7 +427,7 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
         if (inBlock) {
             transaction.failBlock(error);
         }
-        session.rollBackUnit();
+        session.transaction().rollBackUnit();
         becomeIdle();
     }
 

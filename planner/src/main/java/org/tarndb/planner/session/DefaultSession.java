@@ -14,9 +14,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.Identifier;
-import org.tarndb.parser.ast.statement.Reindex;
-import org.tarndb.parser.ast.statement.ReindexAll;
-import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.parser.ast.statement.TransactionModes.IsolationLevel;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.api.FunctionInfo;
@@ -40,8 +37,13 @@ import org.tarndb.planner.function.AvailableExtension;
 import org.tarndb.planner.function.SessionInfo;
 import org.tarndb.planner.function.builtin.BuiltinFunctions;
 import org.tarndb.planner.migration.SessionMigration;
-import org.tarndb.planner.session.SessionTransaction.TransactionSavepoint;
+import org.tarndb.planner.prepare.RetainedMemory;
+import org.tarndb.planner.session.Savepoints.TransactionSavepoint;
 import org.tarndb.planner.session.StatementExecutor.Mode;
+import org.tarndb.planner.settings.SessionIdentity;
+import org.tarndb.planner.settings.SessionSettings;
+import org.tarndb.planner.settings.SettingChanges;
+import org.tarndb.planner.settings.TransactionModes;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.DatabaseDef;
 import org.tarndb.storage.catalog.ObjectName;
@@ -88,11 +90,13 @@ public final class DefaultSession implements Session {
     private final SessionTriggers triggers = new SessionTriggers(this);
     private final SessionIndexes indexes = new SessionIndexes(this);
 
-    private final SessionIdentity identity = new SessionIdentity(this);
+    private final SessionIdentity identity;
+    private final AccessChecks checks;
 
     private final RoutineCalls routines = new RoutineCalls(this);
     private final SentNotices sentNotices = new SentNotices(() -> transaction().onSideEffect(false));
     private final SessionMemory memory;
+    private final RetainedMemory.Account retained;
     private final SessionNotifications notifications;
 
     private final List<String> startupWarnings;
@@ -102,8 +106,6 @@ public final class DefaultSession implements Session {
 
     private JobListener jobListener = JobListener.NONE;
     private Consumer<Notice> notices = notice -> {};
-    /** Whether the application, rather than a statement, made the session read-only. */
-    private boolean readOnlyConnection;
 
     /** The background job that this session exists for, or null. */
     private @Nullable RefreshJob job;
@@ -121,7 +123,7 @@ public final class DefaultSession implements Session {
         this.memory = engine.database().newSessionMemory();
         this.processId = engine.server().lastProcessId.incrementAndGet() & Integer.MAX_VALUE;
         this.notifications = new SessionNotifications(this, sessionCancellation);
-        RetainedMemory.Account retained = engine.server().retainedMemory.newAccount();
+        this.retained = engine.server().retainedMemory.newAccount();
         this.objects = new SessionObjects(retained, engine.database().env().clock());
         this.transaction = new SessionTransaction(
                 engine.database(),
@@ -129,18 +131,26 @@ public final class DefaultSession implements Session {
                 retained,
                 new SessionRowEvaluator(this),
                 this::runDeferredWork,
-                () -> afterTransaction(false));
+                () -> afterTransaction(false),
+                this::warn);
         this.settings = new SessionSettings(
-                this,
+                engine.database(),
+                modes(),
+                views()::latestCatalog,
+                memory,
                 retained,
-                new SessionInfo("tarn", SearchPath.DEFAULT, definition().name(), ZoneId.systemDefault(), services));
+                new SessionInfo("tarn", SearchPath.DEFAULT, definition().name(), ZoneId.systemDefault(), services),
+                this::setAutoCommit);
+        engine.server().parameters.forEach(settings::defineReadOnly);
+        this.identity = settings.identity();
+        this.checks = new AccessChecks(engine.database(), settings, views(), objects, services.catalog());
         this.preparer = new StatementPreparer(this);
         this.executor = new StatementExecutor(this, access);
     }
 
     /** Returns an action that opens, on any thread, a session with the current users and settings of this one. */
     Supplier<DefaultSession> copyFor(RefreshJob background) {
-        Map<String, SessionSettings.Saved> values = settings.inheritable();
+        Map<String, SettingChanges.Saved> values = settings.inheritable();
         List<Long> users = identity.userIds();
         ExternalAccess access = executor.access();
         int id = processId;
@@ -236,7 +246,7 @@ public final class DefaultSession implements Session {
                                 ? error
                                 : TarnException.internal("unexpected " + e));
             }
-            rollBackUnit();
+            transaction.rollBackUnit();
             throw e;
         }
     }
@@ -245,14 +255,6 @@ public final class DefaultSession implements Session {
     void commitUnit(Cancellation cancellation) {
         if (transaction.endUnit()) {
             endTransaction(() -> transaction.commit(cancellation));
-        }
-    }
-
-    /** Ends the commit unit, and rolls back unless the client controls the transaction. */
-    void rollBackUnit() {
-        if (transaction.endUnit()) {
-            transaction.rollback();
-            afterTransaction(false);
         }
     }
 
@@ -285,7 +287,7 @@ public final class DefaultSession implements Session {
 
     @Override
     public void restrictToClusterStatus() {
-        executor.login().markUnconfirmed();
+        login().markUnconfirmed();
     }
 
     @Override
@@ -310,7 +312,7 @@ public final class DefaultSession implements Session {
     public void logIn(String user) {
         identity.logIn(Identifier.truncate(user));
         if (engine.database().isReplicated()) {
-            executor.login();
+            login();
         }
     }
 
@@ -444,17 +446,17 @@ public final class DefaultSession implements Session {
         Modes modes = transaction.isAborted()
                 ? inheritedModes
                 : new Modes(
-                        transaction.isolation(),
-                        transaction.readOnly(),
-                        transaction.durability(),
+                        transaction.modes().isolation(),
+                        transaction.modes().readOnly(),
+                        transaction.modes().durability(),
                         settings.get(SessionSettings.DEFERRABLE));
         end.run();
         transaction.begin(null, null);
         inheritedModes = modes;
         if (modes != null) {
-            transaction.setModes(modes.isolation, modes.readOnly);
-            transaction.setNextDurability(modes.durability);
-            settings.setInTransaction(SessionSettings.DEFERRABLE, modes.deferrable, false);
+            transaction.modes().setModes(modes.isolation, modes.readOnly);
+            transaction.modes().setNextDurability(modes.durability);
+            settings.changes().setInTransaction(SessionSettings.DEFERRABLE, modes.deferrable, false);
         }
     }
 
@@ -471,7 +473,7 @@ public final class DefaultSession implements Session {
             commit.run();
             committed = true;
         } catch (TarnException e) {
-            throw identity.redact(e, null);
+            throw checks.redact(e, null);
         } finally {
             afterTransaction(committed);
         }
@@ -490,7 +492,7 @@ public final class DefaultSession implements Session {
         inheritedModes = null;
         transaction.activity().endTransaction(committed);
         objects.endTransaction(committed);
-        settings.endTransaction(committed);
+        settings.changes().endTransaction(committed);
     }
 
     @Override
@@ -507,7 +509,7 @@ public final class DefaultSession implements Session {
         executor.requireNotNested();
         SessionMigration migration = migrationInUse();
         TransactionSavepoint savepoint =
-                transaction.setSavepoint(name, settings.snapshot(), objects.lastPortalNumber());
+                transaction.savepoints().set(name, settings.changes().snapshot(), objects.lastPortalNumber());
         if (migration != null) {
             migration.afterSavepoint(savepoint.id());
         }
@@ -517,64 +519,27 @@ public final class DefaultSession implements Session {
     @Override
     public void rollbackTo(SessionSavepoint savepoint) {
         requireOpen();
-        transaction.rollbackTo(savepoint);
+        transaction.savepoints().rollbackTo(savepoint);
         TransactionSavepoint target = (TransactionSavepoint) savepoint;
         objects.closePortalsAfter(target.lastPortalNumber());
-        settings.rollbackTo(target.settings());
+        settings.changes().rollbackTo(target.settings());
     }
 
     @Override
     public void release(SessionSavepoint savepoint) {
         requireOpen();
-        transaction.release(savepoint);
+        transaction.savepoints().release(savepoint);
     }
 
     @Override
     public boolean readOnly() {
-        return transaction.readOnly();
+        return transaction.modes().readOnly();
     }
 
     @Override
     public void setReadOnly(boolean readOnly) {
         requireOpen();
-        transaction.requireNotStarted("transaction read-write mode");
-        transaction.setSessionReadOnly(readOnly);
-        if (transaction.isInBlock()) {
-            transaction.setModes(null, readOnly);
-        }
-        readOnlyConnection = readOnly;
-    }
-
-    /** Executes SET TRANSACTION, which has no effect outside a transaction. A null argument keeps that mode. */
-    void setTransactionModes(@Nullable IsolationLevel isolation, @Nullable Boolean readOnly) {
-        requireAccessMode(readOnly);
-        if (!transaction.commitsEachStatement()) {
-            transaction.setModes(isolation, readOnly);
-        } else if (isolation != null || readOnly != null) {
-            warn(ErrorCode.NO_ACTIVE_TRANSACTION, "SET TRANSACTION can only be used in transaction blocks");
-        }
-    }
-
-    /** Returns whether a statement only rebuilds indexes, which a read-only transaction may do on this connection. */
-    boolean ignoresAccessMode(Statement statement) {
-        return !readOnlyConnection && (statement instanceof Reindex || statement instanceof ReindexAll);
-    }
-
-    /** Sets the default access mode on behalf of a statement. Null restores the mode of the connection. */
-    void setAccessMode(@Nullable Boolean readOnly) {
-        requireAccessMode(readOnly);
-        transaction.setSessionReadOnly(readOnly == null ? readOnlyConnection : readOnly);
-    }
-
-    /**
-     * Throws READ_ONLY_TRANSACTION if SQL requests write access on a connection that the application made read-only.
-     */
-    void requireAccessMode(@Nullable Boolean readOnly) {
-        if (readOnlyConnection && Boolean.FALSE.equals(readOnly)) {
-            throw new TarnException(
-                    ErrorCode.READ_ONLY_TRANSACTION,
-                    "cannot set transaction read-write mode on a read-only connection");
-        }
+        modes().setReadOnlyConnection(readOnly);
     }
 
     /** Returns the session's support for migrations, which the first call creates. */
@@ -600,6 +565,18 @@ public final class DefaultSession implements Session {
         if (migration != null) {
             migration.beforeEffect(isLasting, executor.currentContext().cancellation());
         }
+    }
+
+    public TransactionModes modes() {
+        return transaction.modes();
+    }
+
+    SessionViews views() {
+        return transaction.views();
+    }
+
+    RetainedMemory.Account retained() {
+        return retained;
     }
 
     SessionTransaction transaction() {
@@ -629,7 +606,7 @@ public final class DefaultSession implements Session {
     }
 
     /** Applies a default whose author has the necessary privileges. Only the right to assume a role is checked. */
-    void applyTrustedDefault(String name, String value, String source) {
+    public void applyTrustedDefault(String name, String value, String source) {
         identity.runAs(UserDef.BUILT_IN, () -> {
             settings.setDefault(name, value, source);
             return null;
@@ -637,10 +614,15 @@ public final class DefaultSession implements Session {
     }
 
     /** Applies the settings of ALTER DATABASE and ALTER ROLE to a new session. */
-    void applyDatabaseSettings() {
+    public void applyDatabaseSettings() {
         Map<String, String> defaults = new TreeMap<>(definition().settings());
         UserDef user = Objects.requireNonNullElse(
-                transaction.latestCatalog().access().user(identity.sessionUser().id()), identity.sessionUser());
+                transaction
+                        .views()
+                        .latestCatalog()
+                        .access()
+                        .user(identity.sessionUser().id()),
+                identity.sessionUser());
         Map<String, String> ofUser = user.settingsIn(0);
         Map<String, String> ofBoth = user.settingsIn(definition().oid());
         defaults.putAll(ofUser);
@@ -660,21 +642,30 @@ public final class DefaultSession implements Session {
 
     @Override
     public @Nullable String schema() {
-        return searchPath().currentSchema(transaction.latestCatalog());
+        return searchPath().currentSchema(transaction.views().latestCatalog());
     }
 
     SearchPath searchPath() {
-        if (!identity.isBuiltIn()) {
-            identity.refresh();
+        return settings.searchPath();
+    }
+
+    AccessChecks checks() {
+        return checks;
+    }
+
+    /** Returns the login, which from now on is checked before each statement. */
+    public SessionLogin login() {
+        if (executor.login == null) {
+            executor.login = new SessionLogin(this);
         }
-        return settings.info().searchPath();
+        return executor.login;
     }
 
     SessionTriggers triggers() {
         return triggers;
     }
 
-    SessionSettings settings() {
+    public SessionSettings settings() {
         return settings;
     }
 
@@ -711,7 +702,7 @@ public final class DefaultSession implements Session {
 
     @Override
     public String typeName(SqlType type) {
-        Catalog catalog = transaction.latestCatalog();
+        Catalog catalog = transaction.views().latestCatalog();
         SchemaObject element =
                 type.kind() == TypeKind.ARRAY ? catalog.containerOf(TypeOids.objectIdOf(TypeOids.of(type))) : null;
         return element == null
@@ -725,9 +716,9 @@ public final class DefaultSession implements Session {
     private ReadView currentView() {
         requireOpen();
         if (engine.database().isReplicated()) {
-            transaction.awaitCurrent(newCancellation());
+            transaction.views().awaitCurrent(newCancellation());
         }
-        return transaction.view();
+        return transaction.views().view();
     }
 
     @Override
@@ -773,7 +764,7 @@ public final class DefaultSession implements Session {
     /** Returns the data and catalog that the next query would read. */
     public ReadView view() {
         requireOpen();
-        return transaction.view();
+        return transaction.views().view();
     }
 
     int processId() {
@@ -790,7 +781,7 @@ public final class DefaultSession implements Session {
 
     /** Returns the cluster to administer. The session then survives a step-down, which it may be about to cause. */
     Cluster administerCluster() {
-        if (readOnlyConnection) {
+        if (modes().isReadOnlyConnection()) {
             throw new TarnException(
                     ErrorCode.READ_ONLY_TRANSACTION, "cannot administer the cluster on a read-only connection");
         }
@@ -802,7 +793,7 @@ public final class DefaultSession implements Session {
         return clusterConsole;
     }
 
-    SqlEngine engine() {
+    public SqlEngine engine() {
         return engine;
     }
 

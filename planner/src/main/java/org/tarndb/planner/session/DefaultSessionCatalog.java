@@ -70,7 +70,7 @@ final class DefaultSessionCatalog implements SessionCatalog {
 
     @Override
     public Catalog catalog() {
-        return session.transaction().latestCatalog();
+        return session.views().latestCatalog();
     }
 
     @Override
@@ -81,7 +81,7 @@ final class DefaultSessionCatalog implements SessionCatalog {
 
     private @Nullable DatabaseVersion readOnlySnapshot() {
         Transaction transaction = session.transaction().writing();
-        return transaction != null && session.transaction().readOnly() ? transaction.snapshot() : null;
+        return transaction != null && session.modes().readOnly() ? transaction.snapshot() : null;
     }
 
     /** Sets the result of {@code currval}, or makes it undefined. */
@@ -331,7 +331,7 @@ final class DefaultSessionCatalog implements SessionCatalog {
                         ErrorCode.READ_ONLY_TRANSACTION,
                         "cannot execute " + function + "() in a read-only transaction");
             }
-        } while (!session.transaction().lockSequence(sequence, cancellation));
+        } while (!session.transaction().relationLocks().lockSequence(sequence, cancellation));
         return sequence;
     }
 }

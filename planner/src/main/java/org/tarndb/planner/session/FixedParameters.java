@@ -81,7 +81,7 @@ final class FixedParameters {
     /** Returns the base types as the session currently sees them. Only those of domains have modifiers. */
     List<SqlType> types() {
         if (hasUserTypes) {
-            refresh(session.transaction().forPlanning(session.view()).catalog());
+            refresh(session.views().forPlanning(session.view()).catalog());
         }
         return types;
     }

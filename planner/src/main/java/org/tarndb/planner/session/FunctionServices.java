@@ -14,6 +14,8 @@ import org.tarndb.planner.function.SessionServices;
 import org.tarndb.planner.function.SessionServices.Prepared;
 import org.tarndb.planner.function.SessionServices.SettingInfo;
 import org.tarndb.planner.migration.SessionMigration;
+import org.tarndb.planner.settings.SessionSettings;
+import org.tarndb.planner.settings.SettingDefinitions;
 import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.SchemaObject;
@@ -65,7 +67,7 @@ class FunctionServices implements SessionServices {
 
     @Override
     public void onCatalogRead() {
-        session.transaction().onCatalogRead();
+        session.views().onCatalogRead();
     }
 
     @Override
@@ -73,7 +75,7 @@ class FunctionServices implements SessionServices {
         if (session.settings().onlineDdl() != OnlineDdl.OFF) {
             SessionTransaction transaction = session.transaction();
             ReadView view = transaction.commitsEachStatement()
-                    ? transaction.view()
+                    ? transaction.views().view()
                     : transaction.current().view();
             TableDef table = view.catalog().table(tableId);
             if (table != null && authorizer().has(table, Privilege.SELECT)) {
@@ -84,7 +86,7 @@ class FunctionServices implements SessionServices {
 
     @Override
     public void openDefinition(SchemaObject object, boolean isUsed, Cancellation cancellation) {
-        session.transaction().openDefinition(object, isUsed, cancellation);
+        session.views().openDefinition(object, isUsed, cancellation);
     }
 
     @Override
@@ -237,14 +239,14 @@ class FunctionServices implements SessionServices {
     public String requireSetting(String name) {
         String value = setting(name);
         if (value == null) {
-            throw StoredSettings.undefined(name);
+            throw SettingDefinitions.undefined(name);
         }
         return value;
     }
 
     @Override
     public void checkSetting(String name, String value) {
-        session.settings().with(Map.of(name, value), () -> value);
+        session.settings().changes().with(Map.of(name, value), () -> value);
     }
 
     @Override
@@ -259,7 +261,7 @@ class FunctionServices implements SessionServices {
                     ErrorCode.FEATURE_NOT_SUPPORTED, "set_config cannot make this change to \"" + name + "\"");
         }
         session.beforeEffect(false);
-        session.settings().setInTransaction(name, value, local);
+        session.settings().changes().setInTransaction(name, value, local);
         return setting(name);
     }
 
@@ -277,7 +279,7 @@ class FunctionServices implements SessionServices {
 
     @Override
     public long lockTimeoutNanos() {
-        return session.transaction().lockTimeoutNanos();
+        return session.modes().lockTimeoutNanos();
     }
 
     @Override

@@ -18,6 +18,7 @@ import org.tarndb.planner.migration.HostStatement;
 import org.tarndb.planner.migration.MigrationHost;
 import org.tarndb.planner.optimizer.statistics.PlanGuards;
 import org.tarndb.planner.prepare.PlannedStatement;
+import org.tarndb.planner.settings.SettingChanges;
 import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.SearchPath;
@@ -74,7 +75,7 @@ record MigrationAdapter(DefaultSession session) implements MigrationHost {
 
     @Override
     public void authorize(PlannedStatement planned, Catalog catalog) {
-        session.identity().authorize(planned.privileges(), catalog);
+        session.checks().authorize(planned.privileges(), catalog);
     }
 
     @Override
@@ -106,7 +107,7 @@ record MigrationAdapter(DefaultSession session) implements MigrationHost {
 
     @Override
     public boolean readOnly() {
-        return transaction().readOnly();
+        return transaction().modes().readOnly();
     }
 
     @Override
@@ -116,17 +117,17 @@ record MigrationAdapter(DefaultSession session) implements MigrationHost {
 
     @Override
     public ReadView view() {
-        return transaction().view();
+        return transaction().views().view();
     }
 
     @Override
     public Set<Long> blockedTableIds() {
-        return transaction().blockedTableIds();
+        return transaction().relationLocks().blockedTableIds();
     }
 
     @Override
     public void openDefinitions(PlannedStatement planned, boolean isUsed, Cancellation cancellation) {
-        transaction().openDefinitions(planned, isUsed, cancellation);
+        transaction().views().openDefinitions(planned, isUsed, cancellation);
     }
 
     @Override
@@ -204,7 +205,7 @@ record MigrationAdapter(DefaultSession session) implements MigrationHost {
 
     @Override
     public ReadView forPlanning(ReadView view) {
-        return transaction().forPlanning(view);
+        return transaction().views().forPlanning(view);
     }
 
     @Override
@@ -240,14 +241,14 @@ record MigrationAdapter(DefaultSession session) implements MigrationHost {
 
     @Override
     public Runnable markSettings() {
-        SessionSettings.Snapshot before = session.settings().snapshot();
-        return () -> session.settings().rollbackTo(before);
+        SettingChanges.Snapshot before = session.settings().changes().snapshot();
+        return () -> session.settings().changes().rollbackTo(before);
     }
 
     @Override
     public Runnable repeatSavepoint(int id) {
         Runnable settings = markSettings();
-        Runnable changes = transaction().repeatSavepoint(id);
+        Runnable changes = transaction().savepoints().repeat(id);
         return () -> {
             changes.run();
             settings.run();
@@ -261,7 +262,7 @@ record MigrationAdapter(DefaultSession session) implements MigrationHost {
 
     @Override
     public void restartUnit() {
-        session.rollBackUnit();
+        session.transaction().rollBackUnit();
     }
 
     @Override
@@ -271,15 +272,15 @@ record MigrationAdapter(DefaultSession session) implements MigrationHost {
 
     @Override
     public boolean tryResize(long fromBytes, long toBytes) {
-        return transaction().tryResize(fromBytes, toBytes);
+        return session.retained().tryResize(fromBytes, toBytes);
     }
 
     @Override
     public MigrationSession.Settings captureSettings() {
         transaction().beginNested(currentContext()); // The statements of a stage need an open transaction.
-        Consumer<Runnable> settings = session.settings().capture();
+        Consumer<Runnable> settings = session.settings().changes().capture();
         long userId = session.triggers().currentUserId();
-        Consumer<Runnable> restrictions = session.identity().captureRestrictions();
+        Consumer<Runnable> restrictions = session.checks().captureRestrictions();
         Instant time = currentContext().statementTime();
         return (cancellation, action) -> {
             Runnable statement = () -> executor().runInternal("a backfill", cancellation, scope -> {

@@ -15,7 +15,7 @@ import org.tarndb.storage.env.Threads;
  * Short-lived threads that load the parser and Calcite before a statement needs them, once per JVM. Class loading
  * dominates the time of the first statements. Thread-safe.
  */
-final class Preloader implements AutoCloseable {
+public final class Preloader implements AutoCloseable {
     private static final AtomicBoolean STARTED = new AtomicBoolean();
 
     /**
@@ -31,7 +31,7 @@ final class Preloader implements AutoCloseable {
 
     private volatile boolean closed;
 
-    void beforeOpen() {
+    public void beforeOpen() {
         if (!STARTED.getAndSet(true)) {
             start(() -> {
                 StatementTable.tag(new SqlParser().parse("SELECT a FROM t WHERE b = 1"));

@@ -121,7 +121,7 @@ final class RoutineCalls {
 
     /** Checks the running procedures as if they returned, because their changes so far are about to be committed. */
     void beforeCommit() {
-        running.forEach(routine -> session.transaction().afterCall(routine, null));
+        running.forEach(routine -> session.views().afterCall(routine, null));
     }
 
     /** Returns whether a running routine prevents COMMIT and ROLLBACK. */
@@ -166,14 +166,14 @@ final class RoutineCalls {
     private Routine current(Routine routine, StatementContext caller) {
         SessionTransaction transaction = session.transaction();
         Routine current = routine;
-        if (transaction.usesSnapshot() || transaction.isMigration()) {
-            transaction.openDefinition(routine.definition(), false, caller.cancellation());
-            if (transaction.latestCatalog().object(routine.definition().id()) instanceof RoutineDef newest
+        if (transaction.modes().usesSnapshot() || transaction.isMigration()) {
+            transaction.views().openDefinition(routine.definition(), false, caller.cancellation());
+            if (transaction.views().latestCatalog().object(routine.definition().id()) instanceof RoutineDef newest
                     && !newest.equals(routine.definition())) {
                 current = new Routine(newest, routine.parameters(), routine.result(), routine.table());
             }
         }
-        transaction.openDefinition(current.definition(), true, caller.cancellation());
+        transaction.views().openDefinition(current.definition(), true, caller.cancellation());
         SessionMigration migration = transaction.migration();
         if (migration != null) {
             migration.onLookup(current.definition().body().text());
@@ -240,8 +240,8 @@ final class RoutineCalls {
 
     /** Throws MIGRATION_CONFLICT if another transaction has changed a routine or the types of its signature. */
     private void afterCall(Routine routine, StatementContext caller, @Nullable TarnException failure) {
-        session.transaction().afterCall(routine.definition(), failure);
-        ConcurrentDdl ddl = session.transaction().concurrentDdl(caller);
+        session.views().afterCall(routine.definition(), failure);
+        ConcurrentDdl ddl = session.views().concurrentDdl(caller);
         if (ddl != null) {
             routine.parameters().forEach(parameter -> ddl.requireCurrent(parameter.type(), failure));
             ddl.requireCurrent(routine.result().type(), failure);
@@ -258,9 +258,7 @@ final class RoutineCalls {
                 value,
                 type,
                 new PgNames(
-                        session.engine()
-                                .systemViews()
-                                .describe(session.transaction().latestCatalog()),
+                        session.engine().systemViews().describe(session.views().latestCatalog()),
                         path.withTemporarySchema(session.searchPath().temporarySchema()),
                         session.style().quotesAll()));
     }
@@ -270,8 +268,9 @@ final class RoutineCalls {
         atomicDepth++;
         try {
             return user == null
-                    ? session.settings().with(settings, action)
-                    : session.identity().runAs(user, () -> session.settings().with(settings, action));
+                    ? session.settings().changes().with(settings, action)
+                    : session.identity()
+                            .runAs(user, () -> session.settings().changes().with(settings, action));
         } finally {
             atomicDepth--;
         }
@@ -292,11 +291,11 @@ final class RoutineCalls {
 
     /** Returns a catalog with this version of a routine, so that an old body never runs as a newer owner. */
     private Catalog catalogOf(RoutineDef routine, StatementContext caller) {
-        Catalog latest = session.transaction().latestCatalog();
+        Catalog latest = session.views().latestCatalog();
         if (Objects.equals(routine, latest.object(routine.id()))) {
             return latest;
         }
-        Catalog read = Objects.requireNonNullElseGet(caller.view(), session.transaction()::view)
+        Catalog read = Objects.requireNonNullElseGet(caller.view(), session.views()::view)
                 .catalog();
         if (!routine.equals(read.object(routine.id()))) {
             throw new TarnException(
@@ -350,7 +349,7 @@ final class RoutineCalls {
     }
 
     private Compiled compile(Routine routine, Invocation call) {
-        Catalog catalog = session.transaction().latestCatalog();
+        Catalog catalog = session.views().latestCatalog();
         Bodies bodies = cached.get();
         if (bodies == null
                 || bodies.catalog != catalog

@@ -46,6 +46,7 @@ import org.tarndb.planner.exec.statement.LockingPlan;
 import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.planner.prepare.ParsedStatement;
 import org.tarndb.planner.session.DefaultPortal.Lifetime;
+import org.tarndb.planner.settings.SessionSettings;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
@@ -98,10 +99,10 @@ final class SessionCommands {
             setModes(session, node.modes());
             return;
         }
-        session.requireAccessMode(node.modes().readOnly());
+        session.modes().requireAccessMode(node.modes().readOnly());
         session.transaction().begin(node.modes().isolation(), node.modes().readOnly());
         setDeferrable(session, node.modes(), "");
-        setDurability(node.modes(), session.transaction()::setNextDurability);
+        setDurability(node.modes(), session.modes()::setNextDurability);
     }
 
     void setTransaction(SetTransaction node) {
@@ -116,28 +117,29 @@ final class SessionCommands {
             return;
         }
         if (isolation != null) {
-            session.settings().setInTransaction("default_transaction_isolation", isolation.name(), false);
+            session.settings().changes().setInTransaction("default_transaction_isolation", isolation.name(), false);
         }
         if (readOnly != null) {
-            session.settings().setInTransaction("default_transaction_read_only", readOnly.toString(), false);
+            session.settings().changes().setInTransaction("default_transaction_read_only", readOnly.toString(), false);
         }
         setDeferrable(session, node.modes(), "default_");
-        setDurability(node.modes(), session.transaction()::setSessionDurability);
+        setDurability(node.modes(), session.modes()::setSessionDurability);
     }
 
     /** Changes the modes of the current transaction. */
     private static void setModes(DefaultSession session, TransactionModes modes) {
-        session.setTransactionModes(modes.isolation(), modes.readOnly());
+        session.modes().setTransactionModes(modes.isolation(), modes.readOnly());
         setDeferrable(session, modes, "");
-        setDurability(modes, session.transaction()::setNextDurability);
+        setDurability(modes, session.modes()::setNextDurability);
     }
 
     private static void setDeferrable(DefaultSession session, TransactionModes modes, String prefix) {
         if (modes.deferrable() != null) {
             if (prefix.isEmpty()) {
-                session.transaction().requireNotStarted("transaction modes");
+                session.modes().requireNotStarted("transaction modes");
             }
             session.settings()
+                    .changes()
                     .setInTransaction(
                             prefix + SessionSettings.DEFERRABLE,
                             modes.deferrable().toString(),
@@ -173,23 +175,23 @@ final class SessionCommands {
 
     private SessionSavepoint savepoint(Identifier name) {
         session.executor().requireNotNested();
-        return session.transaction().savepoint(name.text());
+        return session.transaction().savepoints().find(name.text());
     }
 
     void set(SetVariable node) {
         String name = node.name().toString().toLowerCase(Locale.ROOT);
         String value = node.values().isEmpty() ? null : SettingValues.ofList(name, node.values(), session.style());
-        session.settings().setInTransaction(name, value, node.local());
+        session.settings().changes().setInTransaction(name, value, node.local());
     }
 
     void setSchema(SetSchema node) {
         String path = Identifiers.quote(node.name().text());
-        session.settings().setInTransaction("search_path", path, false);
+        session.settings().changes().setInTransaction("search_path", path, false);
     }
 
     void shutdown(Shutdown node) {
         control.requireWritable("SHUTDOWN");
-        session.identity().requireUnrestricted("shut down the database"); // A job would wait for its own thread.
+        session.checks().requireUnrestricted("shut down the database"); // A job would wait for its own thread.
         session.engine().server().shutdown.run();
     }
 
@@ -435,7 +437,7 @@ final class SessionCommands {
             objects.closePortals();
             objects.closeNamedStatements();
             session.transaction().locks().releaseSessionLocks();
-            session.settings().discardAll();
+            session.settings().changes().discardAll();
             session.notifications().unlisten(null);
         }
     }

@@ -13,6 +13,7 @@ import org.tarndb.parser.ast.statement.TransactionModes.IsolationLevel;
 import org.tarndb.planner.constraint.IndexFunctions;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.function.SessionInfo;
+import org.tarndb.planner.settings.SessionSettings;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.IndexEvaluator;
@@ -60,7 +61,7 @@ final class SessionIndexes {
         if (shape.unique()
                 && fill != null
                 && !fill.zoneRules().isEmpty()
-                && shape.hasOutdatedFill(session.transaction().latestCatalog())) {
+                && shape.hasOutdatedFill(session.views().latestCatalog())) {
             throw new TarnException(
                             ErrorCode.OBJECT_NOT_IN_STATE,
                             "index \"" + index + "\" was built with the time zone rules " + fill.zoneRules())
@@ -74,7 +75,7 @@ final class SessionIndexes {
                 table,
                 index.index(),
                 row,
-                session.transaction().latestCatalog(),
+                session.views().latestCatalog(),
                 session.executor().currentContext());
     }
 
@@ -82,14 +83,14 @@ final class SessionIndexes {
     private @Nullable Object @Nullable [] evaluateAsOwner(TableDef table, IndexEntries index, byte[] row) {
         Map<String, String> settings =
                 overridesOf(table, Objects.requireNonNull(index.index().shape().fill()));
-        Catalog catalog = session.transaction().latestCatalog();
+        Catalog catalog = session.views().latestCatalog();
         StatementContext context = session.executor().currentContext();
         ReadView view = context.view();
         if (!index.isTask()
                 && view != null
                 && view.catalog() != catalog
-                && !session.transaction().usesSnapshot()) {
-            context.setView(session.transaction().view()); // The statement may have replaced one of the functions.
+                && !session.modes().usesSnapshot()) {
+            context.setView(session.views().view()); // The statement may have replaced one of the functions.
         }
         long owner = catalog.ownerOf(table);
         List<@Nullable Object @Nullable []> result = new ArrayList<>(1);
@@ -100,7 +101,7 @@ final class SessionIndexes {
         if (index.jobObjects().isEmpty()) {
             call.run();
         } else {
-            session.transaction().withJobObjects(base -> withJobObjects(base, index.jobObjects(), owner), call);
+            session.views().withJobObjects(base -> withJobObjects(base, index.jobObjects(), owner), call);
         }
         return result.get(0);
     }
@@ -171,11 +172,11 @@ final class SessionIndexes {
                 }
                 session.transaction().begin(IsolationLevel.READ_COMMITTED, false);
                 session.transaction().current();
-                session.transaction().setModes(null, true); // This rejects only the writes of nested statements.
+                session.modes().setModes(null, true); // This rejects only the writes of nested statements.
             }
             DefaultSession own = session;
             // A policy or a function may trust session_user.
-            Catalog catalog = own.transaction().latestCatalog();
+            Catalog catalog = own.views().latestCatalog();
             long owner = catalog.ownerOf(table);
             if (own.identity().sessionUser().id() != owner) {
                 own.identity().setSessionUser(catalog.access().nameOf(owner));

@@ -27,7 +27,7 @@ import org.tarndb.txn.Database;
  * The name that a connection has given, and the check before each statement that the name still entitles the session to
  * its user. Not thread-safe.
  */
-final class SessionLogin {
+public final class SessionLogin {
     private final DefaultSession session;
     private final Database database;
 
@@ -48,7 +48,7 @@ final class SessionLogin {
      * Logs a trusted connection in as a role. An unknown name stands for the administrator, but only while no other role
      * can log in, so that a misspelled name cannot bypass privileges.
      */
-    void trust(String name) {
+    public void trust(String name) {
         unknownName = Identifier.truncate(name);
         resolve(unknownName);
     }
@@ -106,7 +106,7 @@ final class SessionLogin {
         String name = unknownName;
         if (name != null && isOutermost) {
             if (needsPrivileges && parsed.readsReplicatedData()) {
-                session.transaction().awaitCurrent(cancellation); // The roles may not have reached this node yet.
+                session.views().awaitCurrent(cancellation); // The roles may not have reached this node yet.
             }
             try {
                 resolve(name);

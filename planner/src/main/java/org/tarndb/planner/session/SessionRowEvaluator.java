@@ -115,7 +115,7 @@ final class SessionRowEvaluator implements RowEvaluator {
             Expr expr = DefaultBinder.bind(
                     table.columns().get(ordinal),
                     BindContext.of(
-                            session.transaction().latestCatalog(),
+                            session.views().latestCatalog(),
                             evaluation.session().searchPath()));
             Object value = ExprCompiler.compile(expr).value(evaluation);
             values[i] = assembler.assign(ordinal, value, expr.type(), evaluation.session());

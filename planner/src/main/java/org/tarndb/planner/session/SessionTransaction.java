@@ -1,72 +1,43 @@
 package org.tarndb.planner.session;
 
-import static org.tarndb.txn.isolation.IsolationLevel.READ_COMMITTED;
-import static org.tarndb.txn.isolation.IsolationLevel.REPEATABLE_READ;
-import static org.tarndb.txn.isolation.IsolationLevel.SERIALIZABLE;
-
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
-import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.statement.OnCommit;
 import org.tarndb.parser.ast.statement.TransactionModes.IsolationLevel;
 import org.tarndb.planner.api.Result;
-import org.tarndb.planner.api.SessionSavepoint;
 import org.tarndb.planner.command.ddl.TableCommands;
-import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.StatementContext;
-import org.tarndb.planner.function.ConcurrentDdl;
-import org.tarndb.planner.function.NestedStatements;
 import org.tarndb.planner.migration.SessionMigration;
-import org.tarndb.planner.prepare.PlannedStatement;
-import org.tarndb.storage.catalog.Catalog;
-import org.tarndb.storage.catalog.RoutineDef;
-import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.planner.prepare.RetainedMemory;
+import org.tarndb.planner.settings.TransactionModes;
 import org.tarndb.storage.catalog.SequenceDef;
-import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.env.Waits;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
-import org.tarndb.storage.journal.Durability;
-import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.Database;
-import org.tarndb.txn.Savepoint;
 import org.tarndb.txn.SessionLocks;
-import org.tarndb.txn.StatementScope;
 import org.tarndb.txn.Transaction;
 import org.tarndb.txn.activity.SessionActivity;
-import org.tarndb.txn.ddl.BlockingRequiredException;
 import org.tarndb.txn.job.StatementJob;
-import org.tarndb.txn.lock.LockKey;
-import org.tarndb.txn.lock.LockMode;
-import org.tarndb.txn.lock.LockWait;
 import org.tarndb.txn.sequence.SequenceAccess;
 import org.tarndb.txn.statement.RowEvaluator;
 import org.tarndb.txn.view.ReadView;
 
 /**
- * A session's transaction state: the open transaction, its savepoints, and the modes of the next transaction. API calls
- * and SQL statements share this state. Not thread-safe.
+ * The start and the end of a session's transactions, which API calls and SQL statements share. Not thread-safe.
  *
  * <p>The state is a {@link Block} and a {@link CommitUnit}, which {@code docs/internals/sessions.md} draws. In every
  * state, the first statement that needs a {@link Transaction} starts it. An error of SQLSTATE class 40 ends it. Outside
  * a block, the next statement then starts a new one (ISO/IEC 9075-2, subclause 4.41.3).
  */
-final class SessionTransaction {
+final class SessionTransaction implements TransactionModes.State {
     /** The state of the client's transaction block, like PostgreSQL's {@code TBlockState}. */
     private enum Block {
         NONE,
@@ -87,28 +58,20 @@ final class SessionTransaction {
         QUERY_MESSAGE
     }
 
-    private static final long MAX_SAVEPOINT_BYTES = Runtime.getRuntime().maxMemory() / 8;
-    private static final long BYTES_PER_SAVEPOINT = 128;
-
     private final Database database;
-    private final RetainedMemory.Account retained;
     private final RowEvaluator rowEvaluator;
     private final Consumer<Cancellation> deferredWork;
-    private final Runnable onAbort;
+    private final Runnable onRollback;
     private final SessionLocks locks;
     private final SessionActivity activity;
-    private final NewestDefinitions newestDefinitions = new NewestDefinitions();
-    private final List<TransactionSavepoint> savepoints = new ArrayList<>();
+    private final TransactionModes modes;
+    private final Savepoints savepoints;
+    private final SessionViews views;
+    private final RelationLocks relationLocks;
     /** Null until the session uses {@code online_ddl}. */
     private @Nullable SessionMigration migration;
     /** The ON COMMIT actions of temporary tables, by table ID. */
     private final Map<Long, OnCommit> onCommit = new LinkedHashMap<>();
-
-    /** See {@link #withJobObjects}. The job's transaction, and not this one, protects the routines that run meanwhile. */
-    private @Nullable UnaryOperator<Catalog> jobObjects;
-
-    /** The latest comparison of two catalogs, which each call of a routine would otherwise repeat. */
-    private @Nullable ConcurrentDdl lastConcurrentDdl;
 
     private Block block = Block.NONE;
     private CommitUnit unit = CommitUnit.STATEMENT;
@@ -121,8 +84,6 @@ final class SessionTransaction {
     private @Nullable Transaction implicit;
     /** The transaction that holds the read snapshot of an auto-commit query, in case it runs nested statements. */
     private @Nullable Transaction reader;
-    /** The level that was requested for {@link #open}, which runs READ UNCOMMITTED as READ COMMITTED. */
-    private IsolationLevel openIsolation = IsolationLevel.READ_COMMITTED;
 
     private @Nullable Instant startTime;
     /** A CSN that was confirmed before that time. */
@@ -131,32 +92,17 @@ final class SessionTransaction {
     /** The job for which the session exists, or null. */
     private @Nullable StatementJob job;
 
-    // The settings of the session, and those that override them for the next transaction
     private boolean autoCommit = true;
     private long commitCount;
-    private ReadConsistency consistency = ReadConsistency.LINEARIZABLE;
-    private long lockTimeoutNanos;
-
-    private boolean waitsForDdl = true;
-    private IsolationLevel sessionIsolation = IsolationLevel.READ_COMMITTED;
-    private boolean sessionReadOnly;
-    private Durability sessionDurability = Durability.DEFAULT;
-    private @Nullable IsolationLevel nextIsolation;
-    private @Nullable Boolean nextReadOnly;
-    private @Nullable Durability nextDurability;
-
-    /** The newest commit that the open transaction has {@linkplain #reveal revealed}, and so reads without a wait. */
-    private long revealedCsn;
 
     private long rowsRead;
     private long effectCount;
-    private int lastSavepointId;
 
     /**
      * Creates the state.
      *
      * @param deferredWork fires the deferred triggers and completes the cursors WITH HOLD before a commit
-     * @param onAbort runs when an error has ended a transaction outside a block
+     * @param onRollback runs when a transaction has ended without the request of a client
      */
     SessionTransaction(
             Database database,
@@ -164,14 +110,35 @@ final class SessionTransaction {
             RetainedMemory.Account retained,
             RowEvaluator rowEvaluator,
             Consumer<Cancellation> deferredWork,
-            Runnable onAbort) {
+            Runnable onRollback,
+            BiConsumer<ErrorCode, String> warnings) {
         this.deferredWork = deferredWork;
-        this.onAbort = onAbort;
-        this.retained = retained;
+        this.onRollback = onRollback;
+
         this.database = database;
         this.rowEvaluator = rowEvaluator;
         this.locks = database.newSessionLocks(processId);
         this.activity = new SessionActivity(database.activity());
+        this.modes = new TransactionModes(this, warnings);
+        this.savepoints = new Savepoints(this, retained);
+        this.views = new SessionViews(database, this, modes);
+        this.relationLocks = new RelationLocks(database, this, modes, locks);
+    }
+
+    TransactionModes modes() {
+        return modes;
+    }
+
+    Savepoints savepoints() {
+        return savepoints;
+    }
+
+    SessionViews views() {
+        return views;
+    }
+
+    RelationLocks relationLocks() {
+        return relationLocks;
     }
 
     // Transitions
@@ -210,6 +177,14 @@ final class SessionTransaction {
         return commitsEachStatement();
     }
 
+    /** Ends the commit unit, and rolls back unless the client controls the transaction. */
+    void rollBackUnit() {
+        if (endUnit()) {
+            rollback();
+            onRollback.run();
+        }
+    }
+
     /** Returns whether a block can be opened. In a script, it takes over the implicit transaction. */
     boolean canBegin() {
         return block == Block.NONE && (open == null || autoCommit);
@@ -220,7 +195,7 @@ final class SessionTransaction {
         if (!canBegin()) {
             throw new TarnException(ErrorCode.ACTIVE_TRANSACTION, "there is already a transaction in progress");
         }
-        setModes(isolation, readOnly);
+        modes.setModes(isolation, readOnly);
         moveTo(Block.OPEN, null);
         recordStart();
     }
@@ -234,8 +209,13 @@ final class SessionTransaction {
         if (savepoints.isEmpty()) {
             end(detach());
         } else {
-            undoTo(savepoints.get(savepoints.size() - 1));
+            savepoints.undoNewest();
         }
+    }
+
+    /** Lets a failed block continue after a rollback to a savepoint. */
+    void reviveBlock() {
+        moveTo(hasFailed() ? Block.OPEN : block, null);
     }
 
     /** Rolls back after a failed replay. A client that controls the transaction must still end it. */
@@ -244,7 +224,7 @@ final class SessionTransaction {
         if (block != Block.NONE || (!autoCommit && !error.code().isTransactionRollback())) {
             moveTo(Block.FAILED, error);
         } else {
-            onAbort.run();
+            onRollback.run();
         }
     }
 
@@ -260,15 +240,13 @@ final class SessionTransaction {
         if (block != Block.NONE) {
             moveTo(Block.FAILED, error);
         } else {
-            onAbort.run();
+            onRollback.run();
         }
     }
 
     /** Commits and leaves the block. Fails with {@code TRANSACTION_ABORTED} if the block was already aborted. */
     void commit(Cancellation cancellation) {
-        if (!savepoints.isEmpty()) {
-            restoreAccessMode(savepoints.get(0).becameReadOnly()); // Deferred triggers run outside the savepoints.
-        }
+        savepoints.restoreOuterAccessMode(); // Deferred triggers run outside the savepoints.
         if (!hasFailed()) {
             runDeferredWork(cancellation);
         }
@@ -347,11 +325,11 @@ final class SessionTransaction {
     }
 
     private @Nullable Transaction detach() {
-        keepSavepoints(0); // First, because it can fail if the heap is exhausted.
+        savepoints.keep(0); // First, because it can fail if the heap is exhausted.
         Transaction transaction = open;
         open = null;
         startTime = null;
-        revealedCsn = 0;
+        relationLocks.onTransactionEnd();
         if (migration != null) {
             migration.onEnd();
         }
@@ -360,7 +338,7 @@ final class SessionTransaction {
 
     private void endBlock() {
         moveTo(Block.NONE, null);
-        clearNextModes();
+        modes.clearNextModes();
     }
 
     void setAutoCommit(boolean on) {
@@ -376,12 +354,23 @@ final class SessionTransaction {
 
     // State
 
-    boolean autoCommit() {
+    @Override
+    public boolean hasBegun() {
+        return block != Block.NONE;
+    }
+
+    boolean isInScript() {
+        return unit == CommitUnit.SCRIPT;
+    }
+
+    @Override
+    public boolean autoCommit() {
         return autoCommit;
     }
 
     /** Returns whether the next statement would run in its own transaction. */
-    boolean commitsEachStatement() {
+    @Override
+    public boolean commitsEachStatement() {
         return autoCommit && block == Block.NONE && unit == CommitUnit.STATEMENT;
     }
 
@@ -405,7 +394,8 @@ final class SessionTransaction {
     }
 
     /** Returns whether the client must end the current transaction. */
-    boolean isInBlock() {
+    @Override
+    public boolean isInBlock() {
         return block != Block.NONE || (!autoCommit && isOpen());
     }
 
@@ -438,159 +428,8 @@ final class SessionTransaction {
                 .withHint("Issue ROLLBACK and retry the transaction.");
     }
 
-    // Locks
-
     SessionLocks locks() {
         return locks;
-    }
-
-    /** Executes LOCK TABLE without starting the transaction, which would take its read snapshot. */
-    void lockTable(long tableId, LockMode mode, boolean nowait, Cancellation cancellation) {
-        if (commitsEachStatement()) {
-            throw new TarnException(
-                    ErrorCode.NO_ACTIVE_TRANSACTION, "LOCK TABLE can only be used in transaction blocks");
-        }
-        requireNotFailed();
-        int before = locks.transactionLockCount();
-        try {
-            lock(tableId, mode, nowait ? LockWait.NOWAIT : lockWait(), cancellation);
-            locks.awaitPreparedCommits(lockWait(), cancellation);
-        } catch (TarnException e) {
-            locks.releaseTransactionLocksAfter(before);
-            throw e;
-        }
-    }
-
-    /** Excludes DDL on a sequence until the transaction ends (rule S4). Returns false if it is no longer current. */
-    boolean lockSequence(SequenceDef sequence, Cancellation cancellation) {
-        int before = locks.transactionLockCount();
-        // A lock of an auto-commit statement's own transaction is cheaper than a session's.
-        if (implicit == null || !implicit.tryLock(LockKey.table(sequence.id()), LockMode.ROW_EXCLUSIVE)) {
-            lock(sequence.id(), LockMode.ROW_EXCLUSIVE, lockWait(), cancellation);
-            if (locks.transactionLockCount() == before) {
-                return true;
-            }
-        }
-        boolean isCurrent = false;
-        try {
-            locks.awaitPreparedDdl(sequence.id(), lockWait(), cancellation);
-            isCurrent = sequence.equals(latestCatalog().object(sequence.id()));
-            return isCurrent;
-        } finally {
-            if (!isCurrent) {
-                locks.releaseTransactionLocksAfter(before);
-            }
-        }
-    }
-
-    /**
-     * Locks tables and views in ACCESS SHARE mode until the transaction ends, so that the next read snapshot includes
-     * the changes of all exclusive holders. Returns false if they were already locked.
-     */
-    boolean lockSources(List<SchemaObject> relations, Cancellation cancellation) {
-        int before = locks.transactionLockCount();
-        relations.forEach(relation -> lock(relation.id(), LockMode.ACCESS_SHARE, lockWait(), cancellation));
-        if (locks.transactionLockCount() == before) {
-            return false;
-        }
-        locks.awaitPreparedCommits(lockWait(), cancellation);
-        return true;
-    }
-
-    /** Records that the client learns of a commit that may be unconfirmed, because a write has followed it. */
-    void reveal(StatementScope scope) {
-        revealedCsn = locks.reveal(scope);
-    }
-
-    /** Waits for the commits that any client has learned of, unless they cannot affect a statement (invariant I12). */
-    void awaitRevealedCommits(DefaultPreparedSql prepared, Cancellation cancellation) {
-        long csn = locks.revealedCsn();
-        if (csn <= revealedCsn) {
-            return;
-        }
-        Predicate<SchemaObject> mayHaveChanged = relation ->
-                relation instanceof TableDef table && (table.isPartitioned() || locks.hasPreparedChanges(table.id()));
-        Transaction started = writing();
-        if (usesSnapshot()
-                ? started == null || started.snapshot() == null
-                : prepared.privileges().callsRoutines()
-                        || prepared.planned().sources().stream().anyMatch(mayHaveChanged)
-                        || prepared.planned().targets().stream().anyMatch(mayHaveChanged)) {
-            locks.awaitCommitsUpTo(csn, lockWait(), cancellation);
-        }
-    }
-
-    /** Waits while LOCK TABLE keeps queries from reading a relation or its partitions. Keeps no lock. */
-    void awaitReadable(List<? extends SchemaObject> relations, Cancellation cancellation) {
-        for (int i = 0; i < relations.size() && !locks.closedRelations().isEmpty(); i++) {
-            SchemaObject relation = relations.get(i);
-            if (locks.closedRelations().contains(relation.id())) {
-                int before = locks.transactionLockCount();
-                lock(relation.id(), LockMode.ACCESS_SHARE, lockWait(), cancellation);
-                locks.releaseTransactionLocksAfter(before);
-            }
-            if (relation instanceof TableDef table) {
-                awaitReadable(sharedCatalog().partitionsOf(table), cancellation);
-            }
-        }
-    }
-
-    /** The signal that an action of {@link #withoutDdlWaits} needs a table that is being altered. */
-    static final class DdlPendingException extends RuntimeException {
-        final TableDef table;
-
-        DdlPendingException(TableDef table) {
-            super(null, null, false, false);
-            this.table = table;
-        }
-    }
-
-    /** Runs an action in which {@link #awaitDdl} throws {@link DdlPendingException} instead of waiting for a lock. */
-    <T> T withoutDdlWaits(Supplier<T> action) {
-        waitsForDdl = false;
-        try {
-            return action.get();
-        } finally {
-            waitsForDdl = true;
-        }
-    }
-
-    /** Waits for any transaction that is altering a table, and returns whether the table has changed. */
-    boolean awaitDdl(TableDef table, Cancellation cancellation) {
-        int before = locks.transactionLockCount();
-        try {
-            lock(table.id(), LockMode.ACCESS_SHARE, waitsForDdl ? lockWait() : LockWait.NOWAIT, cancellation);
-            locks.awaitPreparedDdl(table.id(), lockWait(), cancellation);
-        } catch (TarnException e) {
-            throw !waitsForDdl && e.code() == ErrorCode.LOCK_NOT_AVAILABLE ? new DdlPendingException(table) : e;
-        } finally {
-            locks.releaseTransactionLocksAfter(before);
-        }
-        TableDef current = forPlanning(view()).catalog().table(table.id());
-        return current == null || !current.hasSameDefinition(table);
-    }
-
-    private void lock(long objectId, LockMode mode, LockWait wait, Cancellation cancellation) {
-        locks.lock(SessionLocks.Scope.TRANSACTION, LockKey.table(objectId), mode, wait, cancellation);
-    }
-
-    private LockWait lockWait() {
-        return lockTimeoutNanos == 0 ? LockWait.DEFAULT : LockWait.atMost(lockTimeoutNanos);
-    }
-
-    long lockTimeoutNanos() {
-        return lockTimeoutNanos;
-    }
-
-    /**
-     * Sets the lock timeout of this and later transactions. Zero selects the database's timeout, and
-     * {@link Waits#NO_DEADLINE} disables it.
-     */
-    void setLockTimeoutNanos(long nanos) {
-        lockTimeoutNanos = nanos;
-        if (open != null) {
-            open.setLockTimeoutNanos(nanos);
-        }
     }
 
     // Reads and effects of statements
@@ -601,49 +440,6 @@ final class SessionTransaction {
 
     void setOnCommit(long tableId, OnCommit action) {
         onCommit.put(tableId, action);
-    }
-
-    /** Returns the newest committed catalog with the changes of the running transaction. */
-    Catalog latestCatalog() {
-        Transaction transaction = writing();
-        Catalog latest = transaction == null ? database.confirmedVersion().catalog() : transaction.catalog();
-        return jobObjects == null ? latest : jobObjects.apply(latest);
-    }
-
-    /** Returns the newest committed catalog, without the transaction's own changes. */
-    Catalog sharedCatalog() {
-        Transaction transaction = writing();
-        return transaction == null ? database.confirmedVersion().catalog() : transaction.sharedCatalog();
-    }
-
-    /** See {@link NestedStatements#concurrentDdl}. */
-    @SuppressWarnings("ReferenceEquality") // Catalogs are compared by identity.
-    @Nullable
-    ConcurrentDdl concurrentDdl(StatementContext context) {
-        Transaction transaction = writing();
-        Catalog snapshot = transaction == null ? null : transaction.sharedSnapshotCatalog();
-        Catalog before = snapshot != null ? snapshot : context.startCatalog();
-        Catalog after = sharedCatalog();
-        if (before == null || before == after) {
-            return null;
-        }
-        ConcurrentDdl ddl = lastConcurrentDdl;
-        if (ddl == null || ddl.before() != before || ddl.after() != after || ddl.readsBefore() != (snapshot != null)) {
-            ddl = ConcurrentDdl.between(before, after, snapshot != null);
-            lastConcurrentDdl = ddl;
-        }
-        return ddl.mayChangeTypes() ? ddl : null;
-    }
-
-    /** Runs an action that sees the uncommitted definitions of a job, which a function adds to each catalog. */
-    void withJobObjects(UnaryOperator<Catalog> addition, Runnable action) {
-        UnaryOperator<Catalog> outer = jobObjects;
-        jobObjects = addition;
-        try {
-            action.run();
-        } finally {
-            jobObjects = outer;
-        }
     }
 
     /** Returns a number that increases with each writing statement and each other side effect. */
@@ -664,7 +460,8 @@ final class SessionTransaction {
     }
 
     /** Returns the transaction that a statement's reads belong to, or null if no DDL can follow them in it. */
-    private @Nullable Transaction readingTransaction() {
+    @Nullable
+    Transaction readingTransaction() {
         return writing() != null ? writing() : reader;
     }
 
@@ -672,40 +469,6 @@ final class SessionTransaction {
     SequenceDef open(SequenceDef sequence, SequenceAccess access, Cancellation cancellation) {
         Transaction transaction = commitsEachStatement() ? readingTransaction() : current();
         return transaction == null ? sequence : transaction.open(sequence, access, cancellation);
-    }
-
-    /** See {@link Transaction#openDefinition}. */
-    void openDefinition(SchemaObject object, boolean isUsed, Cancellation cancellation) {
-        Transaction transaction = readingTransaction();
-        if (transaction != null && transaction.isActive() && jobObjects == null) {
-            transaction.openDefinition(object, isUsed, cancellation);
-            DatabaseVersion snapshot = isUsed ? transaction.snapshot() : null;
-            if (snapshot != null && object instanceof RoutineDef routine) {
-                newestDefinitions.requireUsable(routine, snapshot.catalog(), transaction.catalog());
-            }
-        }
-    }
-
-    /** Opens the views and routines of a plan, except those that AS OF has found in another catalog. */
-    void openDefinitions(PlannedStatement planned, boolean isUsed, Cancellation cancellation) {
-        if (!planned.privileges().usesOnlyPlainTables()) {
-            planned.privileges().requirements().forEach(used -> {
-                SchemaObject object = used.object();
-                if (!(object instanceof TableDef)
-                        && (planned.asOfNodes().isEmpty()
-                                || object.equals(planned.catalog().object(object.id())))) {
-                    openDefinition(object, isUsed, cancellation);
-                }
-            });
-        }
-    }
-
-    /** See {@link Transaction#afterCall}. */
-    void afterCall(RoutineDef routine, @Nullable TarnException failure) {
-        Transaction transaction = readingTransaction();
-        if (transaction != null && transaction.isActive() && jobObjects == null) {
-            transaction.afterCall(routine, failure);
-        }
     }
 
     @Nullable
@@ -726,7 +489,12 @@ final class SessionTransaction {
     }
 
     @Nullable
-    Transaction open() {
+    Transaction implicit() {
+        return implicit;
+    }
+
+    @Override
+    public @Nullable Transaction open() {
         return open;
     }
 
@@ -734,27 +502,10 @@ final class SessionTransaction {
         return open != null && open.isMigration();
     }
 
-    void onCatalogRead() {
-        Transaction transaction = readingTransaction();
-        if (transaction != null) {
-            transaction.opened().onCatalogRead();
-        }
-    }
-
     /** Returns the open transaction if it is a migration or has changed the schema otherwise, and else null. */
     @Nullable
     Transaction transactionWithDdl() {
         return open != null && (open.hasChangedSchema() || open.isMigration()) ? open : null;
-    }
-
-    /** Returns the IDs of the committed tables whose writers wait for the open transaction or its explicit locks. */
-    Set<Long> blockedTableIds() {
-        Catalog committed = database.confirmedVersion().catalog();
-        return Stream.concat(locks.exclusiveObjectIds(), open == null ? Stream.empty() : open.exclusiveObjectIds())
-                .filter(id -> committed.object(id) instanceof TableDef table
-                        && table.query() == null
-                        && !table.name().isTemporary())
-                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** Returns the number of rows that the session's operators have read from tables, before any filter. */
@@ -788,151 +539,7 @@ final class SessionTransaction {
         return open != null && open.hasChanges();
     }
 
-    // Modes
-
-    ReadConsistency consistency() {
-        return consistency;
-    }
-
-    void setConsistency(ReadConsistency consistency) {
-        this.consistency = consistency;
-    }
-
-    IsolationLevel sessionIsolation() {
-        return sessionIsolation;
-    }
-
-    boolean sessionReadOnly() {
-        return sessionReadOnly;
-    }
-
-    IsolationLevel isolation() {
-        return open != null ? openIsolation : nextIsolation != null ? nextIsolation : sessionIsolation;
-    }
-
-    /** Returns whether all statements of the transaction share one read snapshot. */
-    boolean usesSnapshot() {
-        IsolationLevel level = open != null ? openIsolation : isolation();
-        return level == IsolationLevel.REPEATABLE_READ || level == IsolationLevel.SERIALIZABLE;
-    }
-
-    boolean readOnly() {
-        return open != null ? open.isReadOnlyNow() : nextReadOnly != null ? nextReadOnly : sessionReadOnly;
-    }
-
-    /** Returns the durability mode of the open transaction, or else of the next one. */
-    Durability durability() {
-        return open != null ? open.durability() : nextDurability != null ? nextDurability : sessionDurability;
-    }
-
-    void setSessionDurability(Durability durability) {
-        requireNotStarted("transaction durability");
-        sessionDurability = durability;
-    }
-
-    void setNextDurability(Durability durability) {
-        requireNotStarted("transaction durability");
-        nextDurability = durability;
-    }
-
-    void setSessionIsolation(IsolationLevel isolation) {
-        if (block != Block.NONE) {
-            nextIsolation = isolation(); // The block keeps its level, even before its first statement.
-        }
-        sessionIsolation = isolation;
-    }
-
-    void setSessionReadOnly(boolean readOnly) {
-        if (block != Block.NONE) {
-            nextReadOnly = readOnly();
-        }
-        sessionReadOnly = readOnly;
-    }
-
-    /** Returns whether {@link #open} was made read-only after its start. The end of a savepoint restores the value. */
-    boolean becameReadOnly() {
-        return open != null && open.becameReadOnly();
-    }
-
-    void restoreAccessMode(boolean becameReadOnly) {
-        if (open != null) {
-            open.setBecameReadOnly(becameReadOnly);
-        }
-    }
-
-    /**
-     * Sets modes for the open or next transaction only. A null argument leaves that mode unchanged. The only possible
-     * change after the first query is to become read-only.
-     */
-    void setModes(@Nullable IsolationLevel isolation, @Nullable Boolean readOnly) {
-        if ((isolation != null && isolation != isolation()) || (Boolean.FALSE.equals(readOnly) && readOnly())) {
-            requireNotStarted("transaction modes");
-        }
-        if (open != null) {
-            open.setBecameReadOnly(open.becameReadOnly() || Boolean.TRUE.equals(readOnly));
-            return;
-        }
-        if (isolation != null) {
-            nextIsolation = isolation;
-        }
-        if (readOnly != null) {
-            nextReadOnly = readOnly;
-        }
-    }
-
-    void requireNotStarted(String setting) {
-        if (open != null) {
-            throw new TarnException(ErrorCode.ACTIVE_TRANSACTION, setting + " must be set before any query")
-                    .withHint("Commit or roll back the current transaction first.");
-        }
-    }
-
-    // Views and transactions
-
-    /**
-     * Brings a cluster node up to date, unless the next statement would read an existing snapshot or accepts stale
-     * data.
-     */
-    void awaitCurrent(Cancellation cancellation) {
-        if (consistency == ReadConsistency.LINEARIZABLE && (open == null || !usesSnapshot())) {
-            database.awaitCurrent(cancellation);
-        }
-    }
-
-    /** Returns the open transaction's view, or else the newest confirmed version. Never starts a transaction. */
-    ReadView view() {
-        if (commitsEachStatement()) {
-            // A statement that has waited for DDL reads a prepared version, and so must its triggers and functions.
-            return implicit != null && implicit.isActive() ? implicit.view() : database.confirmed();
-        }
-        return open == null ? database.confirmed() : open.view();
-    }
-
-    /** Returns a planning view with the newest catalog if that of the read snapshot differs, and otherwise null. */
-    @Nullable
-    ReadView newerDefinitions(ReadView view) {
-        return open != null && open.isActive() && usesSnapshot() && view.catalog() != latestCatalog()
-                ? new NewestDefinitions.View(database.confirmed(), latestCatalog())
-                : null;
-    }
-
-    /** Returns the view with which to plan a statement that reads another one. See {@link NewestDefinitions}. */
-    ReadView forPlanning(ReadView view) {
-        ReadView newest = open != null && usesSnapshot() ? newestDefinitions.addTo(view, open.catalog()) : view;
-        return jobObjects == null ? newest : new NewestDefinitions.View(newest, jobObjects.apply(newest.catalog()));
-    }
-
-    /** Waits until the catalog of {@link #view} is confirmed, and throws DEPENDENCY_ROLLED_BACK if it never will be. */
-    void awaitDependencies(Cancellation cancellation) {
-        if (open != null && open.isActive()) {
-            open.awaitDependencies(cancellation);
-        }
-    }
-
-    /** Returns the view for a query, starting a transaction unless the query auto-commits. */
-    ReadView viewForQuery(Cancellation cancellation) {
-        return commitsEachStatement() ? database.confirmed() : current().queryView(cancellation);
-    }
+    // Transactions
 
     /** Runs an auto-commit query on a read snapshot that its nested statements can continue with. */
     Result withSnapshot(Cancellation cancellation, Function<ReadView, Result> query) {
@@ -957,8 +564,8 @@ final class SessionTransaction {
     Transaction current() {
         Transaction transaction = open;
         if (transaction == null) {
-            if (usesSnapshot()) {
-                awaitCurrent(Cancellation.never()); // Even a statement that reads no table can take the snapshot.
+            if (modes.usesSnapshot()) {
+                views.awaitCurrent(Cancellation.never()); // Even a statement that reads no table can take the snapshot.
             }
             transaction = beginNew();
             transaction.register();
@@ -968,40 +575,18 @@ final class SessionTransaction {
         return transaction;
     }
 
-    /** Rejects a nested statement that would see the incomplete rows of a table that its caller is rewriting. */
-    void requireNoRewrite(PlannedStatement statement) {
-        Transaction transaction = writing();
-        if (transaction != null && transaction.hidesTables()) {
-            requireNoHiddenTable(statement, transaction);
-        }
-    }
-
-    private static void requireNoHiddenTable(PlannedStatement statement, Transaction transaction) {
-        if (transaction.isInSandbox()
-                && (statement.plan() instanceof CommandPlan
-                        || !statement.sizes().isEmpty()
-                        || !statement.sources().isEmpty()
-                        || !statement.targets().isEmpty())) {
-            throw new BlockingRequiredException("A function or trigger uses a table or runs a command.");
-        }
-        TableDef table = transaction.rewrittenTable();
-        if (table != null && statement.usesTable(table.id())) {
-            throw new TarnException(
-                            ErrorCode.FEATURE_NOT_SUPPORTED,
-                            "cannot use " + table.describe() + " while ALTER TABLE is rewriting it")
-                    .withHint("Add the column first, and then fill it with UPDATE.");
-        }
-    }
-
     /**
      * Starts the transaction of an auto-commit statement. The caller must end it and call {@link #endImplicit}.
      *
      * @param failed the previous attempt, whose modes are kept, or null
      */
     Transaction beginImplicit(@Nullable Transaction failed) {
-        implicit = failed == null
-                ? beginNew()
-                : attach(database.begin(failed.isolation(), failed.isReadOnly(), rowEvaluator), failed.durability());
+        if (failed == null) {
+            implicit = beginNew();
+        } else {
+            implicit = attach(database.begin(failed.isolation(), failed.isReadOnly(), rowEvaluator));
+            implicit.setDurability(failed.durability());
+        }
         return implicit;
     }
 
@@ -1021,33 +606,15 @@ final class SessionTransaction {
 
     private Transaction beginNew() {
         requireNotFailed();
-        openIsolation = isolation();
-        Transaction transaction = database.begin(
-                switch (openIsolation) {
-                    case READ_UNCOMMITTED, READ_COMMITTED -> READ_COMMITTED;
-                    case REPEATABLE_READ -> REPEATABLE_READ;
-                    case SERIALIZABLE -> SERIALIZABLE;
-                },
-                readOnly(),
-                rowEvaluator);
-        attach(transaction, durability());
-        clearNextModes();
-        return transaction;
+        return attach(modes.begin(database, rowEvaluator));
     }
 
-    private Transaction attach(Transaction transaction, Durability durability) {
+    private Transaction attach(Transaction transaction) {
         locks.attach(transaction);
         transaction.setActivity(activity);
         attachMigration(transaction);
-        transaction.setLockTimeoutNanos(lockTimeoutNanos);
-        transaction.setDurability(durability);
+        transaction.setLockTimeoutNanos(modes.lockTimeoutNanos());
         return transaction;
-    }
-
-    private void clearNextModes() {
-        nextIsolation = null;
-        nextReadOnly = null;
-        nextDurability = null;
     }
 
     void recordStart() {
@@ -1096,8 +663,8 @@ final class SessionTransaction {
     }
 
     void importSnapshot(String id) {
-        requireNotStarted("the transaction snapshot");
-        if (!usesSnapshot() || commitsEachStatement()) {
+        modes.requireNotStarted("the transaction snapshot");
+        if (!modes.usesSnapshot() || commitsEachStatement()) {
             throw new TarnException(
                     ErrorCode.FEATURE_NOT_SUPPORTED,
                     "a snapshot-importing transaction must have isolation level SERIALIZABLE or REPEATABLE READ");
@@ -1113,147 +680,5 @@ final class SessionTransaction {
             empty.commit();
         }
         return id;
-    }
-
-    // Savepoints
-
-    /** Discards all but the oldest {@code count} savepoints. */
-    private void keepSavepoints(int count) {
-        if (count < savepoints.size()) {
-            long before = savepointBytes();
-            savepoints.subList(count, savepoints.size()).clear();
-            retained.resize(before, savepointBytes());
-        }
-    }
-
-    private long savepointBytes() {
-        return savepoints.isEmpty() ? 0 : savepoints.get(savepoints.size() - 1).totalBytes();
-    }
-
-    private void requireBlock() {
-        if (autoCommit && block == Block.NONE) {
-            throw new TarnException(
-                            ErrorCode.NO_ACTIVE_TRANSACTION, "savepoints can only be used in transaction blocks")
-                    .withHint("Use BEGIN or disable auto-commit.");
-        }
-    }
-
-    TransactionSavepoint setSavepoint(@Nullable String name, SessionSettings.Snapshot settings, long lastPortalNumber) {
-        if (name != null || unit != CommitUnit.SCRIPT) { // The driver uses unnamed savepoints within a batch.
-            requireBlock();
-        }
-        Savepoint undoPoint = current().savepoint();
-        long totalBytes = BYTES_PER_SAVEPOINT + (name == null ? 0 : 2L * name.length());
-        if (!savepoints.isEmpty()) {
-            TransactionSavepoint previous = savepoints.get(savepoints.size() - 1);
-            totalBytes += previous.totalBytes() + previous.target().bytesNotIn(undoPoint);
-            if (!previous.settings().equals(settings)) {
-                totalBytes += previous.settings().sizeBytes();
-            }
-        }
-        if (totalBytes > MAX_SAVEPOINT_BYTES) {
-            throw new TarnException(ErrorCode.LIMIT_EXCEEDED, "savepoints of this transaction use too much memory")
-                    .withHint("Release some with RELEASE SAVEPOINT.");
-        }
-        TransactionSavepoint savepoint = new TransactionSavepoint(
-                ++lastSavepointId,
-                name,
-                new AtomicReference<>(undoPoint),
-                locks.transactionLockCount(),
-                settings,
-                lastPortalNumber,
-                becameReadOnly(),
-                totalBytes);
-
-        retained.resize(savepointBytes(), totalBytes);
-        savepoints.add(savepoint);
-        return savepoint;
-    }
-
-    /** Finds the newest savepoint with a name, or fails with {@code INVALID_SAVEPOINT}. */
-    TransactionSavepoint savepoint(String name) {
-        requireBlock();
-        for (int i = savepoints.size() - 1; i >= 0; i--) {
-            TransactionSavepoint savepoint = savepoints.get(i);
-            if (name.equals(savepoint.name())) {
-                return savepoint;
-            }
-        }
-        throw undefinedSavepoint(name);
-    }
-
-    void rollbackTo(SessionSavepoint savepoint) {
-        int index = indexOf(savepoint);
-        undoTo(savepoints.get(index));
-        restoreAccessMode(savepoints.get(index).becameReadOnly());
-        keepSavepoints(index + 1);
-        moveTo(hasFailed() ? Block.OPEN : block, null);
-    }
-
-    private void undoTo(TransactionSavepoint savepoint) {
-        current().rollbackTo(savepoint.target());
-        locks.releaseTransactionLocksAfter(savepoint.lockCount());
-        if (migration != null) {
-            migration.afterRollback(savepoint.id());
-        }
-    }
-
-    /** Sets a savepoint again in a replay, and returns the action that rolls back to it. */
-    Runnable repeatSavepoint(int id) {
-        Savepoint undoPoint = current().savepoint();
-        int lockCount = locks.transactionLockCount();
-        savepoints.stream()
-                .filter(kept -> kept.id() == id)
-                .forEach(kept -> kept.undoPoint().set(undoPoint));
-        return () -> {
-            current().rollbackTo(undoPoint);
-            locks.releaseTransactionLocksAfter(lockCount);
-        };
-    }
-
-    /** Changes a reservation of the session's memory, or returns false if that exceeds the limit. */
-    boolean tryResize(long fromBytes, long toBytes) {
-        try {
-            retained.resize(fromBytes, toBytes);
-            return true;
-        } catch (TarnException e) {
-            return false;
-        }
-    }
-
-    void release(SessionSavepoint savepoint) {
-        int index = indexOf(savepoint);
-        restoreAccessMode(savepoints.get(index).becameReadOnly());
-        keepSavepoints(index);
-    }
-
-    private int indexOf(SessionSavepoint savepoint) {
-        for (int i = savepoints.size() - 1; i >= 0; i--) {
-            if (savepoints.get(i) == savepoint) {
-                return i;
-            }
-        }
-        String name = savepoint.name();
-        throw undefinedSavepoint(name == null ? Integer.toString(savepoint.id()) : name);
-    }
-
-    private static TarnException undefinedSavepoint(String name) {
-        return new TarnException(ErrorCode.INVALID_SAVEPOINT, "savepoint \"" + name + "\" does not exist");
-    }
-
-    /** A savepoint. {@code totalBytes} estimates its size together with all earlier ones. */
-    record TransactionSavepoint(
-            int id,
-            @Nullable String name,
-            AtomicReference<Savepoint> undoPoint,
-            int lockCount,
-            SessionSettings.Snapshot settings,
-            long lastPortalNumber,
-            boolean becameReadOnly,
-            long totalBytes)
-            implements SessionSavepoint {
-        Savepoint target() {
-            return Objects.requireNonNull(undoPoint.get());
-        }
     }
 }

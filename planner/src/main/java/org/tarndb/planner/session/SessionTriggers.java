@@ -18,6 +18,7 @@ import org.tarndb.planner.exec.modify.RowExpr;
 import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.function.Routine;
 import org.tarndb.planner.function.RoutineLanguage.TriggerData;
+import org.tarndb.planner.settings.SessionSettings;
 import org.tarndb.storage.catalog.Acl;
 import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Catalog;
@@ -77,7 +78,7 @@ final class SessionTriggers implements TriggerEvaluator {
                     .map(Identifiers::quote)
                     .collect(Collectors.joining(", "));
             SessionSettings settings = session.settings();
-            settings.with(Map.of("search_path", trusted), () -> {
+            settings.changes().with(Map.of("search_path", trusted), () -> {
                 if (relation.name().isTemporary()) {
                     action.run();
                 } else {
@@ -130,13 +131,13 @@ final class SessionTriggers implements TriggerEvaluator {
         if (currentUserId() == ownerId && session.identity().isAuthenticatedAs(ownerId)) {
             action.run();
         } else {
-            session.identity().runRestricted(() -> switchUser(ownerId, action));
+            session.checks().runRestricted(() -> switchUser(ownerId, action));
         }
     }
 
     @Override
     public void requireCanDefer() {
-        session.identity().requireUnrestricted("defer a trigger");
+        session.checks().requireUnrestricted("defer a trigger");
     }
 
     private void follow(Catalog catalog) {

@@ -7,7 +7,6 @@ import org.tarndb.txn.Database;
 
 /** The measurement of one execution for {@code log_min_duration_statement}. Not thread-safe. */
 final class SlowStatementLog implements Cancellation.Registration {
-    static final String SETTING = "log_min_duration_statement";
 
     private static final System.Logger LOGGER = System.getLogger("org.tarndb.statement");
 

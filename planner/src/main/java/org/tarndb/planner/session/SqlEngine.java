@@ -89,7 +89,7 @@ public final class SqlEngine implements AutoCloseable {
     }
 
     /** @param template the engine of the database from which this one was forked, or null */
-    SqlEngine(Database database, Runnable shutdown, @Nullable SqlEngine template) {
+    public SqlEngine(Database database, Runnable shutdown, @Nullable SqlEngine template) {
         this(database, null, shutdown, PlanningPath.SIMPLE_FIRST, template == null ? null : template.forkCache);
     }
 
@@ -124,7 +124,7 @@ public final class SqlEngine implements AutoCloseable {
         database.jobs().setStatementRunner(job -> StatementJobs.run(this, job));
     }
 
-    DatabaseServer server() {
+    public DatabaseServer server() {
         return shared;
     }
 
@@ -145,7 +145,7 @@ public final class SqlEngine implements AutoCloseable {
         return openSession(database.externalAccess(), List.of(), () -> {});
     }
 
-    DefaultSession openSession(ExternalAccess access, List<String> startupWarnings, Runnable onClose) {
+    public DefaultSession openSession(ExternalAccess access, List<String> startupWarnings, Runnable onClose) {
         DefaultSession session = new DefaultSession(this, access, startupWarnings, onClose);
         sessions.add(session);
         // Check after adding, so that a concurrent close() either stops this session or is detected here.
@@ -156,9 +156,8 @@ public final class SqlEngine implements AutoCloseable {
         return session;
     }
 
-    /** Starts a server that runs until the engine closes, and returns its startup warnings. */
-    List<String> listen(ServerSettings settings, ExternalAccess access, Map<String, String> sessionDefaults) {
-        Server started = new ServerHost(this, access, sessionDefaults).start(settings);
+    /** Takes over a network server, which runs until the engine closes. */
+    public void setServer(Server started, ServerSettings settings) {
         server = started;
         shared.parameters = Map.of(
                 "listen_addresses",
@@ -169,7 +168,6 @@ public final class SqlEngine implements AutoCloseable {
                 Integer.toString(settings.maxConnections()),
                 "ssl",
                 settings.certificate() == null ? "off" : "on");
-        return started.startupWarnings();
     }
 
     /** Waits until this node's privileges are at most a second older than the leader's, or throws NO_QUORUM. */
@@ -284,7 +282,7 @@ public final class SqlEngine implements AutoCloseable {
             planned = planVariant(session, parsed, view, context, new PlanVariants<>());
         } catch (TarnException e) {
             ReadView newest = ErrorCategory.of(e).isOneOf(ErrorCategory.DATA, ErrorCategory.STATEMENT)
-                    ? session.transaction().newerDefinitions(view)
+                    ? session.views().newerDefinitions(view)
                     : null;
             // Clients retry a serialization failure, but not an error that only the read snapshot's schema causes.
             throw newest != null && avoidsError(session, parsed, newest, context, e)
@@ -314,7 +312,7 @@ public final class SqlEngine implements AutoCloseable {
         return parser.parse(ScriptSplitter.split(current.text()).get(position).text());
     }
 
-    void setPreloader(Preloader loader) {
+    public void setPreloader(Preloader loader) {
         preloader = loader;
     }
 

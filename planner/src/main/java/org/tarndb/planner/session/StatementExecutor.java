@@ -52,6 +52,8 @@ import org.tarndb.planner.function.SessionInfo;
 import org.tarndb.planner.function.Variables;
 import org.tarndb.planner.migration.SessionMigration;
 import org.tarndb.planner.prepare.PlannedStatement;
+import org.tarndb.planner.settings.SessionSettings;
+import org.tarndb.planner.settings.SettingChanges;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
@@ -124,7 +126,8 @@ final class StatementExecutor {
     private boolean isReplaying;
 
     /** Null unless the connection has named a user. */
-    private @Nullable SessionLogin login;
+    @Nullable
+    SessionLogin login;
 
     // The client's options for its next statements.
     final StatementContext.CopyStreams copyStreams = new StatementContext.CopyStreams();
@@ -226,7 +229,7 @@ final class StatementExecutor {
             }
             long outerPortal = lastEarlierPortal;
             StatementContext outer = running;
-            SessionSettings.Snapshot settingsBefore = settings.snapshot();
+            SettingChanges.Snapshot settingsBefore = settings.changes().snapshot();
             Pin pin = pinFor(prepared, online);
             boolean succeeded = false;
             boolean streamsToClient = false;
@@ -265,21 +268,13 @@ final class StatementExecutor {
             result = release(outcome, context, pin);
         } catch (TarnException e) {
             afterError(e);
-            throw session.identity().redact(e, statement);
+            throw session.checks().redact(e, statement);
         } finally {
             if (timer != null || log != null) {
                 result = closeAfter(closeAfter(result, timer), log);
             }
         }
         return Objects.requireNonNull(result);
-    }
-
-    /** Returns the login, which from now on is checked before each statement. */
-    SessionLogin login() {
-        if (login == null) {
-            login = new SessionLogin(session);
-        }
-        return login;
     }
 
     private Result run(
@@ -317,7 +312,7 @@ final class StatementExecutor {
         Supplier<Result> attempt = () -> {
             beforeAttempt(notices);
             context.setView(null);
-            context.setStartCatalog(transaction.sharedCatalog());
+            context.setStartCatalog(transaction.views().sharedCatalog());
             return run(prepared, context, mode, wantedRows, migration);
         };
         session.sentNotices().enter();
@@ -339,11 +334,11 @@ final class StatementExecutor {
         StatementContext outer = running;
         Phase outerPhase = phase;
         long outerRows = maxRows;
-        boolean becameReadOnly = transaction.becameReadOnly();
+        boolean becameReadOnly = transaction.modes().becameReadOnly();
         running = null;
         undoNested = null;
         isReplaying = true;
-        transaction.restoreAccessMode(false);
+        transaction.modes().restoreAccessMode(false);
         try {
             statements.run();
         } finally {
@@ -351,7 +346,7 @@ final class StatementExecutor {
             phase = outerPhase;
             maxRows = outerRows;
             isReplaying = false;
-            transaction.restoreAccessMode(becameReadOnly);
+            transaction.modes().restoreAccessMode(becameReadOnly);
         }
     }
 
@@ -375,9 +370,9 @@ final class StatementExecutor {
         return running;
     }
 
-    private void cleanUpAfterFailure(StatementContext failed, SessionSettings.Snapshot settingsBefore, Pin pin) {
+    private void cleanUpAfterFailure(StatementContext failed, SettingChanges.Snapshot settingsBefore, Pin pin) {
         if (!failed.isOutermost() || !transaction.commitsEachStatement()) {
-            settings.rollbackTo(settingsBefore);
+            settings.changes().rollbackTo(settingsBefore);
         }
         release(Result.ofCount(0), failed, pin);
     }
@@ -399,7 +394,7 @@ final class StatementExecutor {
             statementCursors.clear();
         }
         if (transaction.commitsAfterNested()) {
-            session.rollBackUnit();
+            session.transaction().rollBackUnit();
         } else if (!succeeded && undo != null) {
             undo.run();
         }
@@ -407,7 +402,7 @@ final class StatementExecutor {
             if (!endsAtSync) {
                 transaction.activity().endTransaction(succeeded);
             }
-            settings.endTransaction(succeeded);
+            settings.changes().endTransaction(succeeded);
             transaction.locks().releaseTransactionLocksAfter(0);
         }
     }
@@ -490,7 +485,7 @@ final class StatementExecutor {
                 && plan.isPointLookup()
                 && planned.guards().isEmpty()
                 && !engine.database().isReplicated()
-                && planned.isValidFor(transaction.view());
+                && planned.isValidFor(transaction.views().view());
     }
 
     /**
@@ -515,10 +510,10 @@ final class StatementExecutor {
             throw notReadOnly(prepared);
         }
         if (engine.database().isReplicated() && context.view() == null && needsCurrentState(prepared, plan)) {
-            transaction.awaitCurrent(context.cancellation());
+            transaction.views().awaitCurrent(context.cancellation());
         }
         if (context.view() == null && !(plan instanceof CommandPlan)) {
-            transaction.awaitRevealedCommits(prepared, context.cancellation());
+            transaction.relationLocks().awaitRevealedCommits(prepared, context.cancellation());
         }
         FixedParameters fixed = prepared.fixedParameters();
         if (fixed != null && !fixed.accepts(context.parameters())) {
@@ -581,25 +576,25 @@ final class StatementExecutor {
         if (context.view() != null) {
             return query(prepared, context.view(), context, mode, limit);
         }
-        transaction.awaitReadable(prepared.planned().sources(), context.cancellation());
+        transaction.relationLocks().awaitReadable(prepared.planned().sources(), context.cancellation());
         // The result of a query with side effects, or of a query in a DO block or volatile function, can be stored.
         if (calls > 0 || prepared.planned().executable() instanceof EagerQueryPlan) {
             return storableQuery(prepared, context, mode, limit);
         }
-        return query(prepared, transaction.viewForQuery(context.cancellation()), context, mode, limit);
+        return query(prepared, transaction.views().viewForQuery(context.cancellation()), context, mode, limit);
     }
 
     /** Runs a query whose result can be stored, which must first lock its sources. */
     private Result storableQuery(DefaultPreparedSql prepared, StatementContext context, Mode mode, long limit) {
-        while (transaction.lockSources(prepared.planned().sources(), context.cancellation())) {
-            preparer.revalidate(prepared, transaction.view(), context);
+        while (transaction.relationLocks().lockSources(prepared.planned().sources(), context.cancellation())) {
+            preparer.revalidate(prepared, transaction.views().view(), context);
         }
         if (prepared.planned().executable() instanceof EagerQueryPlan
                 && transaction.commitsEachStatement()
-                && (transaction.usesSnapshot() || settings.onlineDdl() != OnlineDdl.OFF)) {
+                && (transaction.modes().usesSnapshot() || settings.onlineDdl() != OnlineDdl.OFF)) {
             return transaction.withSnapshot(context.cancellation(), own -> query(prepared, own, context, mode, limit));
         }
-        return query(prepared, transaction.viewForQuery(context.cancellation()), context, mode, limit);
+        return query(prepared, transaction.views().viewForQuery(context.cancellation()), context, mode, limit);
     }
 
     private Result query(DefaultPreparedSql prepared, ReadView view, StatementContext context, Mode mode, long limit) {
@@ -643,7 +638,7 @@ final class StatementExecutor {
             if ((result.rows() != null || result.updateCount() == 0) && !transaction.commitsEachStatement()) {
                 scope.awaitReadsConfirmed(); // A failed wait must still be able to undo the changes.
             } else if (transaction.isInBlock()) {
-                transaction.reveal(scope);
+                transaction.relationLocks().reveal(scope);
             }
             return result;
         };
@@ -704,7 +699,7 @@ final class StatementExecutor {
             DefaultPreparedSql prepared, StatementContext context, @Nullable SessionMigration migration) {
         Statement statement = prepared.parsed().statement();
         if (outlastsStatement(statement)) {
-            session.identity().requireUnrestricted("execute " + StatementTable.name(statement));
+            session.checks().requireUnrestricted("execute " + StatementTable.name(statement));
         }
         if (!context.isOutermost() && !(prepared.planned().plan() instanceof CallPlan)) {
             transaction.onSideEffect(false); // A restart of the caller would not undo a change to the session.
@@ -717,7 +712,7 @@ final class StatementExecutor {
         if (job == null
                 && plan instanceof OnlineDmlPlan starting
                 && !plan.parameterTypes().isEmpty()
-                && transaction.awaitDdl(starting.dml().table(), context.cancellation())
+                && transaction.relationLocks().awaitDdl(starting.dml().table(), context.cancellation())
                 && prepared.isStale()) {
             return command(prepared, context, migration); // The job stores its arguments with the types of the plan.
         }
@@ -768,7 +763,8 @@ final class StatementExecutor {
                 try {
                     if (writer != null) {
                         transaction.countEffect();
-                        if (current.isReadOnlyNow() || (isImplicit && transaction.becameReadOnly())) {
+                        if (current.isReadOnlyNow()
+                                || (isImplicit && transaction.modes().becameReadOnly())) {
                             requireWritable(current, writer);
                         }
                     }
@@ -799,7 +795,7 @@ final class StatementExecutor {
     private boolean rollBackForRetry(Transaction failed, Throwable cause) {
         failed.rollback();
         if (cause instanceof BlockingRequiredException && transaction.commitsAfterNested()) {
-            session.rollBackUnit(); // The blocking form starts with a new transaction.
+            session.transaction().rollBackUnit(); // The blocking form starts with a new transaction.
         }
         return cause instanceof TarnException error
                 && error.code() == ErrorCode.SCHEMA_CHANGED
@@ -840,7 +836,7 @@ final class StatementExecutor {
     /** Rejects a write in a read-only transaction, unless other sessions cannot see its changes. */
     private void requireWritable(Transaction current, DefaultPreparedSql prepared) {
         if (!prepared.planned().writesOnlyTemporaryTables()
-                && !session.ignoresAccessMode(prepared.parsed().statement())) {
+                && !session.modes().ignoresAccessMode(prepared.parsed().statement())) {
             String command = prepared.planned().plan() instanceof LockingPlan
                     ? "SELECT with locks or changes"
                     : StatementTable.tag(prepared.parsed().statement()).replace("INSERT 0", "INSERT");
@@ -885,9 +881,9 @@ final class StatementExecutor {
         if (hasSources) {
             lockSources(planned, scope, false);
         }
-        transaction.openDefinitions(planned, true, context.cancellation());
+        transaction.views().openDefinitions(planned, true, context.cancellation());
         context.setView(scope.view());
-        ConcurrentDdl ddl = context.isOutermost() ? null : transaction.concurrentDdl(context);
+        ConcurrentDdl ddl = context.isOutermost() ? null : transaction.views().concurrentDdl(context);
         if (ddl != null) {
             requireCurrentArguments(context.parameters(), ddl);
         }
@@ -939,7 +935,7 @@ final class StatementExecutor {
 
     StatementContext newContext(Parameters parameters, Cancellation cancellation) {
         StatementContext context = new StatementContext(host, parameters, cancellation, externalAccess());
-        context.setStartCatalog(transaction.sharedCatalog());
+        context.setStartCatalog(transaction.views().sharedCatalog());
         return context;
     }
 
@@ -951,7 +947,7 @@ final class StatementExecutor {
         if (!session.identity().isAdministrator()) {
             return ExternalAccess.NONE;
         }
-        return transaction.readOnly() ? readOnlyAccess : access;
+        return transaction.modes().readOnly() ? readOnlyAccess : access;
     }
 
     boolean isNested() {
@@ -982,7 +978,7 @@ final class StatementExecutor {
         long joinsBefore = joins;
         int lockCount = transaction.locks().transactionLockCount();
         long lastPortal = session.objects().lastPortalNumber();
-        SessionSettings.Snapshot settingsBefore = settings.snapshot();
+        SettingChanges.Snapshot settingsBefore = settings.changes().snapshot();
         return () -> {
             if (current != null) {
                 if (!current.isActive()) {
@@ -996,7 +992,7 @@ final class StatementExecutor {
                         "a non-volatile function cannot undo the statements of a volatile one");
             }
             session.objects().closePortalsAfter(lastPortal);
-            settings.rollbackTo(settingsBefore);
+            settings.changes().rollbackTo(settingsBefore);
         };
     }
 
@@ -1076,8 +1072,8 @@ final class StatementExecutor {
             }
             transaction.beginNested(caller);
             List.copyOf(activations).forEach(Activation::beforeTransactionEnd);
-            IsolationLevel isolation = transaction.isolation();
-            boolean readOnly = transaction.readOnly();
+            IsolationLevel isolation = transaction.modes().isolation();
+            boolean readOnly = transaction.modes().readOnly();
             int outerCalls = calls;
             calls = 0;
             undoNested = null;
@@ -1087,7 +1083,8 @@ final class StatementExecutor {
                     boolean hasDdl = transaction.transactionWithDdl() != null;
                     session.commit(caller.cancellation());
                     if (hasDdl) {
-                        caller.setStartCatalog(transaction.sharedCatalog()); // The routine's own DDL is not concurrent.
+                        caller.setStartCatalog(
+                                transaction.views().sharedCatalog()); // The routine's own DDL is not concurrent.
                     }
                 } else {
                     session.rollback();
@@ -1101,18 +1098,18 @@ final class StatementExecutor {
                 migration.afterInnerEnd();
             }
             if (chain) {
-                transaction.setModes(isolation, readOnly);
+                transaction.modes().setModes(isolation, readOnly);
             }
         }
 
         @Override
         public Catalog catalog() {
-            return transaction.latestCatalog();
+            return transaction.views().latestCatalog();
         }
 
         @Override
         public @Nullable ConcurrentDdl concurrentDdl() {
-            return transaction.concurrentDdl(caller);
+            return transaction.views().concurrentDdl(caller);
         }
 
         @Override
@@ -1221,7 +1218,7 @@ final class StatementExecutor {
             }
             Runnable undo = undoPoint(readOnly);
             TarnException error;
-            boolean becameReadOnly = transaction.becameReadOnly();
+            boolean becameReadOnly = transaction.modes().becameReadOnly();
             subtransactions++;
             try {
                 action.run();
@@ -1230,7 +1227,7 @@ final class StatementExecutor {
                 error = e;
             } finally {
                 subtransactions--;
-                transaction.restoreAccessMode(becameReadOnly);
+                transaction.modes().restoreAccessMode(becameReadOnly);
             }
             undo.run();
             if (!readOnly && transaction.current().isActive()) {

@@ -72,7 +72,10 @@ final class StatementPreparer {
         } catch (TarnException e) {
             session.executor().afterError(e);
             return new DefaultPreparedSql(
-                    session, parsed, placeholder(UntypedPlan.orThrow(parsed, e), transaction.view()));
+                    session,
+                    parsed,
+                    placeholder(
+                            UntypedPlan.orThrow(parsed, e), transaction.views().view()));
         }
     }
 
@@ -94,10 +97,12 @@ final class StatementPreparer {
         try {
             return planOnLocalState(parsed, cancellation);
         } catch (TarnException e) {
-            transaction.awaitDependencies(cancellation); // The error may rest on DDL that is about to roll back.
+            transaction
+                    .views()
+                    .awaitDependencies(cancellation); // The error may rest on DDL that is about to roll back.
             // The statement may be valid for the definition that a running migration is about to commit.
-            TableDef target = targetOf(parsed, transaction::view, e);
-            if (target != null && transaction.awaitDdl(target, cancellation)) {
+            TableDef target = targetOf(parsed, transaction.views()::view, e);
+            if (target != null && transaction.relationLocks().awaitDdl(target, cancellation)) {
                 return plan(parsed, cancellation);
             }
             if (!engine.database().isReplicated()
@@ -105,7 +110,7 @@ final class StatementPreparer {
                 throw e;
             }
             // The statement may use an object whose creation has not reached this node yet.
-            transaction.awaitCurrent(cancellation);
+            transaction.views().awaitCurrent(cancellation);
             return planOnLocalState(parsed, cancellation);
         }
     }
@@ -136,13 +141,14 @@ final class StatementPreparer {
     ReadView planningView(ParsedStatement parsed) {
         return parsed.statement() instanceof Commit || parsed.statement() instanceof Rollback
                 ? engine.database().confirmed()
-                : transaction.forPlanning(transaction.view());
+                : transaction.views().forPlanning(transaction.views().view());
     }
 
     /** Returns whether a plan is valid for the next statement. */
     boolean canUse(PlannedStatement planned) {
         try {
-            return planned.isValidFor(transaction.forPlanning(transaction.view()));
+            return planned.isValidFor(
+                    transaction.views().forPlanning(transaction.views().view()));
         } catch (TarnException e) {
             session.executor().afterError(e);
             throw e;
@@ -154,7 +160,7 @@ final class StatementPreparer {
             ParsedStatement parsed, PlannedStatement planned, Parameters values, Cancellation cancellation) {
         StatementContext context = session.executor().newContext(values, cancellation);
         try (Pin pin = engine.database().stores().pin()) {
-            ReadView view = transaction.forPlanning(transaction.view());
+            ReadView view = transaction.views().forPlanning(transaction.views().view());
             return planned.isValidFor(view) && !planned.guards().isEmpty()
                     ? forValues(parsed, planned, view, context)
                     : planned;
@@ -178,15 +184,18 @@ final class StatementPreparer {
     StatementPlan currentPlan(DefaultPreparedSql prepared, ReadView read, StatementContext context) {
         PlannedStatement planned = revalidate(prepared, read, context);
         // CREATE TABLE AS plans its query again.
-        transaction.openDefinitions(planned, !(planned.plan() instanceof CreateTableAsPlan), context.cancellation());
+        transaction
+                .views()
+                .openDefinitions(planned, !(planned.plan() instanceof CreateTableAsPlan), context.cancellation());
         return planned.executable();
     }
 
     /** Acts like {@link #currentPlan} but leaves opening the views and routines to the caller. */
     PlannedStatement revalidate(DefaultPreparedSql prepared, ReadView read, StatementContext context) {
         Statement statement = prepared.parsed().statement();
-        ReadView view =
-                statement instanceof Commit || statement instanceof Rollback ? read : transaction.forPlanning(read);
+        ReadView view = statement instanceof Commit || statement instanceof Rollback
+                ? read
+                : transaction.views().forPlanning(read);
         if (prepared.fixedParameters() != null || prepared.hasStaleTypes(view.catalog())) {
             followTypes(prepared, view, context);
         }
@@ -198,12 +207,11 @@ final class StatementPreparer {
             planned = forValues(prepared.parsed(), planned, view, context);
             prepared.setVariant(planned);
         }
-        SessionIdentity identity = session.identity();
-        if (!identity.isBuiltIn() || !planned.privileges().usesOnlyPlainTables()) {
-            identity.authorize(prepared.parsed().statement(), view);
-            identity.authorize(planned.privileges(), view.catalog());
+        if (!session.identity().isBuiltIn() || !planned.privileges().usesOnlyPlainTables()) {
+            session.checks().authorize(prepared.parsed().statement(), view);
+            session.checks().authorize(planned.privileges(), view.catalog());
         }
-        transaction.requireNoRewrite(planned);
+        transaction.views().requireNoRewrite(planned);
         context.setTables(planned);
         return planned;
     }

@@ -1,7 +1,7 @@
 /**
  * The implementation of {@link org.tarndb.planner.api}, and the first stage of the SQL pipeline.
  *
- * <p>{@link org.tarndb.planner.session.DatabaseRegistry} opens and shares databases. Each open database has one
+ * <p>Each open database has one
  * {@link org.tarndb.planner.session.SqlEngine}, which owns the plan cache, and one
  * {@link org.tarndb.planner.session.DefaultSession} per client. The session's {@code StatementPreparer} plans
  * statements through {@code StatementTable}, and its {@code StatementExecutor} runs the plans in transactions.

@@ -11,6 +11,7 @@ import org.tarndb.planner.api.ConnectionSettings;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.Session;
 import org.tarndb.planner.api.SessionFactory;
+import org.tarndb.planner.registry.DatabaseRegistry;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;

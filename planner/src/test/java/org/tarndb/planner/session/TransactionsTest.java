@@ -150,12 +150,12 @@ class TransactionsTest {
         assertEquals("[[1, 10], [2, 20]]", allRows(a));
         a.run("COMMIT");
         assertEquals("[[1, 11], [2, 20], [3, 30]]", allRows(a));
-        assertEquals(IsolationLevel.READ_COMMITTED, a.session().transaction().isolation());
+        assertEquals(IsolationLevel.READ_COMMITTED, a.session().modes().isolation());
     }
 
     @Test
     void serializationFailureEndsTransaction() {
-        a.session().transaction().setSessionIsolation(IsolationLevel.REPEATABLE_READ);
+        a.session().modes().setSessionIsolation(IsolationLevel.REPEATABLE_READ);
         a.session().setAutoCommit(false);
         a.run("INSERT INTO t VALUES (3, 30)");
         b.run("UPDATE t SET v = 11 WHERE id = 1");
@@ -199,7 +199,7 @@ class TransactionsTest {
         a.run("BEGIN");
         a.run("SET TRANSACTION ISOLATION LEVEL REPEATABLE READ, READ ONLY");
         allRows(a);
-        assertEquals(IsolationLevel.REPEATABLE_READ, a.session().transaction().isolation());
+        assertEquals(IsolationLevel.REPEATABLE_READ, a.session().modes().isolation());
         assertTrue(a.session().readOnly());
         a.fails(ErrorCode.ACTIVE_TRANSACTION, "SET TRANSACTION READ WRITE");
         assertThrows(TarnException.class, () -> a.session().set("transaction_isolation", "read_committed"));

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.tarndb.planner.session.DatabaseRegistry;
+import org.tarndb.planner.registry.DatabaseRegistry;
 import org.tarndb.storage.catalog.CatalogCodec;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.SimulatedFileSystem;

@@ -1,4 +1,4 @@
-package org.tarndb.planner.session;
+package org.tarndb.planner.registry;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.io.IOException;
@@ -26,6 +26,10 @@ import org.tarndb.planner.api.ServerSettings;
 import org.tarndb.planner.api.Session;
 import org.tarndb.planner.api.SessionFactory;
 import org.tarndb.planner.api.StartupOptions;
+import org.tarndb.planner.session.DefaultRemoteSession;
+import org.tarndb.planner.session.DefaultSession;
+import org.tarndb.planner.session.Preloader;
+import org.tarndb.planner.session.SqlEngine;
 import org.tarndb.storage.catalog.DatabaseProperty;
 import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.checkpoint.DatabaseFiles;
@@ -60,7 +64,7 @@ public final class DatabaseRegistry implements SessionFactory {
             String user = settings.value(ConnectionProperty.USER);
             // NOLOGIN must not lock the application out of its own database.
             if (!user.isEmpty() && !user.equals(UserDef.BUILT_IN.name())) {
-                session.executor().login().trust(user);
+                session.login().trust(user);
             }
             session.applyDatabaseSettings();
             return session;
@@ -76,7 +80,7 @@ public final class DatabaseRegistry implements SessionFactory {
                     ErrorCode.INVALID_PROPERTY, "conflicting values for connection property \"database\"");
         }
         return open(settings, database, session -> {
-            session.executor().login().trust(chooseUser(settings.value(ConnectionProperty.USER), user));
+            session.login().trust(chooseUser(settings.value(ConnectionProperty.USER), user));
             InetSocketAddress local = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
             return DefaultRemoteSession.attach(session, local, local, onTerminate);
         });
@@ -117,7 +121,7 @@ public final class DatabaseRegistry implements SessionFactory {
             if (settings.isSet(ConnectionProperty.ICU_LOCALE)) {
                 setLocale(session, settings.value(ConnectionProperty.ICU_LOCALE));
             }
-            session.transaction().setSessionIsolation(parsed.isolation());
+            session.modes().setSessionIsolation(parsed.isolation());
             session.setReadOnly(parsed.readOnly());
             session.settings().setDefaults(parsed.sessionDefaults(), "client");
             T opened = start.apply(session);
@@ -126,7 +130,7 @@ public final class DatabaseRegistry implements SessionFactory {
                         .forEach((setting, value) -> session.settings().setDefault(setting, value, "client"));
             }
             if (settings.isSet(ConnectionProperty.ISOLATION)) {
-                session.transaction().setSessionIsolation(parsed.isolation());
+                session.modes().setSessionIsolation(parsed.isolation());
             }
             for (ConnectionProperty property : List.of(
                     ConnectionProperty.ONLINE_DDL,
@@ -386,7 +390,7 @@ public final class DatabaseRegistry implements SessionFactory {
                     warnings.addAll(engine.database().recoveryWarnings());
                     warnings.addAll(engine.server().databases.recover());
                     if (server != null) {
-                        warnings.addAll(engine.listen(server, access, parsed.sessionDefaults()));
+                        warnings.addAll(new ServerHost(engine, access, parsed.sessionDefaults()).listen(server));
                     }
                     openedWith = settings;
                     keepOpen = parsed.keepOpen()

@@ -1,6 +1,14 @@
-package org.tarndb.planner.session;
+package org.tarndb.planner.settings;
 
 import static org.tarndb.planner.analyzer.SettingValues.parseBoolean;
+import static org.tarndb.planner.settings.SettingSyntax.invalidValue;
+import static org.tarndb.planner.settings.SettingSyntax.onOff;
+import static org.tarndb.planner.settings.SettingSyntax.parse;
+import static org.tarndb.planner.settings.SettingSyntax.parseDuration;
+import static org.tarndb.planner.settings.SettingSyntax.parseSize;
+import static org.tarndb.planner.settings.SettingSyntax.print;
+import static org.tarndb.planner.settings.SettingSyntax.printDuration;
+import static org.tarndb.planner.settings.SettingSyntax.validate;
 
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
@@ -21,26 +29,26 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.statement.TransactionModes.IsolationLevel;
-import org.tarndb.planner.function.AvailableExtension;
 import org.tarndb.planner.function.Extension;
 import org.tarndb.planner.function.SessionInfo;
 import org.tarndb.planner.function.SessionServices.SettingInfo;
 import org.tarndb.planner.function.Variables;
 import org.tarndb.planner.function.search.Configuration;
-import org.tarndb.planner.session.StoredSettings.Definition;
+import org.tarndb.planner.prepare.RetainedMemory;
+import org.tarndb.planner.settings.SettingChanges.Saved;
+import org.tarndb.planner.settings.SettingDefinitions.Definition;
+import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.DatabaseProperty;
+import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.env.Waits;
 import org.tarndb.storage.error.ErrorCode;
@@ -58,10 +66,11 @@ import org.tarndb.storage.type.TextStyle.DateOrder;
 import org.tarndb.storage.type.TimeZones;
 import org.tarndb.storage.type.Utf8;
 import org.tarndb.txn.Database;
+import org.tarndb.txn.memory.SessionMemory;
 import org.tarndb.txn.schema.OnlineDdl;
 
-/** A session's configuration parameters, as read by SHOW and changed by SET. Not thread-safe. */
-final class SessionSettings {
+/** The current values of a session's configuration parameters. Not thread-safe. */
+public final class SessionSettings {
     private static final LazyPattern QUOTED_ZONE = new LazyPattern("<[+-][\\d:]+>([+-]?\\d\\d?(:\\d\\d){0,2})");
     private static final LazyPattern INTERVAL_ZONE = new LazyPattern("(?i)interval\\s*'([^']*)'");
     private static final int MAX_CUSTOM_PARAMETERS = 10_000;
@@ -69,11 +78,10 @@ final class SessionSettings {
     /** The server reports some values in a message that libpq limits to 30,000 bytes. */
     private static final int MAX_BUILT_IN_CHARS = 8192;
 
-    private static final int BYTES_PER_VALUE = 64;
-
-    static final String DEFERRABLE = "transaction_deferrable";
+    public static final String DEFERRABLE = "transaction_deferrable";
 
     private static final String APPLICATION_NAME = "application_name";
+    private static final String LOG_MIN_DURATION = "log_min_duration_statement";
     /** A constant, because quoting names would load the parser before the first statement. */
     private static final String DEFAULT_SEARCH_PATH = "\"$user\", public";
 
@@ -90,7 +98,7 @@ final class SessionSettings {
             Map.entry("search_path", DEFAULT_SEARCH_PATH),
             Map.entry("timezone", "LOCAL"),
             Map.entry("statement_timeout", "0"),
-            Map.entry(SlowStatementLog.SETTING, "-1"),
+            Map.entry(LOG_MIN_DURATION, "-1"),
             Map.entry("work_mem", "0"),
             Map.entry("online_ddl", "off"),
             Map.entry("online_dml", "off"),
@@ -119,29 +127,15 @@ final class SessionSettings {
     /** The read-only parameters that {@link #value} computes. */
     private static final List<String> COMPUTED = List.of("is_superuser", "in_hot_standby", "fsync", "archive_mode");
 
-    /**
-     * The state of a parameter.
-     *
-     * @param assigned whether SET rather than a default has determined the value
-     * @param user the user that the value names, who may be renamed later, or null
-     */
-    record Saved(String value, boolean assigned, @Nullable UserDef user) {}
-
     /** The value that RESET restores, as SHOW prints it, and its source as {@code pg_settings} names it. */
     private record Reset(String value, String source) {}
 
-    /** The parameters that a transaction had changed at some point, and the values that SET LOCAL had hidden. */
-    record Snapshot(Map<String, Saved> values, Map<String, Saved> afterCommit) {
-        static final Snapshot EMPTY = new Snapshot(Map.of(), Map.of());
-
-        long sizeBytes() {
-            return Stream.concat(values.values().stream(), afterCommit.values().stream())
-                    .mapToLong(saved -> (long) Character.BYTES * saved.value.length() + BYTES_PER_VALUE)
-                    .sum();
-        }
-    }
-
-    private final DefaultSession session;
+    private final Database database;
+    private final TransactionModes modes;
+    private final SessionMemory memory;
+    private final Consumer<Boolean> autoCommitSetter;
+    private final SessionIdentity identity;
+    private final SettingChanges changes = new SettingChanges(this);
     private final RetainedMemory.Account retained;
     /** The defined parameters, with the text that restores each default. */
     private final SortedMap<String, String> parameters = new TreeMap<>(BUILT_IN);
@@ -149,10 +143,6 @@ final class SessionSettings {
     private final Map<String, AtomicLong> durations = new HashMap<>();
     /** The values of the parameters that the engine stores but does not use. */
     private final Map<String, String> storedValues = new HashMap<>();
-    /** The values to restore when the transaction rolls back. */
-    private final Map<String, Saved> afterRollback = new HashMap<>();
-    /** The values that SET LOCAL has hidden. */
-    private final Map<String, Saved> afterCommit = new HashMap<>();
     /** The defaults that override those of the table. */
     private final Map<String, Reset> resets = new HashMap<>();
     /** The parameters that have been set since their last reset. */
@@ -162,9 +152,6 @@ final class SessionSettings {
     private final List<String> defined = new ArrayList<>();
     /** The parameters that count as undefined while an earlier statement is repeated. */
     private Set<String> hidden = new HashSet<>();
-
-    /** The cached result of {@link #snapshot}, or null after a change. */
-    private @Nullable Snapshot snapshot;
 
     /** The cached result of {@link #freeze}, or null after a change. */
     private @Nullable Frozen frozen;
@@ -196,17 +183,42 @@ final class SessionSettings {
     private Variables.Conflict variableConflict = Variables.Conflict.ERROR;
     private ReplicationRole replicationRole = ReplicationRole.ORIGIN;
 
-    SessionSettings(DefaultSession session, RetainedMemory.Account retained, SessionInfo info) {
+    /** @param latestCatalog the source of the users and their privileges */
+    public SessionSettings(
+            Database database,
+            TransactionModes modes,
+            Supplier<Catalog> latestCatalog,
+            SessionMemory memory,
+            RetainedMemory.Account retained,
+            SessionInfo info,
+            Consumer<Boolean> autoCommitSetter) {
+        this.database = database;
+        this.modes = modes;
+        this.identity = new SessionIdentity(latestCatalog, this);
+        this.memory = memory;
         this.retained = retained;
-        this.session = session;
+        this.autoCommitSetter = autoCommitSetter;
         this.info = info;
         resets.put("timezone", new Reset(timeZone(), "default"));
         for (String name : COMPUTED) {
             defineReadOnly(name, "");
         }
-        for (var parameter : session.engine().server().parameters.entrySet()) {
-            defineReadOnly(parameter.getKey(), parameter.getValue());
+    }
+
+    public SessionIdentity identity() {
+        return identity;
+    }
+
+    public SettingChanges changes() {
+        return changes;
+    }
+
+    /** Returns the search path of the current user, whom another session may have renamed or demoted. */
+    public SearchPath searchPath() {
+        if (!identity.isBuiltIn()) {
+            identity.refresh();
         }
+        return info.searchPath();
     }
 
     void setCurrentUser(UserDef user) {
@@ -215,34 +227,29 @@ final class SessionSettings {
 
     /** Returns the value of a defined parameter as SHOW prints it. */
     private String value(String name) {
-        SessionTransaction transaction = session.transaction();
-        Database database = session.engine().database();
         return switch (name) {
             case "search_path" -> searchPathText;
             case "timezone" -> timeZone();
             case "statement_timeout" -> printDuration(timeoutNanos);
-            case SlowStatementLog.SETTING -> slowStatementNanos < 0 ? "-1" : printDuration(slowStatementNanos);
-            case "work_mem" -> StoredSettings.printInteger(session.memory().operatorLimitBytes(), "B");
+            case LOG_MIN_DURATION -> slowStatementNanos < 0 ? "-1" : printDuration(slowStatementNanos);
+            case "work_mem" -> SettingSyntax.printInteger(memory.operatorLimitBytes(), "B");
             case "online_ddl" -> print(onlineDdl);
             case "online_dml" -> onOff(onlineDml);
             case "session_replication_role" -> print(replicationRole);
             case Configuration.SETTING -> textSearchConfig;
-            case "autocommit" -> onOff(session.autoCommit());
+            case "autocommit" -> onOff(modes.autoCommit());
             case "lock_timeout" ->
-                printDuration(
-                        transaction.lockTimeoutNanos() == 0
-                                ? database.lockTimeoutNanos()
-                                : transaction.lockTimeoutNanos());
-            case "read_consistency" -> print(transaction.consistency());
-            case "transaction_durability" -> print(transaction.durability());
+                printDuration(modes.lockTimeoutNanos() == 0 ? database.lockTimeoutNanos() : modes.lockTimeoutNanos());
+            case "read_consistency" -> print(modes.consistency());
+            case "transaction_durability" -> print(modes.durability());
             case DEFERRABLE ->
                 state(name).equals("default") ? Objects.requireNonNull(get("default_" + name)) : state(name);
-            case "transaction_isolation" -> print(transaction.isolation());
-            case "default_transaction_isolation" -> print(transaction.sessionIsolation());
-            case "transaction_read_only" -> onOff(session.readOnly() || !database.isLeader());
-            case "default_transaction_read_only" -> onOff(transaction.sessionReadOnly());
-            case "role" -> session.identity().role();
-            case "session_authorization" -> session.identity().sessionUser().name();
+            case "transaction_isolation" -> print(modes.isolation());
+            case "default_transaction_isolation" -> print(modes.sessionIsolation());
+            case "transaction_read_only" -> onOff(modes.readOnly() || !database.isLeader());
+            case "default_transaction_read_only" -> onOff(modes.sessionReadOnly());
+            case "role" -> identity.role();
+            case "session_authorization" -> identity.sessionUser().name();
             case APPLICATION_NAME -> applicationName;
             case "client_encoding" -> clientEncoding;
             case "datestyle" -> dateStyle();
@@ -251,7 +258,7 @@ final class SessionSettings {
             case "quote_all_identifiers" -> onOff(style().quotesAll());
             case "extra_float_digits" -> String.valueOf(style().extraFloatDigits());
             case "plpgsql.variable_conflict" -> variableConflict.name().toLowerCase(Locale.ROOT);
-            case "is_superuser" -> onOff(session.identity().isAdministrator());
+            case "is_superuser" -> onOff(identity.isAdministrator());
             case "in_hot_standby" -> onOff(!database.isLeader());
             case "fsync" -> onOff(database.syncsJournal());
             case "archive_mode" ->
@@ -266,7 +273,7 @@ final class SessionSettings {
     /** Returns the text with which {@link #apply} restores the current state of a defined parameter. */
     private String state(String name) {
         return switch (name) {
-            case "lock_timeout" -> session.transaction().lockTimeoutNanos() == 0 ? "default" : value(name);
+            case "lock_timeout" -> modes.lockTimeoutNanos() == 0 ? "default" : value(name);
             case DEFERRABLE -> storedValues.getOrDefault(name, "default");
             default -> value(name);
         };
@@ -281,32 +288,32 @@ final class SessionSettings {
         if (readOnly.contains(name)) {
             throw new TarnException(ErrorCode.READ_ONLY_PARAMETER, "parameter \"" + name + "\" cannot be changed");
         }
-        SessionTransaction transaction = session.transaction();
+
         switch (name) {
             case "search_path" -> setSearchPath(text);
             case "timezone" -> setTimeZone(text);
             case "statement_timeout" -> timeoutNanos = parseDuration(name, text);
-            case SlowStatementLog.SETTING -> setSlowStatementThreshold(text);
-            case "work_mem" -> session.memory().setOperatorLimitBytes(parseSize(name, text));
+            case LOG_MIN_DURATION -> setSlowStatementThreshold(text);
+            case "work_mem" -> memory.setOperatorLimitBytes(parseSize(name, text));
             case "online_ddl" -> onlineDdl = parse(name, text, OnlineDdl.values());
             case "online_dml" -> onlineDml = parseBoolean(name, text);
             case "session_replication_role" -> setReplicationRole(text);
             case Configuration.SETTING -> setTextSearchConfig(text);
-            case "autocommit" -> session.setAutoCommit(parseBoolean(name, text));
-            case "lock_timeout" -> transaction.setLockTimeoutNanos(parseLockTimeout(text));
-            case "read_consistency" -> transaction.setConsistency(parse(name, text, ReadConsistency.values()));
-            case "transaction_durability" -> transaction.setSessionDurability(parse(name, text, Durability.values()));
+            case "autocommit" -> autoCommitSetter.accept(parseBoolean(name, text));
+            case "lock_timeout" -> modes.setLockTimeoutNanos(parseLockTimeout(text));
+            case "read_consistency" -> modes.setConsistency(parse(name, text, ReadConsistency.values()));
+            case "transaction_durability" -> modes.setSessionDurability(parse(name, text, Durability.values()));
             // This mode is only recorded: no read-only transaction can have a serialization failure.
             case DEFERRABLE -> storedValues.put(name, text.equals("default") ? text : onOff(parseBoolean(name, text)));
             case "transaction_isolation", "default_transaction_isolation" ->
-                transaction.setSessionIsolation(parseIsolation(text));
+                modes.setSessionIsolation(parseIsolation(text));
             case "transaction_read_only", "default_transaction_read_only" ->
-                session.setAccessMode(text.equals("default") ? null : parseBoolean("transaction_read_only", text));
-            case "role" -> session.identity().setRole(text);
-            case "session_authorization" -> session.identity().setSessionUser(text);
+                modes.setAccessMode(text.equals("default") ? null : parseBoolean("transaction_read_only", text));
+            case "role" -> identity.setRole(text);
+            case "session_authorization" -> identity.setSessionUser(text);
             case APPLICATION_NAME -> applicationName = text;
             case "client_encoding" -> {
-                StoredSettings.requireSupported(name, text, "'?(utf[-_]?8|unicode|sql_ascii)'?");
+                SettingDefinitions.requireSupported(name, text, "'?(utf[-_]?8|unicode|sql_ascii)'?");
                 clientEncoding = text.toLowerCase(Locale.ROOT).contains("ascii") ? "SQL_ASCII" : "UTF8";
             }
             case "datestyle" -> setDateStyle(text);
@@ -316,7 +323,7 @@ final class SessionSettings {
             case "quote_all_identifiers" -> setStyle(style().withQuotesAll(parseBoolean(name, text)));
             case "extra_float_digits" -> {
                 BigDecimal digits =
-                        validate(name, text, value -> StoredSettings.parseNumber(value, true, "-15", "3", ""));
+                        validate(name, text, value -> SettingSyntax.parseNumber(value, true, "-15", "3", ""));
                 setStyle(style().withExtraFloatDigits(digits.intValue()));
             }
             case "plpgsql.variable_conflict" -> setVariableConflict(text);
@@ -330,7 +337,7 @@ final class SessionSettings {
         if (nanos != null) {
             nanos.set(parseDuration(name, text));
         } else {
-            Extension.Setting setting = declared(name);
+            Extension.Setting setting = SettingDefinitions.declared(name);
             storedValues.put(name, setting == null ? text : validate(name, text, setting.parser()));
         }
     }
@@ -344,7 +351,7 @@ final class SessionSettings {
         return nanos == 0 ? Waits.NO_DEADLINE : nanos;
     }
 
-    private TextStyle style() {
+    public TextStyle style() {
         return info.style();
     }
 
@@ -384,13 +391,13 @@ final class SessionSettings {
                         orders.stream().findAny().orElse(implied)));
     }
 
-    private void defineReadOnly(String name, String value) {
+    public void defineReadOnly(String name, String value) {
         readOnly.add(name);
         parameters.put(name, value);
     }
 
     /** Defines a time limit that the caller enforces, and returns a view of its value in nanoseconds. */
-    LongSupplier defineDuration(String name) {
+    public LongSupplier defineDuration(String name) {
         AtomicLong nanos = new AtomicLong();
         durations.put(name, nanos);
         parameters.put(name, "0");
@@ -398,22 +405,22 @@ final class SessionSettings {
     }
 
     /** Returns the application name. Thread-safe. */
-    String applicationName() {
+    public String applicationName() {
         return applicationName;
     }
 
     /** Returns a number that changes with every assignment. */
-    int version() {
+    public int version() {
         return version;
     }
 
     /** Sets a parameter and the value that RESET restores. */
-    void setDefault(String name, String value, String source) {
+    public void setDefault(String name, String value, String source) {
         set(name, value);
         assigned.remove(name);
         resets.put(name, new Reset(value(name), source));
         if (name.equals("role")) {
-            defaultRole = session.identity().userOf(name);
+            defaultRole = identity.userOf(name);
         }
         // A partial DateStyle such as "ISO" would keep the current field order at RESET.
         String complete =
@@ -422,7 +429,7 @@ final class SessionSettings {
     }
 
     /** Applies the connection properties that are also parameters. */
-    void setDefaults(Map<String, String> properties, String source) {
+    public void setDefaults(Map<String, String> properties, String source) {
         for (String name : properties.keySet()) {
             String before = get(name);
             setDefault(name, properties.get(name), source);
@@ -433,37 +440,31 @@ final class SessionSettings {
         }
     }
 
-    /** Restores all defaults, including those that RESET ALL keeps. */
-    void discardAll() {
-        setInTransaction("all", null, false);
-        List.of("session_authorization", "role", "transaction_durability").forEach(name -> set(name, null));
-    }
-
     /** Returns the values behind functions such as CURRENT_USER. */
-    SessionInfo info() {
+    public SessionInfo info() {
         return info;
     }
 
     /** Returns the default statement timeout, or 0 for none. */
-    long timeoutNanos() {
+    public long timeoutNanos() {
         return timeoutNanos;
     }
 
     /** Returns the duration from which statements are logged, or -1 if none are. */
-    long slowStatementNanos() {
+    public long slowStatementNanos() {
         return slowStatementNanos;
     }
 
-    OnlineDdl onlineDdl() {
+    public OnlineDdl onlineDdl() {
         return onlineDdl;
     }
 
-    boolean onlineDml() {
+    public boolean onlineDml() {
         return onlineDml;
     }
 
     /** Returns whether ordinary triggers and foreign keys are turned off. */
-    boolean isReplica() {
+    public boolean isReplica() {
         return replicationRole == ReplicationRole.REPLICA;
     }
 
@@ -471,7 +472,7 @@ final class SessionSettings {
     private void setVariableConflict(String text) {
         Variables.Conflict conflict = parse("plpgsql.variable_conflict", text, Variables.Conflict.values());
         if (conflict != variableConflict && conflict != Variables.Conflict.ERROR) {
-            session.identity().authorizer().requireAdministrator("set parameter \"plpgsql.variable_conflict\"");
+            identity.authorizer().requireAdministrator("set parameter \"plpgsql.variable_conflict\"");
         }
         variableConflict = conflict;
     }
@@ -479,19 +480,19 @@ final class SessionSettings {
     private void setReplicationRole(String text) {
         ReplicationRole role = parse("session_replication_role", text, ReplicationRole.values());
         if (role != replicationRole && role != ReplicationRole.ORIGIN) {
-            session.identity().authorizer().requireAdministrator("set parameter \"session_replication_role\"");
+            identity.authorizer().requireAdministrator("set parameter \"session_replication_role\"");
         }
         replicationRole = role;
     }
 
     /** Returns the rows of {@code pg_settings}, which omit the custom parameters that no extension declares. */
-    List<SettingInfo> describeAll() {
-        Set<String> names = new TreeSet<>(StoredSettings.names());
+    public List<SettingInfo> describeAll() {
+        Set<String> names = new TreeSet<>(SettingDefinitions.names());
         names.addAll(parameters.keySet());
         List<SettingInfo> rows = new ArrayList<>();
         for (String name : names) {
-            Definition entry = StoredSettings.find(name);
-            Extension.Setting added = entry == null ? declared(name) : null;
+            Definition entry = SettingDefinitions.find(name);
+            Extension.Setting added = entry == null ? SettingDefinitions.declared(name) : null;
             entry = added == null ? entry : Definition.of(added);
             String value = get(name);
             if (entry != null && value != null && !entry.flags().contains("hidden")) {
@@ -503,7 +504,7 @@ final class SessionSettings {
 
     private SettingInfo describe(String name, Definition entry, String value) {
         String boot = name.equals("lock_timeout")
-                ? printDuration(session.engine().database().lockTimeoutNanos())
+                ? printDuration(database.lockTimeoutNanos())
                 : Objects.requireNonNullElse(entry.defaultValue(), value);
         if (readOnly.contains(name)) {
             return entry.describe(value, value.equals(boot) ? "default" : "override", value);
@@ -517,18 +518,14 @@ final class SessionSettings {
         return entry.describe(value, source, reset.value);
     }
 
-    @Nullable
-    String get(String name) {
-        return parameters.containsKey(name) && !hidden.contains(name) ? value(name) : declaredDefault(name);
-    }
-
-    private static @Nullable String declaredDefault(String name) {
-        Extension.Setting added = declared(name);
-        return added == null ? null : added.defaultValue();
+    public @Nullable String get(String name) {
+        return parameters.containsKey(name) && !hidden.contains(name)
+                ? value(name)
+                : SettingDefinitions.declaredDefault(name);
     }
 
     /** Returns the current values, which later assignments do not affect. */
-    Frozen freeze() {
+    public Frozen freeze() {
         if (frozen == null) {
             frozen = new Frozen();
         }
@@ -536,7 +533,7 @@ final class SessionSettings {
     }
 
     /** The values of all parameters at some point. They are copied only when the first of them changes. */
-    final class Frozen {
+    public final class Frozen {
         private @Nullable Map<String, @Nullable String> copy;
 
         private void copyValues() {
@@ -547,37 +544,34 @@ final class SessionSettings {
             copy = values;
         }
 
-        @Nullable
-        String get(String name) {
+        public @Nullable String get(String name) {
             if (copy == null) {
                 return SessionSettings.this.get(name);
             }
-            return copy.containsKey(name) ? copy.get(name) : declaredDefault(name);
+            return copy.containsKey(name) ? copy.get(name) : SettingDefinitions.declaredDefault(name);
         }
     }
 
     /** Sets a parameter regardless of the transaction. A null value restores the default. */
-    void set(String name, @Nullable String value) {
+    public void set(String name, @Nullable String value) {
         require(name);
         assign(name, value);
-        String changed = isTransactionMode(name) ? "default_" + name : name;
-        afterRollback.remove(changed);
-        afterCommit.remove(changed);
+        changes.forget(isTransactionMode(name) ? "default_" + name : name);
     }
 
-    private void assign(String name, @Nullable String value) {
+    void assign(String name, @Nullable String value) {
         Utf8.requireValid(value);
         hidden.remove(name);
         if (value == null) {
             if (name.equals("role") && defaultRole != null) {
-                session.identity().restore(name, defaultRole);
+                identity.restore(name, defaultRole);
             } else {
                 apply(name, defaultOf(name));
             }
             assigned.remove(name);
         } else {
             if (restricted.contains(name)) {
-                session.identity().authorizer().requireAdministrator("set parameter \"" + name + "\"");
+                identity.authorizer().requireAdministrator("set parameter \"" + name + "\"");
             }
             apply(name, name.equals(APPLICATION_NAME) ? cleanName(value) : value);
             assigned.add(name);
@@ -596,132 +590,18 @@ final class SessionSettings {
         return clean.toString();
     }
 
-    private Saved save(String name) {
-        return new Saved(
-                state(name), assigned.contains(name), session.identity().userOf(name));
-    }
-
-    /** Executes SET, SET LOCAL or RESET. A rollback undoes the change, except for {@code autocommit} and durability. */
-    void setInTransaction(String name, @Nullable String value, boolean local) {
-        if (name.equals("all") && value == null) {
-            List.copyOf(parameters.keySet()).stream()
-                    .filter(other -> !isTransactionMode(other) && !readOnly.contains(other))
-                    .filter(other -> !Set.of("role", "session_authorization").contains(other))
-                    .forEach(other -> setInTransaction(other, null, false));
-            return;
-        }
-        if (value != null
-                && Set.of("transaction_isolation", "transaction_read_only").contains(name)) {
-            setTransactionMode(name, value);
-            return;
-        }
-        if (local && isTransactionMode(name)) {
-            throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "SET LOCAL " + name + " is not supported")
-                    .withHint("Use SET TRANSACTION.");
-        }
-        if (name.equals("role") || name.equals("session_authorization")) {
-            session.identity().requireNoDefiner(name);
-        }
-        requireRoom(name, value == null || name.equals(APPLICATION_NAME) ? 0 : value.length());
-        require(name);
-        Saved before = save(name);
-        Saved role = save("role");
-        assign(name, value);
-        remember(name, before, local || name.equals(DEFERRABLE));
-        if (name.equals("session_authorization")) {
-            remember("role", role, local);
-            if (value == null) {
-                assign("role", null);
-            }
-        }
-    }
-
-    /** Runs an action with the SET clauses of a routine. A plain SET of the same parameter outlasts the action. */
-    <T extends @Nullable Object> T with(Map<String, String> values, Supplier<T> action) {
-        List<Runnable> undo = new ArrayList<>(values.size());
-        try {
-            values.forEach((name, value) -> undo.add(0, override(name, value)));
-            return action.get();
-        } finally {
-            undo.forEach(Runnable::run);
-        }
-    }
-
-    /** Returns whether only an administrator may choose the default of a parameter. */
-    static boolean isPrivileged(String name) {
-        return name.matches("session_replication_role|plpgsql\\.variable_conflict|" + SlowStatementLog.SETTING)
-                || (name.contains(".") && declared(name) == null);
-    }
-
-    /** Throws unless the current user may make a value the default of a parameter or, for null, remove the default. */
-    void checkDefault(String name, @Nullable String value) {
-        if (isPrivileged(name)) {
-            session.identity().authorizer().requireAdministrator("set parameter \"" + name + "\"");
-        }
-        if (value == null) {
-            return;
-        }
-        if (Set.of(
-                        "session_authorization",
-                        "autocommit",
-                        "transaction_isolation",
-                        "transaction_read_only",
-                        "transaction_durability")
-                .contains(name)) {
-            throw new TarnException(
-                    ErrorCode.FEATURE_NOT_SUPPORTED,
-                    "parameter \"" + name + "\" cannot be set for a database or a role");
-        }
-        Snapshot before = snapshot();
-        try {
-            setInTransaction(name, value, false);
-        } finally {
-            rollbackTo(before);
-        }
-    }
-
-    private Runnable override(String name, String value) {
-        if (isTransactionMode(name) || name.equals("session_authorization")) {
-            throw new TarnException(
-                    ErrorCode.FEATURE_NOT_SUPPORTED, "parameter \"" + name + "\" cannot be set for a routine");
-        }
-        require(name);
-        Saved before = save(name);
-        boolean wasHidden = afterCommit.containsKey(name);
-        boolean wasChanged = afterRollback.containsKey(name);
-        setInTransaction(name, value, true);
-        return () -> {
-            if (afterCommit.containsKey(name)) {
-                restore(Map.of(name, before));
-                if (!wasHidden) {
-                    afterCommit.remove(name);
-                }
-                if (!wasChanged) {
-                    afterRollback.remove(name);
-                }
-            }
-        };
-    }
-
-    /** Records the value to restore when the transaction ends. */
-    private void remember(String name, Saved before, boolean local) {
-        if (local) {
-            afterCommit.putIfAbsent(name, before);
-        } else {
-            afterCommit.remove(name);
-        }
-        if (!isTransactionMode(name)) {
-            afterRollback.putIfAbsent(name, before);
-        }
+    Saved save(String name) {
+        return new Saved(state(name), assigned.contains(name), identity.userOf(name));
     }
 
     /** Changes only the current transaction, like SET TRANSACTION. */
-    private void setTransactionMode(String name, String value) {
+    void setTransactionMode(String name, String value) {
         Boolean accessMode = name.equals("transaction_read_only") ? Boolean.valueOf(parseBoolean(name, value)) : null;
-        session.setTransactionModes(accessMode == null ? parseIsolation(value) : null, accessMode);
+        modes.setTransactionModes(accessMode == null ? parseIsolation(value) : null, accessMode);
     }
 
-    private void requireRoom(String name, int length) {
+    void requireRoom(String name, @Nullable String value) {
+        int length = value == null || name.equals(APPLICATION_NAME) ? 0 : value.length();
         if (length == 0 && parameters.containsKey(name)) {
             return;
         }
@@ -748,7 +628,7 @@ final class SessionSettings {
         reservedBytes = bytes;
     }
 
-    void releaseMemory() {
+    public void releaseMemory() {
         reserve(0);
     }
 
@@ -756,13 +636,13 @@ final class SessionSettings {
         return parse("transaction_isolation", text, IsolationLevel.values());
     }
 
-    private static boolean isTransactionMode(String name) {
+    static boolean isTransactionMode(String name) {
         return List.of("autocommit", "transaction_isolation", "transaction_read_only", "transaction_durability")
                 .contains(name);
     }
 
     /** Returns the values for the session of a background job. They exclude its users and its transaction control. */
-    Map<String, Saved> inheritable() {
+    public Map<String, Saved> inheritable() {
         Map<String, Saved> values = new HashMap<>();
         parameters.keySet().forEach(name -> {
             if (!readOnly.contains(name)
@@ -779,48 +659,19 @@ final class SessionSettings {
         return values;
     }
 
-    /** Returns the inheritable values that a new session may not have, whichever node it runs on. */
-    SortedMap<String, String> changedValues() {
-        SortedMap<String, String> values = new TreeMap<>();
-        inheritable().forEach((name, saved) -> {
-            if (saved.assigned || resets.containsKey(name)) {
-                values.put(name, saved.value);
-            }
-        });
-        return values;
+    /** Returns the parameters that RESET ALL restores. */
+    List<String> resettable() {
+        return parameters.keySet().stream()
+                .filter(name -> !isTransactionMode(name) && !readOnly.contains(name))
+                .filter(name -> !Set.of("role", "session_authorization").contains(name))
+                .toList();
     }
 
-    /** Returns the state that {@link #rollbackTo} restores. */
-    Snapshot snapshot() {
-        if (afterRollback.isEmpty()) {
-            return Snapshot.EMPTY;
-        }
-        if (snapshot == null) {
-            Map<String, Saved> values = new HashMap<>(afterRollback);
-            values.replaceAll((name, before) -> save(name));
-            snapshot = new Snapshot(values, Map.copyOf(afterCommit));
-        }
-        return snapshot;
-    }
-
-    /** Undoes the changes that the current transaction has made since a snapshot. */
-    void rollbackTo(Snapshot target) {
-        if (!target.equals(snapshot())) {
-            Map<String, Saved> values = new HashMap<>(afterRollback);
-            values.replaceAll(target.values::getOrDefault);
-            afterCommit.clear();
-            afterCommit.putAll(target.afterCommit);
-            afterCommit.keySet().retainAll(values.keySet());
-            restore(values);
-        }
-    }
-
-    /** Returns an executor that runs an action with the current settings, later in this transaction. */
-    Consumer<Runnable> capture() {
-        Snapshot values = snapshot();
+    /** Returns an executor that runs an action without the custom parameters that are defined from now on. */
+    Consumer<Runnable> captureDefinitions() {
         int definedCount = defined.size();
         Set<String> undefined = Set.copyOf(hidden);
-        return action -> runWith(values, () -> {
+        return action -> {
             Set<String> outer = hidden;
             hidden = new HashSet<>(defined.subList(definedCount, defined.size()));
             hidden.addAll(undefined);
@@ -829,93 +680,72 @@ final class SessionSettings {
             } finally {
                 hidden = outer;
             }
+        };
+    }
+
+    /** Returns the inheritable values that a new session may not have, whichever node it runs on. */
+    public SortedMap<String, String> changedValues() {
+        SortedMap<String, String> values = new TreeMap<>();
+        inheritable().forEach((name, saved) -> {
+            if (saved.assigned() || resets.containsKey(name)) {
+                values.put(name, saved.value());
+            }
         });
-    }
-
-    private void runWith(Snapshot earlier, Runnable action) {
-        // The SET clause of a routine that has returned has left no trace.
-        earlier.values.keySet().forEach(name -> afterRollback.computeIfAbsent(name, this::save));
-        snapshot = null;
-        Snapshot current = snapshot();
-        rollbackTo(earlier);
-        try {
-            action.run();
-        } finally {
-            rollbackTo(current);
-        }
-    }
-
-    void endTransaction(boolean committed) {
-        if (!afterRollback.isEmpty()) {
-            restore(committed ? afterCommit : afterRollback);
-            afterCommit.clear();
-            afterRollback.clear();
-        }
+        return values;
     }
 
     /** Keeps a current value if the earlier one has become invalid. An error would misreport a successful commit. */
-    void restore(Map<String, Saved> values) {
+    public void restore(Map<String, Saved> values) {
         // This order restores the users before most of the parameters that need privileges.
         for (String name :
                 values.keySet().stream().sorted(Comparator.reverseOrder()).toList()) {
             try {
                 Saved saved = Objects.requireNonNull(values.get(name));
                 require(name);
-                if (saved.user == null) {
-                    apply(name, saved.value);
+                if (saved.user() == null) {
+                    apply(name, saved.value());
                 } else {
-                    session.identity().restore(name, saved.user);
+                    identity.restore(name, saved.user());
                 }
-                if (saved.assigned) {
+                if (saved.assigned()) {
                     assigned.add(name);
                 } else {
                     assigned.remove(name);
                 }
             } catch (TarnException e) {
-                session.services().warn("could not restore parameter \"" + name + "\": " + e.primaryMessage());
+                info.services().warn("could not restore parameter \"" + name + "\": " + e.primaryMessage());
             }
         }
     }
 
     /** Prepares a change of a parameter, and defines a stored one on its first assignment. */
-    private void require(String name) {
+    void require(String name) {
         if (name.equals("transaction_isolation") || name.equals("transaction_read_only")) {
-            session.transaction().requireNotStarted(name);
+            modes.requireNotStarted(name);
         }
         if (frozen != null) {
             frozen.copyValues();
             frozen = null;
         }
         version++;
-        snapshot = null;
+        changes.invalidateSnapshot();
         if (!parameters.containsKey(name)
-                && (stored(name) != null || (name.contains(".") && parameters.size() < MAX_CUSTOM_PARAMETERS))) {
+                && (SettingDefinitions.stored(name) != null
+                        || (name.contains(".") && parameters.size() < MAX_CUSTOM_PARAMETERS))) {
             defineStored(name);
         }
         if (!parameters.containsKey(name)) {
-            throw StoredSettings.undefined(name);
+            throw SettingDefinitions.undefined(name);
         }
     }
 
-    private static Extension.@Nullable Setting declared(String name) {
-        Extension.Setting stored = stored(name);
-        return stored == null && name.contains(".") ? AvailableExtension.setting(name) : stored;
-    }
-
-    private static Extension.@Nullable Setting stored(String name) {
-        Definition entry = StoredSettings.find(name);
-        return entry == null || entry.defaultValue() == null
-                ? null
-                : new Extension.Setting(name, entry.defaultValue(), entry::parse);
-    }
-
     private void defineStored(String name) {
-        Extension.Setting setting = declared(name);
+        Extension.Setting setting = SettingDefinitions.declared(name);
         parameters.put(name, setting == null ? "" : setting.defaultValue());
         if (setting == null) {
             defined.add(name);
         }
-        Definition entry = StoredSettings.find(name);
+        Definition entry = SettingDefinitions.find(name);
         if (entry != null && entry.isReadOnly()) {
             readOnly.add(name);
         } else if (entry != null && entry.context().equals("superuser")) {
@@ -923,18 +753,10 @@ final class SessionSettings {
         }
     }
 
-    private static <T> T validate(String name, String text, Function<String, T> parser) {
-        try {
-            return parser.apply(text);
-        } catch (IllegalArgumentException e) {
-            throw invalidValue(name, text).withDetail(e.getMessage());
-        }
-    }
-
     private void setSlowStatementThreshold(String text) {
-        long nanos = text.equals("-1") ? -1 : parseDuration(SlowStatementLog.SETTING, text);
-        if (nanos != slowStatementNanos && !text.equals(defaultOf(SlowStatementLog.SETTING))) {
-            session.identity().authorizer().requireAdministrator("change the logging of statements");
+        long nanos = text.equals("-1") ? -1 : parseDuration(LOG_MIN_DURATION, text);
+        if (nanos != slowStatementNanos && !text.equals(defaultOf(LOG_MIN_DURATION))) {
+            identity.authorizer().requireAdministrator("change the logging of statements");
         }
         slowStatementNanos = nanos;
     }
@@ -958,7 +780,7 @@ final class SessionSettings {
     }
 
     /** Returns the name of the session's temporary schema, adding it to the search path on first use. */
-    String temporarySchema() {
+    public String temporarySchema() {
         String name = info.searchPath().temporarySchema();
         if (name == null) {
             if (hasTemporarySchema) {
@@ -966,7 +788,7 @@ final class SessionSettings {
                         ErrorCode.INSUFFICIENT_PRIVILEGE,
                         "cannot create a temporary object in a trigger that runs as another user");
             }
-            name = session.engine().database().newTemporarySchemaName();
+            name = database.newTemporarySchemaName();
             info = info.withSearchPath(info.searchPath().withTemporarySchema(name));
             hasTemporarySchema = true;
         }
@@ -974,7 +796,7 @@ final class SessionSettings {
     }
 
     /** Runs an action for which the temporary objects that the session already has do not exist. */
-    void hideTemporarySchema(Runnable action) {
+    public void hideTemporarySchema(Runnable action) {
         String name = info.searchPath().temporarySchema();
         info = info.withSearchPath(info.searchPath().withTemporarySchema(null));
         try {
@@ -987,15 +809,15 @@ final class SessionSettings {
     }
 
     /** Returns whether the session may have temporary objects. Thread-safe. */
-    boolean hasTemporarySchema() {
+    public boolean hasTemporarySchema() {
         return hasTemporarySchema;
     }
 
     /** Drops all temporary objects of the session. */
-    void dropTemporarySchema() {
+    public void dropTemporarySchema() {
         String name = info.searchPath().temporarySchema();
         if (name != null) {
-            session.engine().database().dropTemporarySchema(name);
+            database.dropTemporarySchema(name);
             // The drop is confirmed later, but the objects must disappear now.
             info = info.withSearchPath(info.searchPath().withTemporarySchema(null));
             hasTemporarySchema = false;
@@ -1049,47 +871,5 @@ final class SessionSettings {
                 ? TimeZones.lettersOf(zone)
                         + ZoneOffset.ofTotalSeconds(-offset.getTotalSeconds()).getId()
                 : zone.getId();
-    }
-
-    private static long parseDuration(String name, String text) {
-        return TimeUnit.MILLISECONDS.toNanos(
-                validate(name, text, value -> StoredSettings.parseNumber(value, true, "0", "", "ms"))
-                        .longValue());
-    }
-
-    /** Parses a size in bytes. The default unit is kilobytes. */
-    private static long parseSize(String name, String text) {
-        return (long) (1024
-                * validate(name, text, value -> StoredSettings.parseNumber(value, false, "0", "2147483647", "kB"))
-                        .doubleValue());
-    }
-
-    private static String printDuration(long nanos) {
-        return StoredSettings.printInteger(nanos == Waits.NO_DEADLINE ? 0 : TimeUnit.NANOSECONDS.toMillis(nanos), "ms");
-    }
-
-    private static String print(Enum<?> value) {
-        return value.name().toLowerCase(Locale.ROOT).replace('_', ' ');
-    }
-
-    private static <E extends Enum<E>> E parse(String name, String text, E[] values) {
-        List<String> choices = new ArrayList<>();
-        for (E value : values) {
-            choices.add(print(value));
-        }
-        int index = choices.indexOf(text.toLowerCase(Locale.ROOT).replace('_', ' '));
-        if (index < 0) {
-            throw invalidValue(name, text).withHint("Available values: " + String.join(", ", choices) + ".");
-        }
-        return values[index];
-    }
-
-    private static String onOff(boolean on) {
-        return on ? "on" : "off";
-    }
-
-    private static TarnException invalidValue(String name, String text) {
-        return new TarnException(
-                ErrorCode.INVALID_PARAMETER_VALUE, "invalid value for parameter \"" + name + "\": \"" + text + "\"");
     }
 }

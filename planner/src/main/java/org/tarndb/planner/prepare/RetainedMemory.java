@@ -1,4 +1,4 @@
-package org.tarndb.planner.session;
+package org.tarndb.planner.prepare;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.IdentityHashMap;
@@ -10,7 +10,7 @@ import org.tarndb.storage.error.TarnException;
  * The memory limit for the prepared statements, portals, savepoints and settings of all sessions of a database.
  * Sizes are estimates. Thread-safe.
  */
-final class RetainedMemory {
+public final class RetainedMemory {
     private final long limitBytes;
 
     /** The size up to which a session is exempt, so that large sessions cannot starve small ones. */
@@ -23,22 +23,22 @@ final class RetainedMemory {
     @GuardedBy("this")
     private long usedBytes;
 
-    RetainedMemory(long limitBytes) {
+    public RetainedMemory(long limitBytes) {
         this.limitBytes = limitBytes;
         this.allowanceBytes = limitBytes / 1024;
     }
 
-    Account newAccount() {
+    public Account newAccount() {
         return new Account();
     }
 
     /** An estimate in bytes. The size of {@code shared} counts once, however many sessions hold that object. */
-    record Footprint(long ownBytes, @Nullable Object shared, long sharedBytes) {
-        long totalBytes() {
+    public record Footprint(long ownBytes, @Nullable Object shared, long sharedBytes) {
+        public long totalBytes() {
             return ownBytes + sharedBytes;
         }
 
-        Footprint plus(long bytes) {
+        public Footprint plus(long bytes) {
             return new Footprint(ownBytes + bytes, shared, sharedBytes);
         }
     }
@@ -63,21 +63,31 @@ final class RetainedMemory {
     }
 
     /** The reservations of one session. Growth beyond the limit fails with OUT_OF_MEMORY. Not thread-safe. */
-    final class Account {
+    public final class Account {
         private long heldBytes;
 
-        void reserve(Footprint size) {
+        public void reserve(Footprint size) {
             add(size, heldBytes + size.totalBytes() <= allowanceBytes);
             heldBytes += size.totalBytes();
         }
 
-        void release(Footprint size) {
+        public void release(Footprint size) {
             remove(size);
             heldBytes -= size.totalBytes();
         }
 
+        /** Acts like {@link #resize}, but returns false if that exceeds the limit. */
+        public boolean tryResize(long fromBytes, long toBytes) {
+            try {
+                resize(fromBytes, toBytes);
+                return true;
+            } catch (TarnException e) {
+                return false;
+            }
+        }
+
         /** Changes the size of an unshared reservation. */
-        void resize(long fromBytes, long toBytes) {
+        public void resize(long fromBytes, long toBytes) {
             if (toBytes > fromBytes) {
                 reserve(new Footprint(toBytes - fromBytes, null, 0));
             } else if (toBytes < fromBytes) {

@@ -1,4 +1,4 @@
-package org.tarndb.planner.session;
+package org.tarndb.planner.registry;
 
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -8,6 +8,9 @@ import java.util.function.Consumer;
 import org.tarndb.planner.api.RemoteSession;
 import org.tarndb.planner.api.Server;
 import org.tarndb.planner.api.ServerSettings;
+import org.tarndb.planner.session.DefaultRemoteSession;
+import org.tarndb.planner.session.DefaultSession;
+import org.tarndb.planner.session.SqlEngine;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.access.ExternalAccess;
@@ -15,14 +18,17 @@ import org.tarndb.txn.access.ExternalAccess;
 /** The link between a database and the server extension. */
 record ServerHost(SqlEngine engine, ExternalAccess access, Map<String, String> sessionDefaults) implements Server.Host {
 
-    Server start(ServerSettings settings) {
-        return ServiceLoader.load(Server.Provider.class, Server.class.getClassLoader())
+    /** Starts the server, and returns its startup warnings. */
+    List<String> listen(ServerSettings settings) {
+        Server server = ServiceLoader.load(Server.Provider.class, Server.class.getClassLoader())
                 .findFirst()
                 .orElseThrow(() -> new TarnException(
                                 ErrorCode.INVALID_PROPERTY,
                                 "connection property \"listen\" requires the server extension")
                         .withHint("Add org.tarndb:tarn-server to the class path."))
                 .start(settings, this);
+        engine.setServer(server, settings);
+        return server.startupWarnings();
     }
 
     @Override

@@ -1,14 +1,10 @@
-package org.tarndb.planner.session;
+package org.tarndb.planner.settings;
 
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
-import java.math.BigInteger;
-import java.math.MathContext;
-import java.math.RoundingMode;
 import java.nio.charset.StandardCharsets;
-import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -17,24 +13,22 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.error.Suggestions;
 import org.tarndb.planner.analyzer.SettingValues;
+import org.tarndb.planner.function.AvailableExtension;
 import org.tarndb.planner.function.Extension;
 import org.tarndb.planner.function.SessionServices;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
-import org.tarndb.storage.type.SqlType;
-import org.tarndb.storage.type.TextStyle;
 
 /**
- * The table of configuration parameters in {@code settings.txt}, and the syntax of their values. A session only
+ * The table of configuration parameters in {@code settings.txt}. A session only
  * validates and stores most of them: hints that do not change results, and those that accept only the values that
  * describe Tarn's behavior.
  */
-final class StoredSettings {
+public final class SettingDefinitions {
     /**
      * An entry of the table.
      *
@@ -79,8 +73,8 @@ final class StoredSettings {
         String parse(String text) {
             String value = text;
             if (isNumber()) {
-                value = print(
-                        parseNumber(text, isInteger(), type.get(1), type.get(2), type.get(3)),
+                value = SettingSyntax.print(
+                        SettingSyntax.parseNumber(text, isInteger(), type.get(1), type.get(2), type.get(3)),
                         isInteger(),
                         type.get(3));
             } else if (type.get(0).equals("bool")) {
@@ -91,7 +85,7 @@ final class StoredSettings {
                         .replaceFirst("^(false|no|0)$", "off")
                         .replaceFirst("^debug$", "debug2");
                 // PostgreSQL accepts this severity without listing it.
-                require(
+                SettingSyntax.require(
                         choices().contains(value)
                                 || (value.equals("info") && choices().contains("notice")),
                         "The value must be one of " + String.join(", ", choices()) + ".");
@@ -121,7 +115,7 @@ final class StoredSettings {
                     isInteger() ? "integer" : type.get(0),
                     source,
                     isNumber() ? type.get(1) : null,
-                    isNumber() ? print(new BigDecimal(max), isInteger(), "") : null,
+                    isNumber() ? SettingSyntax.print(new BigDecimal(max), isInteger(), "") : null,
                     type.get(0).equals("enum") ? choices() : null,
                     inBaseUnit(Objects.requireNonNullElse(defaultValue, resetValue)),
                     inBaseUnit(resetValue));
@@ -130,7 +124,7 @@ final class StoredSettings {
         private String inBaseUnit(String value) {
             return type.get(3).isEmpty()
                     ? value
-                    : parseNumber(value, isInteger(), "-1", "Infinity", type.get(3))
+                    : SettingSyntax.parseNumber(value, isInteger(), "-1", "Infinity", type.get(3))
                             .stripTrailingZeros()
                             .toPlainString();
         }
@@ -138,35 +132,17 @@ final class StoredSettings {
 
     private static final Set<String> CONTEXTS = Set.of("superuser", "internal", "postmaster", "sighup");
 
-    private static final Pattern NUMBER =
-            Pattern.compile("\\s*([+-]?(?:\\d+\\.?\\d*|\\.\\d+)(?:[eE][+-]?\\d{1,3})?)\\s*(\\w*)\\s*");
-    /** The units of memory and of time, largest first. */
-    private static final List<List<Map.Entry<String, Long>>> UNITS = List.of(
-            List.of(
-                    Map.entry("TB", 1L << 40),
-                    Map.entry("GB", 1L << 30),
-                    Map.entry("MB", 1L << 20),
-                    Map.entry("kB", 1L << 10),
-                    Map.entry("B", 1L)),
-            List.of(
-                    Map.entry("d", 86_400_000_000L),
-                    Map.entry("h", 3_600_000_000L),
-                    Map.entry("min", 60_000_000L),
-                    Map.entry("s", 1_000_000L),
-                    Map.entry("ms", 1000L),
-                    Map.entry("us", 1L)));
-
     /** Loads the table on first use, which most embedded sessions never reach. */
     private static final class Table {
         static final Set<String> ABSENT = new HashSet<>();
         static final Map<String, Definition> BY_NAME = load(ABSENT);
     }
 
-    private StoredSettings() {}
+    private SettingDefinitions() {}
 
     private static Map<String, Definition> load(Set<String> absent) {
         String text;
-        try (InputStream in = Objects.requireNonNull(StoredSettings.class.getResourceAsStream("settings.txt"))) {
+        try (InputStream in = Objects.requireNonNull(SettingDefinitions.class.getResourceAsStream("settings.txt"))) {
             text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -207,7 +183,7 @@ final class StoredSettings {
     }
 
     /** Creates the error for a name that a session does not have. */
-    static TarnException undefined(String name) {
+    public static TarnException undefined(String name) {
         return Table.ABSENT.contains(name)
                 ? new TarnException(
                         ErrorCode.FEATURE_NOT_SUPPORTED, "configuration parameter \"" + name + "\" is not supported")
@@ -227,59 +203,27 @@ final class StoredSettings {
         }
     }
 
-    /** Parses a number with an optional unit, and converts it to the base unit. An empty {@code max} is the type's. */
-    static BigDecimal parseNumber(String text, boolean integer, String min, String max, String baseUnit) {
-        Matcher matcher = NUMBER.matcher(text);
-        require(matcher.matches(), "The value must be a number.");
-        String digits = matcher.group(1);
-        BigDecimal number = (integer && digits.matches("[+-]?0\\d+")
-                        ? new BigDecimal(new BigInteger(digits, 8))
-                        : new BigDecimal(digits))
-                .multiply(size(matcher.group(2).isEmpty() ? baseUnit : matcher.group(2), baseUnit))
-                .divide(size(baseUnit, baseUnit), MathContext.DECIMAL64);
-        number = integer ? number.setScale(0, RoundingMode.HALF_EVEN) : number;
-        double limit = !max.isEmpty() ? Double.parseDouble(max) : integer ? Integer.MAX_VALUE : Double.MAX_VALUE;
-        require(
-                number.doubleValue() >= Double.parseDouble(min) && number.doubleValue() <= limit,
-                "The value must be at least " + min + (max.isEmpty() ? "." : " and at most " + max + "."));
-        return number;
+    static Extension.@Nullable Setting declared(String name) {
+        Extension.Setting stored = stored(name);
+        return stored == null && name.contains(".") ? AvailableExtension.setting(name) : stored;
     }
 
-    static String printInteger(long number, String baseUnit) {
-        return print(BigDecimal.valueOf(number), true, baseUnit);
+    static Extension.@Nullable Setting stored(String name) {
+        Definition entry = find(name);
+        return entry == null || entry.defaultValue() == null
+                ? null
+                : new Extension.Setting(name, entry.defaultValue(), entry::parse);
     }
 
-    /** Returns a number as SHOW prints it, in the largest unit that divides it. */
-    private static String print(BigDecimal number, boolean integer, String baseUnit) {
-        for (Map.Entry<String, Long> unit : units(baseUnit)) {
-            BigDecimal[] parts =
-                    number.multiply(size(baseUnit, baseUnit)).divideAndRemainder(BigDecimal.valueOf(unit.getValue()));
-            if (number.signum() > 0 && parts[1].signum() == 0) {
-                return parts[0].toBigInteger() + unit.getKey();
-            }
-        }
-        return integer
-                ? number.toPlainString()
-                : SqlType.REAL.format(number.doubleValue(), ZoneOffset.UTC, TextStyle.DEFAULT.withExtraFloatDigits(0));
+    static @Nullable String declaredDefault(String name) {
+        Extension.Setting added = declared(name);
+        return added == null ? null : added.defaultValue();
     }
 
-    private static List<Map.Entry<String, Long>> units(String baseUnit) {
-        return baseUnit.isEmpty() ? List.of() : UNITS.get(baseUnit.endsWith("B") ? 0 : 1);
-    }
-
-    private static BigDecimal size(String unit, String baseUnit) {
-        return unit.isEmpty() || unit.equals("8kB")
-                ? BigDecimal.valueOf(unit.isEmpty() ? 1 : 8192)
-                : units(baseUnit).stream()
-                        .filter(entry -> entry.getKey().equals(unit))
-                        .map(entry -> BigDecimal.valueOf(entry.getValue()))
-                        .findFirst()
-                        .orElseThrow(() -> new IllegalArgumentException("The unit \"" + unit + "\" is not valid."));
-    }
-
-    private static void require(boolean condition, String detail) {
-        if (!condition) {
-            throw new IllegalArgumentException(detail);
-        }
+    /** Returns whether only an administrator may choose the default of a parameter. */
+    public static boolean isPrivileged(String name) {
+        return Set.of("session_replication_role", "plpgsql.variable_conflict", "log_min_duration_statement")
+                        .contains(name)
+                || (name.contains(".") && declared(name) == null);
     }
 }

@@ -1,4 +1,4 @@
-package org.tarndb.planner.session;
+package org.tarndb.planner.registry;
 
 import java.net.InetSocketAddress;
 import java.nio.file.InvalidPathException;
@@ -79,7 +79,7 @@ record ParsedSettings(
                 parseBoolean(settings, ConnectionProperty.KEEP_OPEN),
                 parseBoolean(settings, ConnectionProperty.CREATE),
                 Map.of(
-                        SlowStatementLog.SETTING,
+                        ConnectionProperty.LOG_MIN_DURATION_STATEMENT.key(),
                         parseThreshold(settings, ConnectionProperty.LOG_MIN_DURATION_STATEMENT),
                         ConnectionProperty.ONLINE_DDL.key(),
                         parseChoice(settings, ConnectionProperty.ONLINE_DDL),

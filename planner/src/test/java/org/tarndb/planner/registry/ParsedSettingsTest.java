@@ -1,4 +1,4 @@
-package org.tarndb.planner.session;
+package org.tarndb.planner.registry;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;

@@ -1,9 +1,9 @@
-package org.tarndb.planner.session;
+package org.tarndb.planner.prepare;
 
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import org.junit.jupiter.api.Test;
-import org.tarndb.planner.session.RetainedMemory.Footprint;
+import org.tarndb.planner.prepare.RetainedMemory.Footprint;
 import org.tarndb.storage.error.TarnException;
 
 class RetainedMemoryTest {
