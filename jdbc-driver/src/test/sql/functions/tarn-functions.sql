@@ -44,8 +44,12 @@ SELECT 'a' ~ (repeat('(', 5000) || repeat(')', 5000));
 -- Constructs that need backtracking
 SELECT 'aa' ~ '(a)\1';
 --> ERROR 0A000
-SELECT 'ab' ~ 'a(?=b)';
---> ERROR 0A000
+
+-- Each lookaround constraint takes one pass over the text.
+SELECT repeat('a', 100000) ~ '(?=(a+)+b)', regexp_count(repeat('a', 100000), '(?<=^a*)(?=(?!a*b)a*$)a');
+--> false|100000
+SELECT 'a' ~ repeat('(?=a)', 65);
+--> ERROR 2201B
 
 -- Unicode case and classes
 SELECT upper('é'), initcap('élan vital'), 'É' ILIKE 'é', 'É' ~* 'é', 'é' ~ '^\w$';

@@ -2,7 +2,9 @@ package org.tarndb.storage.pattern;
 
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.pattern.RegexNode.Condition;
@@ -22,7 +24,11 @@ final class Automaton {
             int source,
             int target,
             @Nullable IntPredicate characters,
-            @Nullable Condition condition) {}
+            @Nullable Condition condition,
+            @Nullable Lookaround lookaround) {}
+
+    /** A test whether a fragment matches some text that starts at a position, or that ends there if {@code behind}. */
+    record Lookaround(int first, int last, boolean behind, boolean negated) {}
 
     private record State(List<Edge> incoming, List<Edge> outgoing) {}
 
@@ -36,7 +42,7 @@ final class Automaton {
     /** Adds a transition to a new state, and returns that state. */
     int extend(int source, @Nullable IntPredicate characters, @Nullable Condition condition) {
         int target = addState();
-        add(new Edge(source, target, characters, condition));
+        add(new Edge(source, target, characters, condition, null));
         return target;
     }
 
@@ -45,9 +51,16 @@ final class Automaton {
         return extend(source, null, null);
     }
 
+    /** Adds a conditional transition to a new state, and returns that state. */
+    int extend(int source, Lookaround lookaround) {
+        int target = addState();
+        add(new Edge(source, target, null, null, lookaround));
+        return target;
+    }
+
     /** Adds an empty transition. */
     void link(int source, int target) {
-        add(new Edge(source, target, null, null));
+        add(new Edge(source, target, null, null, null));
     }
 
     private void add(Edge edge) {
@@ -87,6 +100,9 @@ final class Automaton {
         private int goal;
         private boolean backward;
         private boolean ignoresConditions;
+        /** The positions at which the fragment of each lookaround matches. Found on first use, in one pass. */
+        private @Nullable Map<Lookaround, BitSet> lookarounds;
+
         /** The earliest start of a match that ends at the current position, or {@link #NONE}. */
         private int acceptedOrigin;
 
@@ -210,10 +226,42 @@ final class Automaton {
                     if (edge.characters != null) {
                         threads[count] = edge;
                         origins[count++] = origin;
-                    } else if (edge.condition == null || ignoresConditions || edge.condition.holdsAt(text, position)) {
+                    } else if (ignoresConditions || allows(edge)) {
                         size = push(destination(edge), size);
                     }
                 }
+            }
+        }
+
+        private boolean allows(Edge edge) {
+            Lookaround lookaround = edge.lookaround;
+            if (lookaround == null) {
+                return edge.condition == null || edge.condition.holdsAt(text, position);
+            }
+            lookarounds = lookarounds == null ? new HashMap<>() : lookarounds;
+            BitSet matches = lookarounds.get(lookaround);
+            if (matches == null) {
+                Scanner scanner = new Scanner(text, poll);
+                scanner.lookarounds = lookarounds;
+                matches = scanner.matchesOf(lookaround);
+                lookarounds.put(lookaround, matches);
+            }
+            return matches.get(position) != lookaround.negated;
+        }
+
+        /** Scans the whole text against the direction of a lookaround, and starts a match at every position. */
+        private BitSet matchesOf(Lookaround lookaround) {
+            BitSet matches = new BitSet();
+            boolean behind = lookaround.behind;
+            int initial = behind ? lookaround.first : lookaround.last;
+            start(initial, behind ? lookaround.last : lookaround.first, behind ? 0 : text.length(), !behind);
+            while (true) {
+                matches.set(position, acceptedOrigin != NONE);
+                if (position == (behind ? text.length() : 0)) {
+                    return matches;
+                }
+                advance();
+                enter(initial, position);
             }
         }
 

@@ -4,7 +4,9 @@ import static org.tarndb.storage.pattern.RegexNode.UNBOUNDED;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.TarnException;
@@ -54,6 +56,9 @@ public final class Regex {
     }
 
     private final Automaton automaton = new Automaton();
+    /** The lookaround constraints, which the copies in a counted repetition share. */
+    private final Map<RegexNode, Automaton.Lookaround> lookarounds = new IdentityHashMap<>(0);
+
     private final int groupCount;
     private final Fragment root;
     private final boolean[] initials;
@@ -93,6 +98,9 @@ public final class Regex {
         if (node instanceof Constraint constraint) {
             return new Fragment(first, automaton.extend(first, null, constraint.condition()), false, null);
         }
+        if (node instanceof RegexNode.Lookaround constraint) {
+            return new Fragment(first, automaton.extend(first, lookaround(constraint)), false, null);
+        }
         boolean divides = captures && node.hasGroups();
         if (node instanceof Group group) {
             Fragment body = compile(group.body(), first, captures);
@@ -117,6 +125,16 @@ public final class Regex {
             last = parts.get(parts.size() - 1).last;
         }
         return new Fragment(first, last, prefersShortest(node), divides ? concatenation(parts) : null);
+    }
+
+    private Automaton.Lookaround lookaround(RegexNode.Lookaround node) {
+        Automaton.Lookaround compiled = lookarounds.get(node);
+        if (compiled == null) {
+            Fragment body = compile(node.body(), automaton.addState(), false);
+            compiled = new Automaton.Lookaround(body.first, body.last, node.behind(), node.negated());
+            lookarounds.put(node, compiled);
+        }
+        return compiled;
     }
 
     private static boolean prefersShortest(RegexNode node) {

@@ -27,6 +27,9 @@ sealed interface RegexNode {
     /** A zero-width assertion, such as {@code ^}. */
     record Constraint(Condition condition) implements RegexNode {}
 
+    /** A lookahead or lookbehind constraint. Its body has no groups, and no effect on preferences. */
+    record Lookaround(RegexNode body, boolean behind, boolean negated) implements RegexNode {}
+
     /** A capturing group. */
     record Group(int number, RegexNode body) implements RegexNode {}
 

@@ -20,6 +20,9 @@ final class RegexParser {
     private static final int MAX_SIZE = 20_000;
     private static final int MAX_DEPTH = 100;
     private static final int MAX_REPETITIONS = 255;
+    /** Each lookaround constraint needs one bit for each character of the text. */
+    private static final int MAX_LOOKAROUNDS = 64;
+
     private static final String CONTROL_ESCAPES = "abBefnrtv";
     private static final String CONTROL_CHARACTERS = "\007\b\\\033\f\n\r\t\013";
 
@@ -32,6 +35,8 @@ final class RegexParser {
     private int index;
     private int depth;
     private int groupCount;
+    private int lookaroundCount;
+    private int lookaroundDepth;
     private boolean ignoreCase;
     private boolean dotMatchesNewline = true;
     private boolean multiline;
@@ -113,8 +118,9 @@ final class RegexParser {
     private RegexNode branch() {
         List<RegexNode> items = new ArrayList<>();
         for (skipComments(); index < pattern.length() && peek(0) != '|' && peek(0) != ')'; skipComments()) {
-            Condition constraint = constraint();
-            items.add(constraint == null ? quantified(atom()) : new Constraint(constraint));
+            Condition condition = constraint();
+            RegexNode constraint = condition == null ? lookaround() : new Constraint(condition);
+            items.add(constraint == null ? quantified(atom()) : constraint);
         }
         return items.size() == 1 ? items.get(0) : new Sequence(items);
     }
@@ -180,20 +186,38 @@ final class RegexParser {
         return new Characters(members == null ? single(character()) : members);
     }
 
-    private RegexNode group() {
-        if (accept("?=") || accept("?!") || accept("?<=") || accept("?<!")) {
-            throw unsupported("lookahead and lookbehind constraints");
+    /** Reads a lookahead or lookbehind constraint, or returns null if none follows. */
+    private @Nullable RegexNode lookaround() {
+        boolean behind = accept("(?<=") || accept("(?<!");
+        if (!behind && !accept("(?=") && !accept("(?!")) {
+            return null;
         }
+        if (++lookaroundCount > MAX_LOOKAROUNDS) {
+            throw tooComplex();
+        }
+        boolean negated = pattern.charAt(index - 1) == '!';
+        lookaroundDepth++;
+        RegexNode body = parenthesized();
+        lookaroundDepth--;
+        return new RegexNode.Lookaround(body, behind, negated);
+    }
+
+    private RegexNode group() {
+        int number = accept("?:") || lookaroundDepth > 0 ? 0 : ++groupCount;
+        RegexNode body = parenthesized();
+        return number == 0 ? body : new Group(number, body);
+    }
+
+    private RegexNode parenthesized() {
         if (++depth > MAX_DEPTH) {
             throw tooComplex();
         }
-        int number = accept("?:") ? 0 : ++groupCount;
         RegexNode body = alternatives();
         depth--;
         if (!accept(")")) {
             throw invalid("parentheses () not balanced");
         }
-        return number == 0 ? body : new Group(number, body);
+        return body;
     }
 
     private boolean atQuantifier() {
