@@ -14,7 +14,7 @@ import org.tarndb.storage.format.Stored;
  * @param supportingIndexId the ID of the index used to find referencing rows, or {@link #PRIMARY_KEY}; its leading
  *     columns are the referencing columns, in any order
  * @param state ACTIVE unless the constraint is being added online or was added as NOT VALID
- * @param matchFull whether MATCH FULL was declared, which has the same semantics on one column
+ * @param matchFull whether the columns must be all NULL or all non-NULL
  * @param declaredOrder the position in {@code columns} of each column as declared, or empty if the orders are the same
  * @param onDeleteParts the positions in {@code columns} that ON DELETE SET NULL or SET DEFAULT lists, or empty for all
  */

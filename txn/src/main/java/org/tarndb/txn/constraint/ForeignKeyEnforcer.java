@@ -64,6 +64,9 @@ public final class ForeignKeyEnforcer {
         StatementTriggers triggers(boolean create);
     }
 
+    /** The stand-in for the key of a row that violates a deferred MATCH FULL. No encoded key is empty. */
+    private static final byte[] MIXED_NULLS = {};
+
     private final RunningStatement statement;
     private final ReferenceChecks checks;
     private @Nullable ReferentialActions actions;
@@ -194,12 +197,19 @@ public final class ForeignKeyEnforcer {
             // row may also move to another primary key, so it must be listed again.
             if (oldRow != null
                     && mapping.haveSameReference(oldRow, newRow)
+                    && !mapping.mixesNulls(newRow)
                     && !((foreignKey.state() == ForeignKeyState.NOT_VALID || foreignKey.deferrable())
                             && statement.transaction().ownRow(table.id(), rowKey) != null)) {
                 continue;
             }
+            boolean deferred = statement.transaction().constraintModes().isDeferred(foreignKey);
+            if (deferred && mapping.mixesNulls(newRow)) {
+                deferredReferences.add(mapping, MIXED_NULLS, newKey);
+                recordDeferral(table, mapping, null, newKey);
+                continue;
+            }
             byte[] key = mapping.referencedBy(newRow);
-            if (statement.transaction().constraintModes().isDeferred(foreignKey)) {
+            if (deferred) {
                 if (key != null) {
                     deferredReferences.add(mapping, key, newKey);
                 }
@@ -362,7 +372,12 @@ public final class ForeignKeyEnforcer {
      * @throws TarnException FOREIGN_KEY_VIOLATION
      */
     public void check() {
-        deferredReferences.flush((mapping, key) -> addCheck(addedReferences, mapping, key));
+        deferredReferences.flush((mapping, key) -> {
+            if (Arrays.equals(key, MIXED_NULLS)) {
+                throw mapping.mixedNullsError();
+            }
+            addCheck(addedReferences, mapping, key);
+        });
         deferredRemovals.flush((mapping, key) -> addCheck(removedKeys, mapping, key));
         addedReferences.drain(checks::requireKeyVisible);
         removedKeys.drain((mapping, key) -> checks.requireUnreferenced(mapping, key, false));

@@ -86,7 +86,7 @@ final class ForeignKeyMapping {
         return referenced;
     }
 
-    /** Returns the key that a row references, or null if any of the columns is NULL (MATCH SIMPLE). */
+    /** Returns the key that a row references, or null if any of the columns is NULL. */
     byte @Nullable [] referencedBy(byte[] referencingRow) {
         try {
             return referencedByStored(referencingRow);
@@ -98,6 +98,9 @@ final class ForeignKeyMapping {
     /** Acts like {@link #referencedBy} for a row that is being validated rather than written. */
     byte @Nullable [] referencedByStored(byte[] referencingRow) {
         if (referencingCodec.hasNull(referencingRow)) {
+            if (mixesNulls(referencingRow)) {
+                throw mixedNulls();
+            }
             return null;
         }
         byte[] referencedKey = referencingCodec.keyOf(referencingRow);
@@ -105,6 +108,22 @@ final class ForeignKeyMapping {
             throw insertError().withDetail("The value does not fit the key of table \"" + referenced.name() + "\".");
         }
         return referencedKey;
+    }
+
+    /** Returns whether a row violates MATCH FULL, because only some of its columns are NULL. */
+    boolean mixesNulls(byte[] referencingRow) {
+        return key.matchFull()
+                && referencingCodec.hasNull(referencingRow)
+                && !key.columns().stream()
+                        .allMatch(column -> referencing.layout().isNull(referencingRow, column));
+    }
+
+    private TarnException mixedNulls() {
+        return insertError().withDetail("MATCH FULL does not allow mixing of null and nonnull key values.");
+    }
+
+    TarnException mixedNullsError() {
+        return rejection(mixedNulls());
     }
 
     /** Returns the same key as {@link #referencedBy}, but null for an out-of-range row that predates the constraint. */

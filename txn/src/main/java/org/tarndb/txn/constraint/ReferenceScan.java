@@ -66,8 +66,9 @@ public final class ReferenceScan {
         for (ForeignKeyDef key : first.next() ? target.foreignKeys() : List.<ForeignKeyDef>of()) {
             if (key.isValidated()
                     && committed.foreignKey(key.id()) == null
-                    && key.columns().stream()
-                            .noneMatch(column -> target.layout().isNull(first.value(), column))) {
+                    && (key.matchFull()
+                            || key.columns().stream()
+                                    .noneMatch(column -> target.layout().isNull(first.value(), column)))) {
                 DatabaseVersion version = after.get();
                 ReferenceScan scan = Objects.requireNonNull(of(version, target.id(), key.id()));
                 if (scan.next() && scan.isMissing()) {

@@ -67,7 +67,7 @@ public final class VersionReferences {
                 rowKey);
     }
 
-    /** Returns the values of a row after ON DELETE SET NULL. Throws NOT_NULL_VIOLATION. */
+    /** Returns the values of a row after ON DELETE SET NULL. Throws NOT_NULL_VIOLATION or FOREIGN_KEY_VIOLATION. */
     public byte[] withoutReference(byte[] rowKey, byte[] row) {
         @Nullable Object[] values = child.layout().decodeInline(row);
         for (int ordinal : mapping.key().assignedOnDelete()) {
@@ -76,6 +76,10 @@ public final class VersionReferences {
             }
             values[ordinal] = null;
         }
-        return child.layout().encode(values);
+        byte[] changed = child.layout().encode(values);
+        if (mapping.mixesNulls(changed)) {
+            throw mapping.mixedNullsError();
+        }
+        return changed;
     }
 }

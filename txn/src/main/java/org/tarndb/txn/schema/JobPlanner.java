@@ -21,6 +21,7 @@ import org.tarndb.storage.catalog.CompositeTypeDef;
 import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.ExtensionDef;
 import org.tarndb.storage.catalog.ForeignKeyDef;
+import org.tarndb.storage.catalog.ForeignKeyState;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.IndexShape;
@@ -415,7 +416,9 @@ public final class JobPlanner {
         ForeignKeyDef before = known.foreignKey(key.id());
         return key.isValidated()
                 && (before == null || !before.isValidated())
-                && key.columns().stream().noneMatch(this::isAlwaysNull);
+                && (key.matchFull()
+                        ? !key.columns().stream().allMatch(this::isAlwaysNull)
+                        : key.columns().stream().noneMatch(this::isAlwaysNull));
     }
 
     private void planForeignKey(ForeignKeyDef key) {
@@ -463,7 +466,11 @@ public final class JobPlanner {
                 ReferentialAction.NO_ACTION,
                 key.deferrable(),
                 isRenamed ? key.deferrable() : key.initiallyDeferred(), // SET CONSTRAINTS cannot name it.
-                schema.freshId());
+                schema.freshId(),
+                ForeignKeyState.ACTIVE,
+                key.matchFull(),
+                key.declaredOrder(),
+                List.of());
         foreignKeys.addAll(SupportingIndex.register(committed, temporary, new TreeMap<>()));
     }
 }

@@ -177,8 +177,7 @@ final class ConstraintSpecs {
     }
 
     ForeignKeySpec foreignKey(TableConstraint.ForeignKey node, NameResolver resolver) {
-        if (node.match() == MatchType.PARTIAL
-                || (node.match() == MatchType.FULL && node.columns().size() > 1)) {
+        if (node.match() == MatchType.PARTIAL) {
             throw StatementErrors.unsupported("MATCH " + node.match(), node);
         }
         if (Set.copyOf(texts(node.referencedColumns())).size()
