@@ -317,9 +317,8 @@ alterTableAction
     | RENAME COLUMN? identifier TO identifier                     # renameColumn
     ;
 
-// STATISTICS is not a keyword.
 columnTuning
-    : SET IDENTIFIER ((PLUS | MINUS)? EXACT_NUMBER | DEFAULT)
+    : SET STATISTICS ((PLUS | MINUS)? EXACT_NUMBER | DEFAULT)
     | SET columnStorage
     | (SET | RESET) optionList
     ;

@@ -16,6 +16,15 @@ with
 commonTable
     : identifier identifierList? AS (NOT? MATERIALIZED)?
         (QUERY_LPAREN | LPAREN) with? (orderedQuery | insert | update | delete | merge) RPAREN
+        searchClause? cycleClause?
+    ;
+
+searchClause
+    : SEARCH (BREADTH | DEPTH) FIRST BY identifier (COMMA identifier)* SET identifier
+    ;
+
+cycleClause
+    : CYCLE identifier (COMMA identifier)* SET identifier (TO expression DEFAULT expression)? USING identifier
     ;
 
 queryBody

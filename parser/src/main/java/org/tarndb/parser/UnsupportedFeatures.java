@@ -60,8 +60,6 @@ final class UnsupportedFeatures {
                     "((?:ENABLE|DISABLE)(?: REPLICA| ALWAYS)? RULE|OWNER TO|REPLICA IDENTITY USING INDEX|CLUSTER ON|TABLESPACE)",
                     "$1"),
             new Feature("(TABLESAMPLE|SYSTEM_USER|COLLATION FOR|WITHOUT OVERLAPS)", "$1"),
-            new Feature("(SEARCH) (DEPTH|BREADTH) FIRST", "the SEARCH clause"),
-            new Feature("CYCLE (\\S+ )+SET", "the CYCLE clause"),
             new Feature("COPY \\( (INSERT|UPDATE|DELETE|MERGE)", "COPY of $1"),
             new Feature("(VALID UNTIL|CONNECTION LIMIT|GRANTED BY)", "$1"),
             new Feature("(RENAME TO|SET SCHEMA) \\S+ ONLINE", "ONLINE for the instant change $1"),

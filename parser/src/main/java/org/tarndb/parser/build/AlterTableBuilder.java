@@ -289,10 +289,6 @@ final class AlterTableBuilder extends TarnParserBaseVisitor<AlterTableAction> {
         if (context.columnStorage() != null) {
             return storage(context.columnStorage());
         }
-        if (!context.IDENTIFIER().getText().equalsIgnoreCase("statistics")) {
-            throw source.error(
-                    context, "syntax error at or near \"" + context.IDENTIFIER().getText() + "\"", null);
-        }
         String target = context.DEFAULT() != null
                 ? null
                 : (context.MINUS() == null ? "" : "-") + builders.types.integer(context.EXACT_NUMBER());

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Node;
 import org.tarndb.parser.ast.Position;
+import org.tarndb.parser.ast.expression.Cast;
 import org.tarndb.parser.ast.expression.DefaultValue;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.Literal;
@@ -38,6 +39,7 @@ import org.tarndb.parser.error.ParseException;
 import org.tarndb.parser.grammar.TarnLexer;
 import org.tarndb.parser.grammar.TarnParser;
 import org.tarndb.parser.grammar.TarnParser.CommonTableContext;
+import org.tarndb.parser.grammar.TarnParser.CycleClauseContext;
 import org.tarndb.parser.grammar.TarnParser.DataStatementContext;
 import org.tarndb.parser.grammar.TarnParser.DistinctOnContext;
 import org.tarndb.parser.grammar.TarnParser.ExpressionContext;
@@ -55,6 +57,7 @@ import org.tarndb.parser.grammar.TarnParser.QueryContext;
 import org.tarndb.parser.grammar.TarnParser.QueryPrimaryContext;
 import org.tarndb.parser.grammar.TarnParser.QueryTermContext;
 import org.tarndb.parser.grammar.TarnParser.RowLimitContext;
+import org.tarndb.parser.grammar.TarnParser.SearchClauseContext;
 import org.tarndb.parser.grammar.TarnParser.SelectContext;
 import org.tarndb.parser.grammar.TarnParser.SelectItemContext;
 import org.tarndb.parser.grammar.TarnParser.SetQuantifierContext;
@@ -170,6 +173,31 @@ final class QueryBuilder {
                 context.orderedQuery() == null
                         ? modifyingQuery(context)
                         : query(context.with(), context.orderedQuery(), false),
+                context.searchClause() == null ? null : search(context.searchClause()),
+                context.cycleClause() == null ? null : cycle(context.cycleClause()),
+                builders.source.position(context));
+    }
+
+    private QueryExpression.Search search(SearchClauseContext context) {
+        List<Identifier> names = AstBuilder.each(context.identifier(), builders.names::identifier);
+        int count = names.size() - 1;
+        return new QueryExpression.Search(
+                context.DEPTH() != null, names.subList(0, count), names.get(count), builders.source.position(context));
+    }
+
+    private QueryExpression.Cycle cycle(CycleClauseContext context) {
+        List<Identifier> names = AstBuilder.each(context.identifier(), builders.names::identifier);
+        int count = names.size() - 2;
+        List<Expression> values = AstBuilder.each(context.expression(), builders.expressions::expression);
+        if (!values.stream()
+                .allMatch(value -> (value instanceof Cast cast ? cast.operand() : value) instanceof Literal)) {
+            throw builders.source.error(context, "the values of a cycle mark must be constants", null);
+        }
+        return new QueryExpression.Cycle(
+                names.subList(0, count),
+                names.get(count),
+                values,
+                names.get(count + 1),
                 builders.source.position(context));
     }
 
@@ -177,8 +205,8 @@ final class QueryBuilder {
         if (!(context.getParent().getParent() instanceof DataStatementContext)) {
             throw builders.source.unsupported(context, "a data-modifying statement in a nested WITH clause");
         }
-        DmlStatement statement =
-                (DmlStatement) context.getChild(context.getChildCount() - 2).accept(builders.statements);
+        DmlStatement statement = (DmlStatement)
+                context.getChild(context.children.indexOf(context.RPAREN()) - 1).accept(builders.statements);
         return new ModifyingQuery(
                 context.with() == null ? null : with(context.with()), statement, statement.position());
     }

@@ -430,6 +430,29 @@ public class SqlPrinter implements QueryVisitor<SqlPrinter>, TableReferenceVisit
                 .enclosed(" (", table.columns(), this::name)
                 .add(materialization(table))
                 .subquery(table.query());
+        searchAndCycle(table);
+    }
+
+    /** Appends the clauses that follow the text of a WITH query. */
+    protected final void searchAndCycle(CommonTable table) {
+        QueryExpression.Search search = table.search();
+        if (search != null) {
+            add(search.depthFirst() ? " SEARCH DEPTH FIRST BY " : " SEARCH BREADTH FIRST BY ")
+                    .list(search.columns(), this::name)
+                    .add(" SET ")
+                    .name(search.sequence());
+        }
+        QueryExpression.Cycle cycle = table.cycle();
+        if (cycle != null) {
+            add(" CYCLE ").list(cycle.columns(), this::name).add(" SET ").name(cycle.mark());
+            if (!cycle.values().isEmpty()) {
+                add(" TO ")
+                        .expression(cycle.values().get(0))
+                        .add(" DEFAULT ")
+                        .expression(cycle.values().get(1));
+            }
+            add(" USING ").name(cycle.path());
+        }
     }
 
     /** Returns the words between the name of a WITH query and its text. */

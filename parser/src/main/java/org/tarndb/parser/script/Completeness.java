@@ -23,7 +23,7 @@ public enum Completeness {
     /** The input ends inside a block comment. */
     OPEN_COMMENT;
 
-    /** Returns the state at the end of a text. */
+    /** Returns the state at the end of the input. */
     public static Completeness of(String text) {
         List<Token> visible = Tokenizer.tokens(text).getTokens().stream()
                 .filter(token -> token.getChannel() == Token.DEFAULT_CHANNEL && token.getType() != Token.EOF)

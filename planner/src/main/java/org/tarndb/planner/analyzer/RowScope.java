@@ -163,6 +163,11 @@ public final class RowScope implements Scope {
 
     private final List<OutputColumn> systemColumns = new ArrayList<>();
 
+    /** The items whose last columns are omitted from {@code *}. */
+    private List<Unexpanded> unexpanded = List.of();
+
+    private record Unexpanded(TableReference item, int count) {}
+
     /** Creates the scope of one table row, in which a column's index is its ordinal. */
     public static RowScope of(TableDef table) {
         ObjectName name = table.name();
@@ -295,6 +300,9 @@ public final class RowScope implements Scope {
         int offset = width;
         if (!side.absent.isEmpty()) {
             side.absent.forEach(this::addAbsent);
+        }
+        if (!side.unexpanded.isEmpty()) {
+            unexpanded = Lists.concat(unexpanded, side.unexpanded);
         }
         if (offset == 0 && relations.isEmpty() && !nullExtended) {
             relations.addAll(side.relations);
@@ -608,10 +616,33 @@ public final class RowScope implements Scope {
     @Override
     public @Nullable List<OutputColumn> columns(@Nullable QualifiedName name) {
         if (name == null) {
-            return relations.isEmpty() ? null : visible;
+            return relations.isEmpty() ? null : expanded(visible);
         }
         Relation relation = relation(name);
-        return relation == null ? null : relation.columns;
+        return relation == null ? null : expanded(relation.columns);
+    }
+
+    /** Omits the last columns of the only item from {@code *}. They can still be named. */
+    public void omitFromStar(int count) {
+        unexpanded = List.of(new Unexpanded(Objects.requireNonNull(relations.get(0).source), count));
+    }
+
+    private List<OutputColumn> expanded(List<OutputColumn> columns) {
+        List<OutputColumn> result = columns;
+        for (Unexpanded entry : unexpanded) {
+            List<OutputColumn> omitted = lastColumns(entry.item, entry.count);
+            result = Lists.filter(result, column -> !omitted.contains(column));
+        }
+        return result;
+    }
+
+    /** Returns the last columns of a FROM item, or an empty list if the item is not in this scope. */
+    public List<OutputColumn> lastColumns(TableReference item, int count) {
+        return relations.stream()
+                .filter(relation -> relation.source == item)
+                .findFirst()
+                .map(relation -> relation.columns.subList(relation.columns.size() - count, relation.columns.size()))
+                .orElse(List.of());
     }
 
     @Override

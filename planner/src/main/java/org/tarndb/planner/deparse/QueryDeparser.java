@@ -70,6 +70,7 @@ import org.tarndb.planner.analyzer.ResolvedTree;
 import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.catalog.ColumnLabels;
 import org.tarndb.planner.catalog.PgNames;
+import org.tarndb.planner.deparse.Output.Layout;
 import org.tarndb.planner.expr.CorrelationRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Lists;
@@ -714,6 +715,7 @@ final class QueryDeparser extends Output {
                     .add(materialization(table) + "(")
                     .line("", 0, 0);
             query(table.query(), List.of(), List.of(), true).line(")", 0, 0);
+            searchAndCycle(table);
         });
         return add(" ").line("", -STEP, 0);
     }

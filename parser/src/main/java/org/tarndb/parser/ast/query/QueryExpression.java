@@ -42,9 +42,34 @@ public record QueryExpression(
             List<Identifier> columns,
             @Nullable Boolean materialized,
             Query query,
-            Position position) implements Node {
+            @Nullable Search search,
+            @Nullable Cycle cycle,
+            Position position)
+            implements Node {
         public CommonTable {
             columns = List.copyOf(columns);
+        }
+    }
+
+    /** {@code SEARCH {DEPTH | BREADTH} FIRST BY columns SET sequence}. */
+    public record Search(boolean depthFirst, List<Identifier> columns, Identifier sequence, Position position)
+            implements Node {
+        public Search {
+            columns = List.copyOf(columns);
+        }
+    }
+
+    /**
+     * {@code CYCLE columns SET mark [TO value DEFAULT value] USING path}.
+     *
+     * @param values the marks of a row with and without a cycle, or an empty list for true and false
+     */
+    public record Cycle(
+            List<Identifier> columns, Identifier mark, List<Expression> values, Identifier path, Position position)
+            implements Node {
+        public Cycle {
+            columns = List.copyOf(columns);
+            values = List.copyOf(values);
         }
     }
 

@@ -11,13 +11,16 @@ import java.util.Objects;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.query.Join;
 import org.tarndb.parser.ast.query.ModifyingQuery;
 import org.tarndb.parser.ast.query.NamedTable;
 import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.query.QueryExpression;
 import org.tarndb.parser.ast.query.QueryExpression.CommonTable;
 import org.tarndb.parser.ast.query.QueryExpression.With;
+import org.tarndb.parser.ast.query.Select;
 import org.tarndb.parser.ast.query.SetOperation;
+import org.tarndb.parser.ast.query.TableReference;
 import org.tarndb.planner.algebra.OperatorRel;
 import org.tarndb.planner.analyzer.Coercer;
 import org.tarndb.planner.analyzer.OutputColumn;
@@ -50,6 +53,7 @@ final class CommonTableDefinition {
     private static final double ESTIMATED_ITERATIONS = 10;
 
     private final CommonTable node;
+    private final @Nullable Query main;
     private final Environment environment;
     private final boolean mayRecurse;
     private final SubPlan subPlan;
@@ -58,25 +62,33 @@ final class CommonTableDefinition {
     /** The rows of the previous iteration, or null outside the recursive term. */
     private @Nullable AnalyzedQuery workTable;
 
+    private @Nullable Traversal traversal;
     private boolean recursive;
+    private @Nullable NamedTable selfReference;
     private boolean correlated;
     private boolean materialized;
     private int reads;
 
-    private CommonTableDefinition(CommonTable node, Environment environment, boolean mayRecurse) {
+    private CommonTableDefinition(CommonTable node, @Nullable Query main, Environment environment, boolean mayRecurse) {
+        this.main = main;
         this.node = node;
         this.environment = environment;
         this.mayRecurse = mayRecurse;
         this.subPlan = new SubPlan(node.name().text());
     }
 
-    /** Analyzes a WITH clause and returns the environment in which its tables are visible. */
-    static Environment declare(With with, Environment outside) {
+    /**
+     * Analyzes a WITH clause and returns the environment in which its tables are visible.
+     *
+     * @param main the query that follows the clause, or null for a data-modifying statement
+     */
+    static Environment declare(With with, @Nullable Query main, Environment outside) {
         Map<String, CommonTableDefinition> visible = new HashMap<>(outside.commonTables());
         Environment inside = outside.withCommonTables(visible);
         Map<String, CommonTableDefinition> declared = new LinkedHashMap<>();
         for (CommonTable table : with.tables()) {
-            if (declared.put(table.name().text(), new CommonTableDefinition(table, inside, with.recursive())) != null) {
+            if (declared.put(table.name().text(), new CommonTableDefinition(table, main, inside, with.recursive()))
+                    != null) {
                 throw errorAt(
                         table,
                         ErrorCode.DUPLICATE_ALIAS,
@@ -197,6 +209,28 @@ final class CommonTableDefinition {
         return new AnalyzedQuery(environment.compilation().scan(this), result.columns());
     }
 
+    /** As in PostgreSQL, {@code *} includes the columns of SEARCH and CYCLE only at the level of the WITH clause. */
+    void restrictStar(NamedTable reference, RowScope row) {
+        if (traversal != null
+                && !(main instanceof Select select
+                        && Lists.anyMatch(select.from(), item -> contains(item, reference)))) {
+            row.omitFromStar(traversal.columns().size());
+        }
+    }
+
+    private static boolean contains(TableReference item, NamedTable reference) {
+        return item instanceof Join join
+                ? contains(join.left(), reference) || contains(join.right(), reference)
+                : item == reference;
+    }
+
+    /** Returns the outputs of a SELECT in this definition. The recursive term gains those of SEARCH and CYCLE. */
+    List<OutputColumn> withCarriedColumns(Select select, RowScope from, List<OutputColumn> outputs) {
+        return traversal == null || selfReference == null
+                ? outputs
+                : traversal.carry(select, from, selfReference, outputs);
+    }
+
     private AnalyzedQuery readWorkTable(NamedTable reference, Environment reader) {
         if (!reader.defining().contains(this)) {
             throw StatementErrors.unsupported("mutual recursion between WITH items", reference);
@@ -213,6 +247,7 @@ final class CommonTableDefinition {
         if (recursive || reader.recursionBarrier() != null) {
             throw invalidReference(reference, recursive ? "more than once" : "within " + reader.recursionBarrier());
         }
+        selfReference = reference;
         recursive = true;
         markDependents(reader);
         return workTable;
@@ -250,13 +285,16 @@ final class CommonTableDefinition {
                 && query.orderBy().isEmpty()
                 && query.limit() == null
                 && query.locks().isEmpty()) {
-            inner = declare(query.with(), inner);
+            inner = declare(query.with(), query.body(), inner);
             body = query.body();
         }
         AnalyzedQuery query =
                 mayRecurse && body instanceof SetOperation union && union.operator() == SetOperation.Operator.UNION
                         ? analyzeUnion(union, inner)
                         : new QueryAnalyzer(inner).analyzeTyped(body);
+        if (!recursive && (node.search() != null || node.cycle() != null)) {
+            throw notRecursive();
+        }
         environment.context().tree().record(node.query()).columns = query.columns();
         AnalyzedQuery scoped = scope(query, outside, inner);
         result = AnalyzedQuery.of(
@@ -265,6 +303,10 @@ final class CommonTableDefinition {
         correlated |= outerUses() != outerUses;
         boolean hasSideEffects = environment.context().sideEffects() != sideEffects;
         materialized = Boolean.TRUE.equals(node.materialized()) || hasSideEffects;
+    }
+
+    private TarnException notRecursive() {
+        return errorAt(node, ErrorCode.SYNTAX_ERROR, "WITH query is not recursive");
     }
 
     private static List<Object> declaredTypes(List<ResultColumn> columns) {
@@ -296,7 +338,7 @@ final class CommonTableDefinition {
                         .toList());
         // The work table has the default collation of the database, even if the first rows lack it.
         Collation fallback = environment.context().names().catalog().collation();
-        List<ResultColumn> columns = RowScope.rename(seed.columns(), node.columns()).stream()
+        List<ResultColumn> declared = RowScope.rename(seed.columns(), node.columns()).stream()
                 .map(column -> ResultColumn.of(
                                 column.label(),
                                 fallback.passTo(
@@ -306,6 +348,11 @@ final class CommonTableDefinition {
                                                         column.expr().type())))
                         .withDomain(column.domain()))
                 .toList();
+        Traversal added = node.search() == null && node.cycle() == null
+                ? null
+                : new Traversal(node, union, declared, environment);
+        traversal = added;
+        List<ResultColumn> columns = added == null ? declared : Lists.concat(declared, added.columns());
         List<SqlType> types = columns.stream().map(ResultColumn::type).toList();
         int id = compilation.newWorkTableId();
         workTable = AnalyzedQuery.of(
@@ -320,6 +367,12 @@ final class CommonTableDefinition {
                 first.set(
                         i, first.get(i).withExpr(value).withDomain(first.get(i).domain()));
             }
+        }
+        if (added != null) {
+            if (!recursive) {
+                throw notRecursive();
+            }
+            first.addAll(added.placeholders());
         }
         AnalyzedQuery combined =
                 new QueryAnalyzer(inner).combine(union, List.of(seed.withColumns(first), step), recursive);
@@ -344,7 +397,7 @@ final class CommonTableDefinition {
         return AnalyzedQuery.of(
                 compilation.numbered(new OperatorRel(
                         compilation.cluster(),
-                        both.getInputs(),
+                        added == null ? both.getInputs() : added.apply(both.getInput(0), both.getInput(1)),
                         both.getRowType(),
                         List.of(),
                         false,

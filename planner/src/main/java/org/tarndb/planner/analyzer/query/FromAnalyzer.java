@@ -137,6 +137,7 @@ record FromAnalyzer(Environment environment, Environment lateral, Environment ou
         if (common != null) {
             locks.skip(alias.name().text(), "a WITH query");
             FromItem item = FromItem.of(common.read(node, environment), alias, null, node, environment);
+            common.restrictStar(node, item.row());
             return new FromItem(item.rel(), item.row(), environment.defining().contains(common));
         }
         Variables.Table transition = environment.context().transitionTable(node.name());

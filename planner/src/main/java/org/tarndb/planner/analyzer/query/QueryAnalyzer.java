@@ -132,7 +132,7 @@ final class QueryAnalyzer implements QueryVisitor<AnalyzedQuery> {
         if (node.with() == null) {
             return applyClauses(node, environment);
         }
-        Environment inner = CommonTableDefinition.declare(node.with(), environment);
+        Environment inner = CommonTableDefinition.declare(node.with(), node.body(), environment);
         return CommonTableDefinition.scope(applyClauses(node, inner), environment, inner);
     }
 

@@ -191,7 +191,7 @@ public final class QueryCompilation implements QueryPlanner {
 
     @Override
     public void with(With with) {
-        environment = CommonTableDefinition.declare(with, environment);
+        environment = CommonTableDefinition.declare(with, null, environment);
     }
 
     /** Returns the scope for an expression that is not part of a query. Its subqueries are planned immediately. */

@@ -71,7 +71,11 @@ final class SelectAnalyzer {
             calls.windows().define(window);
         }
         QueryScope scope = calls.scope("SELECT", ALL_KINDS);
-        this.outputs = new SelectList(scope, scope.binder().bindSelectList(select.items(), targets));
+        List<OutputColumn> items = scope.binder().bindSelectList(select.items(), targets);
+        for (CommonTableDefinition table : environment.defining()) {
+            items = table.withCarriedColumns(select, from.row(), items);
+        }
+        this.outputs = new SelectList(scope, items);
     }
 
     AnalyzedQuery analyze(QueryExpression clauses) {
