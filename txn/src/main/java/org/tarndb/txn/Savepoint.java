@@ -21,7 +21,7 @@ public final class Savepoint {
         ReadSet reads = transaction.state().reads();
         this.lockedReadCount = reads == null ? 0 : reads.lockedCount();
         this.frame = transaction.state().frame();
-        this.inMigration = transaction.isMigration();
+        this.inMigration = transaction.state().migration().isActive();
     }
 
     /** Estimates the heap size of the changes that this savepoint retains, but a later one has overwritten or spilled. */

@@ -238,13 +238,17 @@ class BulkTransactionsTest {
     void escalatesWithoutWaitingForMigration() {
         Transaction migration = db.begin();
         Transaction large = db.begin();
-        run(() -> migration.executeProvisional(
-                "ALTER",
-                Cancellation.never(),
-                JobSettings.DEFAULT,
-                status -> {},
-                scope -> scope.schema()
-                        .alterTable(db.table(), new TableAlteration.AddColumn(Alteration.column("X", true), null))));
+        run(() -> migration
+                .migrations()
+                .executeProvisional(
+                        "ALTER",
+                        Cancellation.never(),
+                        JobSettings.DEFAULT,
+                        status -> {},
+                        scope -> scope.schema()
+                                .alterTable(
+                                        db.table(),
+                                        new TableAlteration.AddColumn(Alteration.column("X", true), null))));
         run(() -> insert(large, 0, 3000));
         Call<?> commit = start(migration::commit);
         run(large::commit);
@@ -260,10 +264,11 @@ class BulkTransactionsTest {
             Transaction small = db.begin();
             run(() -> insert(large, 0, 400));
             run(() -> db.insert(small, 1000, 7L));
-            run(() -> commit(ddl -> ddl.startJob("ALTER", Cancellation.never(), JobSettings.DEFAULT, scope -> {
-                scope.schema().indexes().createIndex(db.table(), TestDatabase.indexOnB("I", true));
-                return 0;
-            })));
+            run(() -> commit(ddl -> ddl.migrations()
+                    .startJob("ALTER", Cancellation.never(), JobSettings.DEFAULT, scope -> {
+                        scope.schema().indexes().createIndex(db.table(), TestDatabase.indexOnB("I", true));
+                        return 0;
+                    })));
             Call<?> first = submit(large::commit);
             Call<?> second = finish(small::commit);
             boolean smallWins = db.rows().containsKey(1000L);

@@ -181,9 +181,9 @@ class ClusterJobTest {
         };
         return transact(transaction -> {
             if (provisional) {
-                transaction.executeProvisional("ALTER", Cancellation.never(), settings, status -> {}, ddl);
+                transaction.migrations().executeProvisional("ALTER", Cancellation.never(), settings, status -> {}, ddl);
             } else {
-                assertNotNull(transaction.startJob("ALTER", Cancellation.never(), settings, ddl));
+                assertNotNull(transaction.migrations().startJob("ALTER", Cancellation.never(), settings, ddl));
             }
         });
     }

@@ -125,13 +125,15 @@ class CutOverTest {
 
     private Job start(Consumer<SchemaEditor> ddl, JobSettings settings) {
         Job[] job = new Job[1];
-        commit(transaction -> job[0] = transaction.startJob("ALTER", Cancellation.never(), settings, body(ddl)));
+        commit(transaction ->
+                job[0] = transaction.migrations().startJob("ALTER", Cancellation.never(), settings, body(ddl)));
         return Objects.requireNonNull(job[0]);
     }
 
     private Call<?> provisionally(Transaction transaction, Consumer<SchemaEditor> ddl) {
-        return submit(() -> transaction.executeProvisional(
-                "ALTER", Cancellation.never(), JobSettings.DEFAULT, status -> {}, body(ddl)));
+        return submit(() -> transaction
+                .migrations()
+                .executeProvisional("ALTER", Cancellation.never(), JobSettings.DEFAULT, status -> {}, body(ddl)));
     }
 
     /** Inserts a row of T in which A is ten times the ID, and C is 100 times the ID. */
@@ -320,9 +322,9 @@ class CutOverTest {
     void cutOverHoldsNoTableAfterTimeoutOrCancellation(boolean parent, boolean cancels) {
         Transaction migration = db.begin();
         Transaction writer = writerDuring(migration, parent);
-        migration.setLockTimeoutNanos(TimeUnit.MILLISECONDS.toNanos(100));
+        migration.state().setLockTimeoutNanos(TimeUnit.MILLISECONDS.toNanos(100));
         Cancellation cancellation = new Cancellation();
-        Call<?> cutOver = submit(() -> migration.cutOver(cancellation));
+        Call<?> cutOver = submit(() -> migration.migrations().cutOver(cancellation));
         pass(cancels ? 10 : 90);
         assertTrue(cutOver.isBlocked());
         if (cancels) {
@@ -559,7 +561,7 @@ class CutOverTest {
         }
         assertB(1, 2, 3, 4, 7, 7, 7);
 
-        submit(() -> migration.cutOver(Cancellation.never())).result();
+        submit(() -> migration.migrations().cutOver(Cancellation.never())).result();
         assertEquals(List.of(49L, 24L, 16L, 12L, 7L, 7L, 7L), column(migration.view(), Alteration.B));
         assertEquals(
                 ErrorCode.UNIQUE_VIOLATION,

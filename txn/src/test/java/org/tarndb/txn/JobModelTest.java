@@ -268,7 +268,7 @@ class JobModelTest {
             Transaction transaction = begin();
             try {
                 if (ending == Ending.ONLINE || ending == Ending.CANCEL) {
-                    job = transaction.startJob("ALTER", Cancellation.never(), settings, ddl(changes));
+                    job = transaction.migrations().startJob("ALTER", Cancellation.never(), settings, ddl(changes));
                     transaction.rollback();
                     Objects.requireNonNull(job).await(Cancellation.never());
                 } else {
@@ -290,12 +290,13 @@ class JobModelTest {
                 for (List<Alteration> statement : random.nextBoolean()
                         ? List.of(changes)
                         : changes.stream().map(List::of).toList()) {
-                    transaction.executeProvisional(
-                            "ALTER", Cancellation.never(), settings, status -> {}, ddl(statement));
+                    transaction
+                            .migrations()
+                            .executeProvisional("ALTER", Cancellation.never(), settings, status -> {}, ddl(statement));
                 }
                 if (random.nextBoolean()) {
                     // Rewriting every row with its own values uses the adopted stores, and changes no model row.
-                    transaction.cutOver(Cancellation.never());
+                    transaction.migrations().cutOver(Cancellation.never());
                     if (pass > 1) {
                         continue; // The second pass would find this read stale.
                     }

@@ -187,7 +187,7 @@ class NestedStatementTest {
         AtomicInteger attempts = new AtomicInteger();
         run(outer -> {
             insert(outer, 3, 30);
-            transaction.onSideEffect(false);
+            transaction.state().onSideEffect(false);
             run(nested -> {
                 insert(nested, 4, 40);
                 if (attempts.incrementAndGet() == 1) {
@@ -207,7 +207,7 @@ class NestedStatementTest {
         Runnable statement = () -> run(outer -> {
             db.insert(transaction, 3, 30L);
             if (sideEffect) {
-                run(nested -> transaction.onSideEffect(false));
+                run(nested -> transaction.state().onSideEffect(false));
             }
             if (attempts.incrementAndGet() == 1) {
                 db.load(5, 50);

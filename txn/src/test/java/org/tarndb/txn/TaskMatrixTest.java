@@ -254,8 +254,8 @@ class TaskMatrixTest {
         private void migrate() {
             Transaction ddl = begin();
             try {
-                job = ddl.startJob(
-                        "ALTER", Cancellation.never(), JobSettings.DEFAULT.withMaxRowsPerSecond(1), scope -> {
+                job = ddl.migrations()
+                        .startJob("ALTER", Cancellation.never(), JobSettings.DEFAULT.withMaxRowsPerSecond(1), scope -> {
                             task.alterations.forEach(alteration -> alteration.apply(scope.schema()));
                             return 0;
                         });

@@ -419,11 +419,13 @@ public final class TestDatabase implements AutoCloseable {
     /** Starts a job that converts the values of {@link #WITH_LARGE_VALUES} to another type. */
     void startConvertingLargeValues(Transaction transaction) {
         TableAlteration change = new TableAlteration.ChangeType(2, SqlType.varchar(99), ZoneOffset.UTC, null);
-        transaction.startJob(
-                "ALTER",
-                Cancellation.never(),
-                JobSettings.DEFAULT,
-                scope -> scope.schema().alterTable(table(), change));
+        transaction
+                .migrations()
+                .startJob(
+                        "ALTER",
+                        Cancellation.never(),
+                        JobSettings.DEFAULT,
+                        scope -> scope.schema().alterTable(table(), change));
     }
 
     /** Returns options with the threshold for {@link #WITH_LARGE_VALUES}. */

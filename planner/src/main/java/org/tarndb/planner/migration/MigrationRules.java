@@ -57,8 +57,9 @@ public final class MigrationRules {
         required = mode.get() == OnlineDdl.REQUIRE;
         Transaction transaction = withDdl();
         if (isOutermost) {
-            lockedReads =
-                    transaction == null ? 0 : transaction.migration().guard().lockedReads();
+            lockedReads = transaction == null
+                    ? 0
+                    : transaction.migrations().migration().guard().lockedReads();
         }
 
         if (!required || !blocksWriters()) {
@@ -78,14 +79,17 @@ public final class MigrationRules {
     @Nullable
     Transaction withDdl() {
         Transaction open = session.open();
-        return open != null && (open.isMigration() || open.hasChangedSchema()) ? open : null;
+        return open != null
+                        && (open.migrations().isMigration() || open.migrations().hasChangedSchema())
+                ? open
+                : null;
     }
 
     /** Returns whether writers wait for the transaction's DDL or explicit locks, or for the statement's reads. */
     private boolean blocksWriters() {
         Transaction transaction = withDdl();
         return transaction != null
-                && (transaction.migration().guard().lockedReads() > lockedReads
+                && (transaction.migrations().migration().guard().lockedReads() > lockedReads
                         || !session.blockedTableIds().isEmpty());
     }
 
@@ -93,7 +97,7 @@ public final class MigrationRules {
     void openTables(HostStatement statement, StatementContext context) {
         Transaction transaction = withDdl();
         if (transaction == null
-                || !(required || transaction.isMigration())
+                || !(required || transaction.migrations().isMigration())
                 || (statement.planned().executable().operators() == null
                         && statement.planned().privileges().requirements().isEmpty())
                 || (statement.parsed().statement() instanceof Explain explain && !explain.analyze())) {
@@ -113,17 +117,17 @@ public final class MigrationRules {
                     "It scans " + scanned.describe() + " after a schema change in the same transaction.");
         }
         session.openDefinitions(planned, false, cancellation);
-        if (transaction.hasStages() && StageChoice.usesDeferred(transaction, planned)) {
-            transaction.cutOver(cancellation);
+        if (transaction.migrations().hasStages() && StageChoice.usesDeferred(transaction, planned)) {
+            transaction.migrations().cutOver(cancellation);
         }
-        planned.sizes().forEach(size -> transaction.open(size.table(), cancellation));
+        planned.sizes().forEach(size -> transaction.migrations().open(size.table(), cancellation));
     }
 
     /** Returns a table that a statement scans completely while its writers wait, or null. */
     @Nullable
     TableDef findBlockedScan(Transaction transaction, PlannedStatement planned) {
         Set<Long> blocked = new HashSet<>(session.blockedTableIds());
-        blocked.addAll(transaction.deferredObjectIds());
+        blocked.addAll(transaction.migrations().deferredObjectIds());
         return findScan(planned.plan().operators(), blocked, false);
     }
 
@@ -148,14 +152,14 @@ public final class MigrationRules {
     /** Throws if a writer waits for a table that the migration has read, while a job runs. */
     public void requireNoWaitingWriter(Transaction transaction) {
         if (required) {
-            transaction.migration().guard().requireNoWaitingWriter();
+            transaction.migrations().migration().guard().requireNoWaitingWriter();
         }
     }
 
     /** Returns whether rows count toward the limits of {@code online_ddl = require}. A backfill has its own. */
     private boolean countsRows() {
         Transaction transaction = session.writing();
-        return transaction == null || !transaction.isInSandbox();
+        return transaction == null || !transaction.state().isInSandbox();
     }
 
     public void onRead(int rows) {
@@ -165,7 +169,11 @@ public final class MigrationRules {
         if (countsRows()) {
             read = check(read + rows, "reads");
         } else {
-            Objects.requireNonNull(session.writing()).migration().guard().pollWriters();
+            Objects.requireNonNull(session.writing())
+                    .migrations()
+                    .migration()
+                    .guard()
+                    .pollWriters();
         }
     }
 

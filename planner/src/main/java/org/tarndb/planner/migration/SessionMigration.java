@@ -41,6 +41,7 @@ import org.tarndb.storage.error.ErrorCategory;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.version.SequencePosition;
+import org.tarndb.txn.MigrationRunner;
 import org.tarndb.txn.Transaction;
 import org.tarndb.txn.ddl.BlockingRequiredException;
 import org.tarndb.txn.migration.Migration;
@@ -131,7 +132,7 @@ public final class SessionMigration implements MigrationSession {
 
     boolean isActive() {
         Transaction open = host.open();
-        return open != null && open.isMigration();
+        return open != null && open.migrations().isMigration();
     }
 
     /** Returns whether the session's statements must pass through {@link #run}. */
@@ -174,7 +175,7 @@ public final class SessionMigration implements MigrationSession {
         }
         boolean autoCommits = host.commitsEachStatement();
         Transaction before = host.open();
-        long progress = before == null ? 0 : before.progress();
+        long progress = before == null ? 0 : before.migrations().progress();
         markPosition(before);
         StatementLog.Entry entry = new StatementLog.Entry(statement.sql());
         log.setRunning(entry);
@@ -188,7 +189,9 @@ public final class SessionMigration implements MigrationSession {
             });
             Transaction open = host.open();
             boolean isCommand = statement.planned().plan() instanceof CommandPlan;
-            if (open == null || isUnrepeatable || (isCommand && open.progress() == progress && !runsCode(node))) {
+            if (open == null
+                    || isUnrepeatable
+                    || (isCommand && open.migrations().progress() == progress && !runsCode(node))) {
                 return result;
             }
             boolean hasCount = !host.onlineDml() && (entry.tableId != null || !isCommand);
@@ -273,7 +276,7 @@ public final class SessionMigration implements MigrationSession {
 
     private void markPosition(@Nullable Transaction open) {
         boolean startsOver = start == null
-                || ((open == null || open.deferredObjectIds().isEmpty())
+                || ((open == null || open.migrations().deferredObjectIds().isEmpty())
                         && (isActive()
                                 || !continuesWrites
                                 || recent == null
@@ -281,7 +284,9 @@ public final class SessionMigration implements MigrationSession {
         if (startsOver) {
             recent = new Position(
                     log.size(),
-                    open == null ? Transaction.Position.START : open.position(),
+                    open == null
+                            ? MigrationRunner.Position.START
+                            : open.migrations().position(),
                     host.markSettings(),
                     times.size());
             start = start == null ? recent : start;
@@ -335,9 +340,9 @@ public final class SessionMigration implements MigrationSession {
     /** Makes the results so far final, so that they need no replay. */
     private void settle(Cancellation cancellation) {
         Transaction open = host.open();
-        if (open != null && open.isMigration()) {
+        if (open != null && open.migrations().isMigration()) {
             requireTrueCounts(open);
-            open.cutOverToRead(cancellation);
+            open.migrations().cutOverToRead(cancellation);
             requireNoConflict();
         }
     }
@@ -381,9 +386,9 @@ public final class SessionMigration implements MigrationSession {
         Supplier<Boolean> attempt = () -> {
             deferredWork.run();
             Transaction open = host.open();
-            if (open != null && open.isMigration()) {
+            if (open != null && open.migrations().isMigration()) {
                 requireTrueCounts(open);
-                open.cutOver(cancellation); // Its repairs run statements in this session.
+                open.migrations().cutOver(cancellation); // Its repairs run statements in this session.
                 requireNoConflict();
             }
             return true;
@@ -416,7 +421,7 @@ public final class SessionMigration implements MigrationSession {
                 } catch (TarnException e) {
                     Transaction open = host.open();
                     cause = open == null ? e : Objects.requireNonNullElse(open.pendingConflict(), e);
-                    boolean isAlive = open != null && open.canRewind();
+                    boolean isAlive = open != null && open.migrations().canRewind();
                     boolean mayReplay = number < MAX_ATTEMPTS
                             && (isAlive ? canReplay() : autoCommits && !isUnrepeatable && (hasStarted || wantsRestage));
                     replay = mayReplay ? replayFor(cause, isAlive ? open : null, replay) : null;
@@ -454,9 +459,9 @@ public final class SessionMigration implements MigrationSession {
             return mayBlock && (isBlocking || previous == Replay.ONLINE) ? Replay.BLOCK_ALL : Replay.ONLINE;
         }
         boolean isUnrepairable = error.code() == ErrorCode.OUT_OF_MEMORY
-                ? !isBlocking && open != null && open.hasStages()
+                ? !isBlocking && open != null && open.migrations().hasStages()
                 : error.code() == ErrorCode.FEATURE_NOT_SUPPORTED && error.isDeferred();
-        boolean isInexact = open != null && open.migration().mayCauseErrors();
+        boolean isInexact = open != null && open.migrations().migration().mayCauseErrors();
         if (!mayBlock || !(isUnrepairable || (isInexact && !isBlocking && RowConversion.isRowError(error)))) {
             return null;
         }
@@ -475,14 +480,17 @@ public final class SessionMigration implements MigrationSession {
     private void replay(Replay kind, TarnException cause, StatementContext context) {
         Cancellation cancellation = context.cancellation();
         Transaction transaction = host.join(context);
-        Migration migration = transaction.migration();
+        Migration migration = transaction.migrations().migration();
         Position from = Objects.requireNonNull(kind == Replay.RESTAGE || kind == Replay.BLOCK_RECENT ? recent : start);
         boolean yields = kind == Replay.RESTAGE || isDeadlock(cause);
         // An online replay keeps the row locks of the statements before the migration, and so their results.
         int keptLocks = yields ? 0 : kind == Replay.ONLINE ? migration.guard().earlierLocks() : Integer.MAX_VALUE;
         // After a conflict at its start, it locks only what it cannot read in a stage.
-        boolean releasesReads =
-                yields || (kind == Replay.ONLINE && hasStarted && !isRewound && !transaction.hasChangedSchema());
+        boolean releasesReads = yields
+                || (kind == Replay.ONLINE
+                        && hasStarted
+                        && !isRewound
+                        && !transaction.migrations().hasChangedSchema());
         wantsRestage = false;
         if (kind == Replay.BLOCK_RECENT || kind == Replay.BLOCK_ALL) {
             StatementLog.Entry entry = log.running();
@@ -508,7 +516,7 @@ public final class SessionMigration implements MigrationSession {
         if (releasesReads) {
             migration.guard().release();
         }
-        transaction.rewind(from.transaction(), keptLocks, cancellation);
+        transaction.migrations().rewind(from.transaction(), keptLocks, cancellation);
         String[] changed = {null};
         isReplaying = true;
         isRestaging = kind == Replay.RESTAGE;
@@ -562,7 +570,9 @@ public final class SessionMigration implements MigrationSession {
         if (swallowed != null) {
             throw swallowed;
         }
-        if (open != null && open.isMigration() && times.areMixed(open.migrationTime())) {
+        if (open != null
+                && open.migrations().isMigration()
+                && times.areMixed(open.migrations().migrationTime())) {
             throw Migration.mustBlock("The migration compares values of now(), so it needs one time for all rows.");
         }
     }
@@ -583,7 +593,9 @@ public final class SessionMigration implements MigrationSession {
         Transaction open = host.open();
         return host.onlineDml()
                 || uncountedIds.contains(table.id())
-                || (open != null && open.isMigration() && open.migration().redefines(table.id()));
+                || (open != null
+                        && open.migrations().isMigration()
+                        && open.migrations().migration().redefines(table.id()));
     }
 
     private boolean toleratesCount(long tableId) {
@@ -592,7 +604,7 @@ public final class SessionMigration implements MigrationSession {
     }
 
     private void requireTrueCounts(Transaction open) {
-        uncountedIds.removeIf(open.migration()::redefines);
+        uncountedIds.removeIf(open.migrations().migration()::redefines);
         if (!uncountedIds.isEmpty()) {
             countedIds.addAll(uncountedIds);
             uncountedIds.clear();
@@ -631,7 +643,7 @@ public final class SessionMigration implements MigrationSession {
                 && (host.onlineDml() || objectIds.containsAll(writtenIds))
                 && writtenIds.stream()
                         .map(open.catalog()::table)
-                        .noneMatch(table -> table != null && open.hasDeferredReferences(table));
+                        .noneMatch(table -> table != null && open.migrations().hasDeferredReferences(table));
     }
 
     /** Undoes the running statement and the writes before it, and runs them as a migration. Returns if it cannot. */
@@ -646,7 +658,7 @@ public final class SessionMigration implements MigrationSession {
     OpenedObjects.Mark earlierReads(Transaction open, Set<Long> objectIds) {
         return recent != null && continuesWrites && wouldRestage(objectIds)
                 ? recent.transaction().reads()
-                : open.opened().mark();
+                : open.state().opened().mark();
     }
 
     /** Returns an object that has changed since a statement before the latest writes has read it, or null. */
@@ -655,10 +667,13 @@ public final class SessionMigration implements MigrationSession {
         Transaction open = host.open();
         return open == null
                 ? null
-                : (recent == null ? open.opened().mark() : recent.transaction().reads())
+                : (recent == null
+                                ? open.state().opened().mark()
+                                : recent.transaction().reads())
                         .reads()
-                        .filter(read ->
-                                open.opened().isStale(read, host.database().confirmedVersion()))
+                        .filter(read -> open.state()
+                                .opened()
+                                .isStale(read, host.database().confirmedVersion()))
                         .map(read -> read.object)
                         .findFirst()
                         .orElse(null);
@@ -668,7 +683,7 @@ public final class SessionMigration implements MigrationSession {
 
     private boolean isInSandbox() {
         Transaction open = host.open();
-        return open != null && open.isInSandbox();
+        return open != null && open.state().isInSandbox();
     }
 
     /** Returns the record of the stages' names, or null outside a stage. */
@@ -708,8 +723,8 @@ public final class SessionMigration implements MigrationSession {
     public boolean isRepairing() {
         Transaction open = host.open();
         return open != null
-                && open.isInSandbox()
-                && open.migration().backfills().isRepairing();
+                && open.state().isInSandbox()
+                && open.migrations().migration().backfills().isRepairing();
     }
 
     /** See {@link StatementLog#beforeChange}. */
@@ -724,22 +739,22 @@ public final class SessionMigration implements MigrationSession {
             Supplier<Runnable> markSession,
             Cancellation cancellation) {
         Transaction open = host.open();
-        if (open == null || !open.isMigration()) {
+        if (open == null || !open.migrations().isMigration()) {
             beforeEffect(host.database().sequences().isCommitted(sequence), cancellation); // Others may draw afterward.
         }
         log.beforeChange(sequence, true, markSession);
-        return open == null ? position : open.migration().beforeMove(sequence, position);
+        return open == null ? position : open.migrations().migration().beforeMove(sequence, position);
     }
 
     /** Returns the next value of a sequence, which a repair or a replay takes from the statement's earlier run. */
     public long draw(SequenceDef sequence, LongSupplier next) {
         Transaction open = host.open();
-        if (open == null || !open.isInSandbox()) {
+        if (open == null || !open.state().isInSandbox()) {
             return log.draw(sequence, next);
         }
         choice.stages().beforeDraw();
         onLookup(sequence.name().toString());
-        return open.draw(sequence, isRepairing() ? next : () -> log.draw(sequence, next));
+        return open.state().draw(sequence, isRepairing() ? next : () -> log.draw(sequence, next));
     }
 
     public void onTimeRead(Instant now, boolean isInTrigger) {
@@ -766,7 +781,7 @@ public final class SessionMigration implements MigrationSession {
     @Override
     public boolean hasStaleTime() {
         Transaction open = host.open();
-        return open != null && times.hasStale(open.migrationTime());
+        return open != null && times.hasStale(open.migrations().migrationTime());
     }
 
     @Override

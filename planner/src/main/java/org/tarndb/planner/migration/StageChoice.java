@@ -233,7 +233,10 @@ public final class StageChoice {
                         || tablesOf(planned)
                                 .anyMatch(table -> stages.sharedRows(table) >= 0
                                         && !blocked.contains(table.id())
-                                        && !current.migration().guard().hasLocked(table.id())));
+                                        && !current.migrations()
+                                                .migration()
+                                                .guard()
+                                                .hasLocked(table.id())));
     }
 
     private static Stream<TableDef> tablesOf(PlannedStatement planned) {
@@ -255,7 +258,7 @@ public final class StageChoice {
                                         planned.catalog().referencesToRowsOf(table).stream()
                                                 .map(reference ->
                                                         reference.table().id()))))
-                .anyMatch(transaction.deferredObjectIds()::contains);
+                .anyMatch(transaction.migrations().deferredObjectIds()::contains);
     }
 
     /** Runs CREATE TABLE AS or CREATE MATERIALIZED VIEW as a stage that fills the new table, or returns null. */
@@ -314,13 +317,14 @@ public final class StageChoice {
         Transaction current = session.join(context);
         Savepoint start = current.savepoint();
         try {
-            current.executeProvisional(
-                    prepared.sql(), context.cancellation(), JobSettings.DEFAULT, status -> {}, scope -> {
-                        TableDef table =
-                                stages.partitionedTarget(statement, scope.view().catalog());
-                        Stream.ofNullable(table).forEach(scope.schema()::reservePartitions);
-                        return true;
-                    });
+            current.migrations()
+                    .executeProvisional(
+                            prepared.sql(), context.cancellation(), JobSettings.DEFAULT, status -> {}, scope -> {
+                                TableDef table = stages.partitionedTarget(
+                                        statement, scope.view().catalog());
+                                Stream.ofNullable(table).forEach(scope.schema()::reservePartitions);
+                                return true;
+                            });
             return stage(stages.split(statement, prepared, session.view()), prepared, context);
         } catch (RuntimeException e) {
             if (current.isActive()) {
@@ -337,11 +341,12 @@ public final class StageChoice {
 
         long count = 0;
         for (Analysis part : parts) {
-            count += current.executeBackfill(
-                    prepared.sql(),
-                    context.cancellation(),
-                    isRequired(),
-                    scope -> stages.plan(part, prepared, parameters, scope.view(), context, true));
+            count += current.migrations()
+                    .executeBackfill(
+                            prepared.sql(),
+                            context.cancellation(),
+                            isRequired(),
+                            scope -> stages.plan(part, prepared, parameters, scope.view(), context, true));
         }
         migration.rules().requireNoWaitingWriter(current);
         return count;
@@ -364,6 +369,7 @@ public final class StageChoice {
     public void runJob(StatementJob job, OnlineDmlPlan plan, HostStatement prepared, StatementContext context) {
         try {
             session.join(context)
+                    .migrations()
                     .executeJob(
                             job, context.cancellation(), () -> stage(plan.node().body(), prepared, context));
         } catch (BlockingRequiredException e) {

@@ -167,7 +167,7 @@ final class StagePlanner {
     long sharedRows(TableDef table) {
         TableVersion data = session.database().confirmedVersion().table(table.id());
         Transaction current = migration.rules().withDdl();
-        if (current != null && current.deferredObjectIds().contains(table.id())) {
+        if (current != null && current.migrations().deferredObjectIds().contains(table.id())) {
             return current.view().estimateRows(table);
         }
         return data == null || table.name().isTemporary() ? -1 : data.rows().size();

@@ -21,6 +21,7 @@ import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.version.SequencePosition;
+import org.tarndb.txn.MigrationRunner;
 import org.tarndb.txn.Transaction;
 import org.tarndb.txn.migration.DataStatement;
 import org.tarndb.txn.sequence.Sequences;
@@ -40,7 +41,7 @@ final class StatementLog {
     private static final int MAX_DRAWS = 100_000;
 
     /** The state of the session and its transaction before an entry. */
-    record Position(int index, Transaction.Position transaction, Runnable restoreSettings, int timeUses) {}
+    record Position(int index, MigrationRunner.Position transaction, Runnable restoreSettings, int timeUses) {}
 
     /** The values that a statement has drawn from a shared counter, and the counter's number of rewinds until then. */
     private record Draws(SequenceDef sequence, Deque<Long> values, long rewinds) {}
@@ -268,7 +269,7 @@ final class StatementLog {
     /** Runs an entry, and returns whether the client would have received the same result. */
     private boolean repeat(
             Entry entry, Transaction transaction, LongPredicate toleratesCount, Cancellation cancellation) {
-        long progress = transaction.progress();
+        long progress = transaction.migrations().progress();
         Result result;
         try {
             result = entry.action.apply(cancellation);
@@ -282,7 +283,7 @@ final class StatementLog {
         Rows rows = result.rows();
         if (rows != null && entry.rows != null) {
             // A query that uses no table, such as SELECT now(), cannot have seen the effect of another transaction.
-            return entry.rows.continueWith(rows) || transaction.progress() == progress;
+            return entry.rows.continueWith(rows) || transaction.migrations().progress() == progress;
         }
         result.discard();
         return entry.sqlState == null

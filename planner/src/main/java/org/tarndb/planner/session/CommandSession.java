@@ -137,11 +137,13 @@ final class CommandSession implements SessionControl {
         int notices = session.sentNotices().position();
         write(false, body, (transaction, sql, cancellation, attempt) -> {
             // An auto-commit statement reads one version, and no later statement depends on its reads.
-            transaction.setOnlineDdl(
-                    onlineDdl() != OnlineDdl.OFF && !session.transaction().commitsEachStatement());
+            transaction
+                    .migrations()
+                    .setOnlineDdl(onlineDdl() != OnlineDdl.OFF
+                            && !session.transaction().commitsEachStatement());
             if (prepared.planned().plan()
                     instanceof DdlCommand) { // Blocking DDL reads rows without opening their tables.
-                transaction.cutOver(cancellation);
+                transaction.migrations().cutOver(cancellation);
             }
             return transaction.execute(sql, cancellation, scope -> {
                 session.executor().beforeAttempt(notices);
@@ -153,8 +155,8 @@ final class CommandSession implements SessionControl {
     @Override
     public void adoptStages() {
         Transaction transaction = session.transaction().transactionWithDdl();
-        if (transaction != null && transaction.hasStages()) {
-            transaction.cutOver(cancellation());
+        if (transaction != null && transaction.migrations().hasStages()) {
+            transaction.migrations().cutOver(cancellation());
         }
     }
 
@@ -182,7 +184,7 @@ final class CommandSession implements SessionControl {
                 session.migration().rules().requireNoWaitingWriter(transaction);
                 reportProgress(status);
             };
-            transaction.executeProvisional(sql, cancellation, settings, listener, attempt);
+            transaction.migrations().executeProvisional(sql, cancellation, settings, listener, attempt);
             return true;
         });
     }
@@ -190,7 +192,7 @@ final class CommandSession implements SessionControl {
     @Override
     public @Nullable Job startJob(JobSettings settings, Consumer<StatementScope> ddl) {
         TransactionCall<Boolean, Optional<Job>> start = (transaction, sql, cancellation, attempt) ->
-                Optional.ofNullable(transaction.startJob(sql, cancellation, settings, attempt));
+                Optional.ofNullable(transaction.migrations().startJob(sql, cancellation, settings, attempt));
         return write(true, ddl, start).orElse(null);
     }
 
@@ -241,7 +243,7 @@ final class CommandSession implements SessionControl {
     @Override
     public DdlPlan explain(boolean plansJobs, boolean alone, Consumer<StatementScope> ddl) {
         TransactionCall<Boolean, DdlPlan> explain = (transaction, sql, cancellation, attempt) ->
-                transaction.explain(sql, cancellation, plansJobs, plansJobs && !alone, attempt);
+                transaction.migrations().explain(sql, cancellation, plansJobs, plansJobs && !alone, attempt);
         return session.executor().inTransaction(null, alone, description(), cancellation(), authorized(ddl), explain);
     }
 
@@ -277,8 +279,11 @@ final class CommandSession implements SessionControl {
                 : database().confirmedVersion().catalog().tables().stream()
                         .filter(table -> table.query() == null)
                         .map(TableDef::id)
-                        .filter(id -> (current.isMigration()
-                                        && current.migration().guard().hasLocked(id))
+                        .filter(id -> (current.migrations().isMigration()
+                                        && current.migrations()
+                                                .migration()
+                                                .guard()
+                                                .hasLocked(id))
                                 || assumedReadLocks.contains(id))
                         .toList();
     }

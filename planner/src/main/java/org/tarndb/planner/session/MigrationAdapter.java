@@ -230,7 +230,8 @@ record MigrationAdapter(DefaultSession session) implements MigrationHost {
                         sql,
                         cancellation,
                         planner,
-                        (current, text, stop, body) -> Optional.ofNullable(current.explainBackfill(text, stop, body)))
+                        (current, text, stop, body) ->
+                                Optional.ofNullable(current.migrations().explainBackfill(text, stop, body)))
                 .orElse(null);
     }
 

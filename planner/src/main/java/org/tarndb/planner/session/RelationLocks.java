@@ -180,7 +180,9 @@ final class RelationLocks {
     Set<Long> blockedTableIds() {
         Catalog committed = database.confirmedVersion().catalog();
         Transaction open = transaction.open();
-        return Stream.concat(locks.exclusiveObjectIds(), open == null ? Stream.empty() : open.exclusiveObjectIds())
+        return Stream.concat(
+                        locks.exclusiveObjectIds(),
+                        open == null ? Stream.empty() : open.state().exclusiveObjectIds())
                 .filter(id -> committed.object(id) instanceof TableDef table
                         && table.query() == null
                         && !table.name().isTemporary())

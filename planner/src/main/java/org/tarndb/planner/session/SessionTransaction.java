@@ -299,7 +299,7 @@ final class SessionTransaction implements TransactionModes.State {
         if (onCommit.isEmpty() || !transaction.hasChanges()) {
             return;
         }
-        transaction.cutOver(cancellation);
+        transaction.migrations().cutOver(cancellation);
         onCommit.keySet()
                 .removeIf(id -> database.confirmedVersion().table(id) == null
                         && transaction.catalog().table(id) == null);
@@ -455,7 +455,7 @@ final class SessionTransaction implements TransactionModes.State {
         countEffect();
         Transaction transaction = writing();
         if (transaction != null) {
-            transaction.onSideEffect(onlyGaps);
+            transaction.state().onSideEffect(onlyGaps);
         }
     }
 
@@ -468,7 +468,7 @@ final class SessionTransaction implements TransactionModes.State {
     /** See {@link Transaction#open(SequenceDef, SequenceAccess, Cancellation)}. */
     SequenceDef open(SequenceDef sequence, SequenceAccess access, Cancellation cancellation) {
         Transaction transaction = commitsEachStatement() ? readingTransaction() : current();
-        return transaction == null ? sequence : transaction.open(sequence, access, cancellation);
+        return transaction == null ? sequence : transaction.migrations().open(sequence, access, cancellation);
     }
 
     @Nullable
@@ -483,8 +483,8 @@ final class SessionTransaction implements TransactionModes.State {
 
     private void attachMigration(Transaction transaction) {
         if (migration != null) {
-            transaction.setSession(migration);
-            transaction.setWriteListener(migration.rules()::onWrite);
+            transaction.migrations().setSession(migration);
+            transaction.state().setWriteListener(migration.rules()::onWrite);
         }
     }
 
@@ -499,13 +499,17 @@ final class SessionTransaction implements TransactionModes.State {
     }
 
     boolean isMigration() {
-        return open != null && open.isMigration();
+        return open != null && open.migrations().isMigration();
     }
 
     /** Returns the open transaction if it is a migration or has changed the schema otherwise, and else null. */
     @Nullable
     Transaction transactionWithDdl() {
-        return open != null && (open.hasChangedSchema() || open.isMigration()) ? open : null;
+        return open != null
+                        && (open.migrations().hasChangedSchema()
+                                || open.migrations().isMigration())
+                ? open
+                : null;
     }
 
     /** Returns the number of rows that the session's operators have read from tables, before any filter. */
@@ -611,9 +615,9 @@ final class SessionTransaction implements TransactionModes.State {
 
     private Transaction attach(Transaction transaction) {
         locks.attach(transaction);
-        transaction.setActivity(activity);
+        transaction.state().setActivity(activity);
         attachMigration(transaction);
-        transaction.setLockTimeoutNanos(modes.lockTimeoutNanos());
+        transaction.state().setLockTimeoutNanos(modes.lockTimeoutNanos());
         return transaction;
     }
 
@@ -640,7 +644,7 @@ final class SessionTransaction implements TransactionModes.State {
     @Nullable
     Instant startTime() {
         Transaction transaction = migration == null ? null : writing();
-        Instant later = transaction == null ? null : transaction.migrationTime();
+        Instant later = transaction == null ? null : transaction.migrations().migrationTime();
         return later != null ? later : startTime;
     }
 

@@ -140,7 +140,7 @@ final class SessionViews {
     void openDefinition(SchemaObject object, boolean isUsed, Cancellation cancellation) {
         Transaction transaction = owner.readingTransaction();
         if (transaction != null && transaction.isActive() && jobObjects == null) {
-            transaction.openDefinition(object, isUsed, cancellation);
+            transaction.migrations().openDefinition(object, isUsed, cancellation);
             DatabaseVersion snapshot = isUsed ? transaction.snapshot() : null;
             if (snapshot != null && object instanceof RoutineDef routine) {
                 newestDefinitions.requireUsable(routine, snapshot.catalog(), transaction.catalog());
@@ -166,34 +166,34 @@ final class SessionViews {
     void afterCall(RoutineDef routine, @Nullable TarnException failure) {
         Transaction transaction = owner.readingTransaction();
         if (transaction != null && transaction.isActive() && jobObjects == null) {
-            transaction.afterCall(routine, failure);
+            transaction.migrations().afterCall(routine, failure);
         }
     }
 
     void onCatalogRead() {
         Transaction transaction = owner.readingTransaction();
         if (transaction != null) {
-            transaction.opened().onCatalogRead();
+            transaction.state().opened().onCatalogRead();
         }
     }
 
     /** Rejects a nested statement that would see the incomplete rows of a table that its caller is rewriting. */
     void requireNoRewrite(PlannedStatement statement) {
         Transaction transaction = owner.writing();
-        if (transaction != null && transaction.hidesTables()) {
+        if (transaction != null && transaction.state().hidesTables()) {
             requireNoHiddenTable(statement, transaction);
         }
     }
 
     private static void requireNoHiddenTable(PlannedStatement statement, Transaction transaction) {
-        if (transaction.isInSandbox()
+        if (transaction.state().isInSandbox()
                 && (statement.plan() instanceof CommandPlan
                         || !statement.sizes().isEmpty()
                         || !statement.sources().isEmpty()
                         || !statement.targets().isEmpty())) {
             throw new BlockingRequiredException("A function or trigger uses a table or runs a command.");
         }
-        TableDef table = transaction.rewrittenTable();
+        TableDef table = transaction.state().rewrittenTable();
         if (table != null && statement.usesTable(table.id())) {
             throw new TarnException(
                             ErrorCode.FEATURE_NOT_SUPPORTED,

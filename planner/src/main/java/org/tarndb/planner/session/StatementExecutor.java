@@ -674,7 +674,7 @@ final class StatementExecutor {
         return new ForwardingRows(rows) {
             @Override
             public boolean next() {
-                return current.resume(prepared.sql(), scope, rows::next);
+                return current.statements().resume(prepared.sql(), scope, rows::next);
             }
 
             @Override
@@ -721,7 +721,7 @@ final class StatementExecutor {
             return Result.ofCount(0);
         }
         if (job != null && plan instanceof DdlCommand ddl && context.isOutermost()) {
-            transaction.current().executeJob(job, context.cancellation(), () -> {
+            transaction.current().migrations().executeJob(job, context.cancellation(), () -> {
                 StatementJobs.requireSameObjects(job, prepared, context);
                 ddl.runInJob(new CommandSession(session, prepared, context), job.tableId());
                 return 0;
@@ -1231,7 +1231,7 @@ final class StatementExecutor {
             }
             undo.run();
             if (!readOnly && transaction.current().isActive()) {
-                transaction.current().onErrorCaught(error, caller.cancellation());
+                transaction.current().migrations().onErrorCaught(error, caller.cancellation());
             }
             handler.accept(error);
         }

@@ -95,7 +95,7 @@ public final class TransactionModes {
         Transaction open = state.open();
         lockTimeoutNanos = nanos;
         if (open != null) {
-            open.setLockTimeoutNanos(nanos);
+            open.state().setLockTimeoutNanos(nanos);
         }
     }
 
@@ -163,13 +163,13 @@ public final class TransactionModes {
     /** Returns whether the open transaction was made read-only after its start. The end of a savepoint restores the value. */
     public boolean becameReadOnly() {
         Transaction open = state.open();
-        return open != null && open.becameReadOnly();
+        return open != null && open.state().becameReadOnly();
     }
 
     public void restoreAccessMode(boolean becameReadOnly) {
         Transaction open = state.open();
         if (open != null) {
-            open.setBecameReadOnly(becameReadOnly);
+            open.state().setBecameReadOnly(becameReadOnly);
         }
     }
 
@@ -183,7 +183,7 @@ public final class TransactionModes {
             requireNotStarted("transaction modes");
         }
         if (open != null) {
-            open.setBecameReadOnly(open.becameReadOnly() || Boolean.TRUE.equals(readOnly));
+            open.state().setBecameReadOnly(open.state().becameReadOnly() || Boolean.TRUE.equals(readOnly));
             return;
         }
         if (isolation != null) {

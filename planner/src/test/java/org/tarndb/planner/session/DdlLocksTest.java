@@ -132,7 +132,7 @@ class DdlLocksTest {
                                             row.stream().map(String::valueOf).toList())
                                     .toList()
                             : List.of(List.of(Long.toString(client.run(sql)))),
-                    () -> client.session().transaction().current().cutOver(Cancellation.never()));
+                    () -> client.session().transaction().current().migrations().cutOver(Cancellation.never()));
             List<String> missing = new ArrayList<>();
             recorded()
                     .forEach((sql, locks) -> locks.forEach((relation, mode) -> {

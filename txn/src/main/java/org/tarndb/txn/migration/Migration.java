@@ -322,7 +322,7 @@ public final class Migration implements MigrationHooks {
 
     // Failures
 
-    /** Reports the failure of a statement. */
+    @Override
     public void onError(RunningStatement statement, TarnException error) {
         history.onError(statement, error);
     }
@@ -332,7 +332,17 @@ public final class Migration implements MigrationHooks {
         history.onErrorCaught(error, () -> beforeLock(CatalogChange.NO_TABLE, cancellation), cancellation);
     }
 
-    /** Removes the jobs of undone statements, and the shadow tables if the transaction has ended. */
+    @Override
+    public void onDdlUndone() {
+        guard.onDdlUndone();
+    }
+
+    @Override
+    public void release() {
+        guard.release();
+    }
+
+    @Override
     public void onUndo(boolean hasEnded) {
         history.onUndo();
         jobs.removeUndone();

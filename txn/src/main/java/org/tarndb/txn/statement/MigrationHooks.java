@@ -5,6 +5,7 @@ import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.SequencePosition;
 import org.tarndb.txn.sequence.SequenceAccess;
@@ -70,4 +71,16 @@ public interface MigrationHooks {
     default SequencePosition beforeMove(SequenceDef sequence, SequencePosition move) {
         return move;
     }
+
+    /** Reports the failure of a statement. */
+    default void onError(RunningStatement statement, TarnException error) {}
+
+    /** Removes the jobs of undone statements, and the shadow tables if the transaction has ended. */
+    default void onUndo(boolean hasEnded) {}
+
+    /** Reports that a rollback has returned to a point before the start of the migration. */
+    default void onDdlUndone() {}
+
+    /** Reports that the transaction is about to release its locks. */
+    default void release() {}
 }

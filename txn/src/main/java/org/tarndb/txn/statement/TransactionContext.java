@@ -62,8 +62,7 @@ public final class TransactionContext {
 
     public final AbandonedObjects abandonedObjects = new AbandonedObjects(this);
     public final NotificationQueue notifications = new NotificationQueue();
-    /** The read snapshots that open transactions have exported, by ID. */
-    public final Map<String, ExportedSnapshot> exportedSnapshots = new ConcurrentHashMap<>();
+    public final ExportedSnapshots exportedSnapshots = new ExportedSnapshots();
 
     final KeyMoves keyMoves = new KeyMoves();
     final RowWaiters rowWaiters = new RowWaiters();

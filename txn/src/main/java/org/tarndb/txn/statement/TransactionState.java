@@ -191,13 +191,19 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
         return becameReadOnly;
     }
 
+    /** Records whether the caller has stopped admitting writes, which monitoring reports as read-only. */
     public void setBecameReadOnly(boolean value) {
         becameReadOnly = value;
     }
 
-    /** Returns the table whose rows a running ALTER TABLE is replacing, or null. */
+    /** Returns the table whose rows a running ALTER TABLE is replacing, or null. They are incomplete meanwhile. */
     public @Nullable TableDef rewrittenTable() {
         return rewrittenTable;
+    }
+
+    /** Returns whether the running statement is in a sandbox or has a {@link #rewrittenTable}. */
+    public boolean hidesTables() {
+        return isInSandbox() || rewrittenTable != null;
     }
 
     public void setRewrittenTable(@Nullable TableDef table) {
@@ -208,6 +214,7 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
         return lockTimeoutNanos == 0 ? context.lockTimeoutNanos : lockTimeoutNanos;
     }
 
+    /** Overrides the database's lock timeout for later statements. Zero restores it. */
     public void setLockTimeoutNanos(long nanos) {
         lockTimeoutNanos = nanos;
     }
@@ -838,10 +845,12 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
         return activity;
     }
 
+    /** Sets the recorder of row changes, and of the searches for foreign keys and ON CONFLICT. */
     public void setActivity(SessionActivity activity) {
         this.activity = activity;
     }
 
+    /** Sets an action that runs for each row change, including referential actions. Its errors fail the statement. */
     public void setWriteListener(@Nullable Runnable listener) {
         writeListener = listener;
     }
