@@ -2,15 +2,19 @@ package org.tarndb.cli.shell;
 
 import java.io.IOException;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.StringJoiner;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.tarndb.cli.shell.output.Format;
 import org.tarndb.cli.shell.output.Output;
 import org.tarndb.cli.shell.output.ResultRows;
 import org.tarndb.cli.shell.output.Screen;
+import org.tarndb.parser.script.Highlighter;
+import org.tarndb.parser.script.TokenClass;
 
 /** The backslash commands that list and describe objects. */
 final class CatalogCommands {
@@ -24,14 +28,6 @@ final class CatalogCommands {
                 coalesce(pg_catalog.pg_get_function_result(p.oid), '') AS result
             FROM pg_catalog.pg_proc p JOIN pg_catalog.pg_namespace n ON n.oid = pronamespace
             WHERE nspname <> 'pg_catalog' AND NOT pg_catalog.pg_is_other_temp_schema(n.oid) ORDER BY 1, 2, 4""";
-
-    /** A constraint or an index in the output of SHOW CREATE TABLE. */
-    private static final Pattern DETAIL = Pattern.compile(
-            "(?m)^(?:    |ALTER TABLE .*? ADD |CREATE )((?:CONSTRAINT(?! TRIGGER)|(?:UNIQUE )?INDEX) .*?)[,;]?$");
-
-    /** A trigger, or a change to its state, in that output. */
-    private static final Pattern TRIGGER =
-            Pattern.compile("(?m)^(?:CREATE|ALTER TABLE .*?) ((?:CONSTRAINT |DISABLE |ENABLE \\w+ )?TRIGGER .*?);?$");
 
     private final Client client;
     private final Output output;
@@ -72,17 +68,57 @@ final class CatalogCommands {
             return;
         }
         List<String> script = client.strings("SHOW CREATE TABLE " + name);
+        List<String> items = lines(String.join("\n", script)).stream()
+                .map(CatalogCommands::item)
+                .toList();
         String definition = script.get(0).startsWith("CREATE VIEW")
                 ? script.get(0) + "\n\n"
-                : section("Indexes and constraints", DETAIL, script);
-        String text = definition + section("Triggers", TRIGGER, script);
+                : section("Indexes and constraints", items, item -> !isTrigger(item) && isIndexOrConstraint(item));
+        String text = definition + section("Triggers", items, CatalogCommands::isTrigger);
         output.write((out, screen) -> out.write(Screen.printable(text)));
     }
 
-    private static String section(String title, Pattern item, List<String> script) {
-        StringJoiner items = new StringJoiner("\n    ", title + ":\n    ", "\n\n").setEmptyValue("");
-        item.matcher(String.join("\n", script)).results().forEach(match -> items.add(match.group(1)));
-        return items.toString();
+    private static String section(String title, List<String> items, Predicate<String> belongs) {
+        StringJoiner section = new StringJoiner("\n    ", title + ":\n    ", "\n\n").setEmptyValue("");
+        items.stream().filter(belongs).forEach(section::add);
+        return section.toString();
+    }
+
+    /** Splits SQL at the line breaks outside its tokens. */
+    private static List<String> lines(String sql) {
+        String text = sql + "\n";
+        List<String> lines = new ArrayList<>();
+        int start = 0;
+        for (Highlighter.Span span : Highlighter.highlight(text)) {
+            if (span.kind() == TokenClass.WHITESPACE
+                    && text.substring(span.start(), span.end()).contains("\n")) {
+                lines.add(sql.substring(start, span.start()));
+                start = span.end();
+            }
+        }
+        return lines;
+    }
+
+    /** Returns the part of a line of SHOW CREATE TABLE that follows CREATE or ALTER TABLE, without its terminator. */
+    private static String item(String line) {
+        int end = line.length() - (line.endsWith(",") || line.endsWith(";") ? 1 : 0);
+        for (Highlighter.Span span : Highlighter.highlight(line)) {
+            String token = line.substring(span.start(), span.end());
+            if (token.equals("CREATE") || token.equals("ADD")) {
+                return line.substring(span.end(), end).strip();
+            } else if (token.equals("ENABLE") || token.equals("DISABLE")) {
+                return line.substring(span.start(), end);
+            }
+        }
+        return line.substring(0, end);
+    }
+
+    private static boolean isIndexOrConstraint(String item) {
+        return Stream.of("CONSTRAINT ", "INDEX ", "UNIQUE INDEX ").anyMatch(item::startsWith);
+    }
+
+    private static boolean isTrigger(String item) {
+        return Highlighter.tokens(item).limit(3).anyMatch("TRIGGER"::equals);
     }
 
     /** Returns a filter for names with an optional schema and the wildcards {@code *} and {@code ?}. */

@@ -2,9 +2,12 @@ package org.tarndb.cli.shell;
 
 import java.io.IOException;
 import java.sql.SQLException;
+import java.util.Locale;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.tarndb.cli.shell.input.ScriptEntry;
 import org.tarndb.parser.OnlineStatements;
+import org.tarndb.parser.script.Highlighter;
 
 /**
  * The transaction around the statements of one {@code -c} option. As in a query message of PostgreSQL, BEGIN takes it
@@ -23,10 +26,11 @@ final class ImplicitTransaction {
     /** Runs the action that executes a statement, inside the transaction if the statement allows that. */
     void run(ScriptEntry entry, Shell.Action action) throws SQLException, IOException {
         if (open && Set.of("BEGIN", "START").contains(entry.verb())) {
-            String modes = entry.text().replaceFirst("(?i)^\\w+\\s*((WORK|TRANSACTION)\\b)?", "");
-            if (entry.words().stream()
-                    .anyMatch(word ->
-                            !Set.of("BEGIN", "START", "WORK", "TRANSACTION").contains(word))) {
+            String modes = Highlighter.tokens(entry.text())
+                    .skip(1)
+                    .filter(token -> !Set.of("WORK", "TRANSACTION", ";").contains(token.toUpperCase(Locale.ROOT)))
+                    .collect(Collectors.joining(" "));
+            if (!modes.isEmpty()) {
                 client.control("SET TRANSACTION " + modes);
             }
             open = false;

@@ -91,7 +91,7 @@ public class SqlPrinter implements QueryVisitor<SqlPrinter>, TableReferenceVisit
     }
 
     /**
-     * Returns the expressions or FROM items of one kind in a tree, including its root and its subqueries. Each precedes
+     * Returns the expressions, queries, types or FROM items of one kind in a tree, including its root and its subqueries. Each precedes
      * its operands, and may be repeated.
      */
     public static <T> List<T> find(Class<T> kind, Node root) {
@@ -111,6 +111,18 @@ public class SqlPrinter implements QueryVisitor<SqlPrinter>, TableReferenceVisit
             public SqlPrinter table(TableReference item) {
                 nodes.add(item);
                 return super.table(item);
+            }
+
+            @Override
+            public SqlPrinter query(Query query) {
+                nodes.add(query);
+                return super.query(query);
+            }
+
+            @Override
+            public SqlPrinter type(TypeName type) {
+                nodes.add(type);
+                return super.type(type);
             }
         }.node(root);
         List<T> found = new ArrayList<>();

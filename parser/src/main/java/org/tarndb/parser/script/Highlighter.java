@@ -7,7 +7,7 @@ import org.tarndb.parser.grammar.Keywords;
 import org.tarndb.parser.grammar.TarnLexer;
 import org.tarndb.parser.grammar.Tokenizer;
 
-/** A token classifier for syntax highlighting. */
+/** A token classifier, for syntax highlighting and for text that need not be a valid statement. */
 public final class Highlighter {
 
     private Highlighter() {}
@@ -29,6 +29,13 @@ public final class Highlighter {
     public static Stream<Span> scan(String text) {
         TarnLexer lexer = Tokenizer.lexer(text);
         return Stream.iterate(next(lexer, 0), span -> span.start < text.length(), span -> next(lexer, span.end));
+    }
+
+    /** Returns the text of each token on demand, without white space and comments. */
+    public static Stream<String> tokens(String text) {
+        return scan(text)
+                .filter(span -> span.kind != TokenClass.WHITESPACE && span.kind != TokenClass.COMMENT)
+                .map(span -> text.substring(span.start, span.end));
     }
 
     private static Span next(TarnLexer lexer, int start) {

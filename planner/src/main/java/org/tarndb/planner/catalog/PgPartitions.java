@@ -4,13 +4,13 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.print.SqlPrinter;
+import org.tarndb.parser.script.Highlighter;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.IndexColumn;
@@ -27,8 +27,6 @@ import org.tarndb.storage.type.TypeOids;
 
 /** The key of a partitioned table and the bounds of its partitions, as PostgreSQL prints them. */
 public final class PgPartitions {
-    /** The type that follows a quoted constant. */
-    private static final Pattern CAST = Pattern.compile("(?<=')::[^']*$");
 
     private static final ColumnDef CONDITION = new ColumnDef("", SqlType.BOOLEAN, true, null);
 
@@ -83,8 +81,9 @@ public final class PgPartitions {
             return value.infinity() == 0 ? "NULL" : value.infinity() < 0 ? "MINVALUE" : "MAXVALUE";
         }
         ColumnDef target = new ColumnDef("", key.columns().get(part).type().unconstrained(), true, null);
-        return CAST.matcher(definitions.expression(literal(part, value), parent, target, false))
-                .replaceFirst("");
+        String printed = definitions.expression(literal(part, value), parent, target, false);
+        String constant = Highlighter.tokens(printed).findFirst().orElseThrow();
+        return constant.endsWith("'") ? constant : printed; // A string loses its cast.
     }
 
     private String literal(int part, Datum value) {

@@ -1,11 +1,11 @@
 package org.tarndb.planner.prepare;
 
 import java.lang.ref.SoftReference;
-import java.lang.reflect.RecordComponent;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.Node;
 import org.tarndb.parser.ast.expression.FunctionCall;
 import org.tarndb.parser.ast.query.ModifyingQuery;
 import org.tarndb.parser.ast.query.NamedTable;
@@ -13,6 +13,7 @@ import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.statement.ParsedSql;
 import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.parser.ast.type.TypeName;
+import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.planner.analyzer.SessionLiterals;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.function.Variables;
@@ -120,7 +121,7 @@ public final class ParsedStatement {
         Boolean result = readsReplicatedData;
         if (result == null) {
             result = !(statement() instanceof Query)
-                    || mentionsData(statement(), false)
+                    || mentionsData(false)
                     || parameterTypes.stream()
                             .anyMatch(type ->
                                     type != null && !type.typeAddresses().isEmpty());
@@ -131,7 +132,7 @@ public final class ParsedStatement {
 
     /** Returns whether a query reveals and changes nothing but the state of the session and of the cluster. */
     public boolean isClusterStatus() {
-        return !readsReplicatedData() && !mentionsData(statement(), true);
+        return !readsReplicatedData() && !mentionsData(true);
     }
 
     public String sql() {
@@ -201,36 +202,22 @@ public final class ParsedStatement {
      *
      * @param ofNode whether the node's own views, and the functions that administer it, count too
      */
-    private static boolean mentionsData(@Nullable Object tree, boolean ofNode) {
-        if (tree instanceof NamedTable table) {
-            return !table.name().toString().startsWith("information_schema.tarn_" + (ofNode ? "cluster" : ""));
-        }
-        if (ofNode
-                && tree instanceof FunctionCall call
-                && call.name().toString().matches("(.*\\.)?(pg_(stat|cancel|terminate|notify)|tarn_cluster).*")) {
-            return true;
-        }
-        if (tree instanceof TypeName type) {
-            return !BuiltinTypes.hasName(type.builtinName());
-        }
-        if (tree instanceof FunctionCall call
-                && BuiltinFunctions.mayReadDatabase(call.name().toString().replaceFirst("^pg_catalog\\.", ""))) {
-            return true;
-        }
-        if (tree instanceof List<?> list) {
-            return list.stream().anyMatch(element -> mentionsData(element, ofNode));
-        }
-        return tree instanceof ModifyingQuery
-                || (tree instanceof Record
-                        && Arrays.stream(tree.getClass().getRecordComponents())
-                                .anyMatch(component -> mentionsData(valueOf(component, tree), ofNode)));
+    private boolean mentionsData(boolean ofNode) {
+        return SqlPrinter.find(Node.class, statement()).stream().anyMatch(part -> isData(part, ofNode));
     }
 
-    private static @Nullable Object valueOf(RecordComponent component, Object node) {
-        try {
-            return component.getAccessor().invoke(node);
-        } catch (ReflectiveOperationException e) {
-            throw new LinkageError("syntax trees must be public records", e);
+    private static boolean isData(Node part, boolean ofNode) {
+        if (part instanceof NamedTable table) {
+            return !table.name().toString().startsWith("information_schema.tarn_" + (ofNode ? "cluster" : ""));
         }
+        if (part instanceof FunctionCall call) {
+            String name = call.name().toString();
+            return BuiltinFunctions.mayReadDatabase(name.replaceFirst("^pg_catalog\\.", ""))
+                    || (ofNode
+                            && Stream.of("pg_stat", "pg_cancel", "pg_terminate", "pg_notify", "tarn_cluster")
+                                    .anyMatch(prefix -> name.startsWith(prefix) || name.contains("." + prefix)));
+        }
+        return part instanceof ModifyingQuery
+                || (part instanceof TypeName type && !BuiltinTypes.hasName(type.builtinName()));
     }
 }

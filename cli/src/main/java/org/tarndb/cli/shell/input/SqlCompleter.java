@@ -30,8 +30,8 @@ import org.tarndb.parser.script.Highlighter;
 /** Completion of commands, file names, keywords, tables and columns. Names are looked up on each request. */
 final class SqlCompleter implements Completer {
     private static final Pattern BEFORE_FILE = Pattern.compile("\\\\(i|o|import)\\s+");
-    private static final Pattern BEFORE_TABLE = Pattern.compile(
-            "(?i)(\\b(from|join|into|update|table|view|describe|truncate|copy|references|index\\s+(\\S+\\s+)?on)|^\\\\.*)\\s+$");
+    private static final Set<String> BEFORE_TABLE =
+            Set.of("from", "join", "into", "update", "table", "view", "describe", "truncate", "copy", "references");
 
     private final Supplier<Connection> connection;
     private final List<String> commands;
@@ -75,7 +75,7 @@ final class SqlCompleter implements Completer {
             return files(word.substring(0, word.lastIndexOf('/') + 1));
         }
         String qualifier = word.substring(0, word.lastIndexOf('.') + 1);
-        if (BEFORE_TABLE.matcher(before).find()) {
+        if (expectsTable(before)) {
             return tables(!qualifier.isEmpty());
         }
         Set<String> names = new TreeSet<>();
@@ -170,5 +170,19 @@ final class SqlCompleter implements Completer {
         public int rawWordLength() {
             return word.length();
         }
+    }
+
+    private static boolean expectsTable(String before) {
+        List<String> tokens =
+                Highlighter.tokens(before.toLowerCase(Locale.ROOT)).toList();
+        int count = tokens.size();
+        if (count == 0 || before.equals(before.stripTrailing())) {
+            return false;
+        }
+        String last = tokens.get(count - 1);
+        return before.startsWith("\\")
+                || BEFORE_TABLE.contains(last)
+                || (last.equals("on")
+                        && tokens.subList(Math.max(0, count - 3), count).contains("index"));
     }
 }

@@ -2,11 +2,14 @@ package org.tarndb.planner.analyzer.dml;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
+import java.util.Locale;
+import java.util.Set;
 import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.expression.ColumnReference;
 import org.tarndb.parser.ast.query.SelectItem;
 import org.tarndb.parser.ast.query.SelectItem.SelectExpression;
+import org.tarndb.parser.script.Highlighter;
+import org.tarndb.parser.script.TokenClass;
 import org.tarndb.planner.expr.Lists;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ObjectAddress;
@@ -21,8 +24,6 @@ import org.tarndb.storage.catalog.ViewDef;
 public final class GeneratedKeyColumns {
     /** The name that stands for these columns in a RETURNING clause. Like {@code *}, it follows schema changes. */
     public static final String WILDCARD = "*generated keys*";
-
-    private static final Pattern LITERAL = Pattern.compile("(?i)-?[\\d.]+|(\\w+ )?('[^']*')++|true|false|null");
 
     private GeneratedKeyColumns() {}
 
@@ -43,13 +44,25 @@ public final class GeneratedKeyColumns {
             if (stored != null && owner instanceof TableDef table) {
                 int ordinal = table.ordinalOfNumber(stored.part());
                 String defaultSql = table.columns().get(ordinal).defaultSql();
-                if (table.primaryKey().contains(ordinal)
-                        || (defaultSql != null && !LITERAL.matcher(defaultSql).matches())) {
+                if (table.primaryKey().contains(ordinal) || (defaultSql != null && !isLiteral(defaultSql))) {
                     names.add(relation.columns().get(i).name());
                 }
             }
         }
         return List.copyOf(names);
+    }
+
+    /** Returns whether SQL is one constant, with an optional sign or type name. */
+    private static boolean isLiteral(String sql) {
+        List<String> tokens = Highlighter.tokens(sql).limit(3).toList();
+        String last = tokens.get(tokens.size() - 1);
+        if (last.startsWith("'")) {
+            return tokens.size() == 1
+                    || (tokens.size() == 2 && Highlighter.highlight(sql).get(0).kind() != TokenClass.SYMBOL);
+        }
+        return tokens.size() == (tokens.get(0).equals("-") ? 2 : 1)
+                && (Highlighter.highlight(last).get(0).kind() == TokenClass.NUMBER
+                        || Set.of("TRUE", "FALSE", "NULL").contains(last.toUpperCase(Locale.ROOT)));
     }
 
     /** Expands a RETURNING list that consists of the qualified wildcard, and returns any other list unchanged. */
