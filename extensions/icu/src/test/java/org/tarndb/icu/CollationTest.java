@@ -209,6 +209,47 @@ public class CollationTest {
     }
 
     @Test
+    void comparesPublishedStringsLikeTheirTable() throws SQLException {
+        String location = "'" + directory.resolve("t") + "'";
+        String snapshot = "snapshot(" + location + ")";
+        try (Connection db = open("db");
+                Connection other = open("other")) {
+            run(
+                    db,
+                    "CREATE EXTENSION citext",
+                    "CREATE COLLATION \"any.case\" (provider = icu, locale = 'und-u-ks-level2', deterministic = false)",
+                    "CREATE TABLE t (n int, u varchar(3) COLLATE unicode, a text COLLATE \"any.case\", c citext,"
+                            + " cs citext[], l text[] COLLATE \"any.case\", p char(2) COLLATE \"C\")",
+                    "INSERT INTO t SELECT n, x, x, x, ARRAY[x], ARRAY[x], x"
+                            + " FROM unnest('{a,B,b,Z,é}'::text[]) WITH ORDINALITY v (x, n)",
+                    "PUBLISH TABLE t TO " + location);
+            for (String query : List.of(
+                    "SELECT n, upper(p) FROM %s ORDER BY u",
+                    "SELECT n FROM %s WHERE u < 'A'",
+                    "SELECT n FROM %s WHERE a = 'A'",
+                    "SELECT n FROM %s WHERE c = 'A' AND c LIKE 'A%%'",
+                    "SELECT n FROM %s WHERE cs = '{A}' AND l = '{A}'",
+                    "SELECT count(DISTINCT a), count(DISTINCT c), max(u) FROM %s",
+                    "SELECT count(*) FROM %s s JOIN t USING (a, c, u)",
+                    "SELECT s FROM t LEFT JOIN %s s ON s.a = t.a AND s.n < t.n ORDER BY t.n")) {
+                assertEquals(run(db, query.formatted("t")), run(db, query.formatted(snapshot)), query);
+            }
+            String lookup = "SELECT n FROM " + snapshot + " WHERE %s = 'A'";
+            assertEquals(
+                    "0A000",
+                    assertThrows(SQLException.class, () -> run(other, lookup.formatted("c")))
+                            .getSQLState());
+            run(other, "CREATE EXTENSION citext");
+            assertEquals(run(db, "SELECT 1"), run(other, lookup.formatted("c")));
+            assertEquals(run(db, "TABLE t ORDER BY n"), run(other, "SELECT * FROM " + snapshot + " ORDER BY n"));
+            assertEquals(
+                    "42P22",
+                    assertThrows(SQLException.class, () -> run(other, lookup.formatted("a")))
+                            .getSQLState());
+        }
+    }
+
+    @Test
     void neverUsesKeysOfAnotherVersion() throws SQLException, IOException {
         try (Connection db = open("db")) {
             run(

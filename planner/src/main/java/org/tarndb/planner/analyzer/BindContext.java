@@ -616,6 +616,12 @@ public final class BindContext {
         return found;
     }
 
+    /** Returns a collation that the statement does not name itself, or null if the database lacks it. */
+    public @Nullable Collation findCollation(QualifiedName name) {
+        privileges.dependOnCatalog();
+        return names.forStoredSql().findCollation(name);
+    }
+
     private NameResolver namesFor(TypeName type) {
         if (!BuiltinTypes.hasName(type.builtinName())) {
             SearchPath path = names.path();

@@ -45,7 +45,7 @@ public record Collation(
     private static final Collation UNICODE = builtIn(963, "unicode", ICU, "und");
 
     /** The result of combining different collations of columns. Whatever needs a collation then fails. */
-    private static final Collation INDETERMINATE = builtIn(0, "", "", "");
+    public static final Collation INDETERMINATE = builtIn(0, "", "", "");
 
     /** The collations that need no provider. Files store the position. */
     public static final List<Collation> STANDARD = List.of(

@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.apache.iceberg.Schema;
 import org.apache.iceberg.types.Type;
 import org.apache.iceberg.types.Types;
@@ -18,11 +19,14 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.BuiltinTypes;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
+import org.tarndb.txn.snapshot.SnapshotColumn;
 
 /** Conversion between file schemas and Iceberg schemas. Each field's comment stores the exact SQL type. */
 public final class IcebergSchemas {
 
     private static final String ROW_ID_DOC = "row id: the table has no primary key";
+
+    private static final Pattern COMPARISON = Pattern.compile(SnapshotColumn.COLLATE + "|" + SnapshotColumn.AS);
 
     private IcebergSchemas() {}
 
@@ -59,7 +63,7 @@ public final class IcebergSchemas {
 
     private static String comment(FileColumn column) {
         return switch (column.role()) {
-            case VALUE -> publishedType(column.sqlType()).toString();
+            case VALUE -> publishedType(column.sqlType()) + column.comparison();
 
             case ROW_ID -> ROW_ID_DOC;
         };
@@ -99,9 +103,19 @@ public final class IcebergSchemas {
         String comment = field.doc() == null ? "" : field.doc();
         Role role = comment.equals(ROW_ID_DOC) ? Role.ROW_ID : Role.VALUE;
         SqlType plain = plainType(field);
-        SqlType type = parseSqlType(comment).orElse(plain);
-        FileColumn column =
-                new FileColumn(field.fieldId(), field.name(), role, type, FileType.of(type), field.isRequired());
+        String typeName = COMPARISON.split(comment, 2)[0];
+        SqlType type = parseSqlType(typeName).orElse(null);
+        if (type == null) {
+            return new FileColumn(field.fieldId(), field.name(), role, plain, FileType.of(plain), field.isRequired());
+        }
+        FileColumn column = new FileColumn(
+                field.fieldId(),
+                field.name(),
+                role,
+                type,
+                FileType.of(type),
+                field.isRequired(),
+                comment.substring(typeName.length()));
         // Ignore a comment that contradicts the field type: another program may have edited it.
         return type(column).equals(field.type())
                 ? column

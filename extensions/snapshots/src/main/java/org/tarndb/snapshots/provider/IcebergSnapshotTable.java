@@ -94,7 +94,8 @@ final class IcebergSnapshotTable implements SnapshotTable {
     @Override
     public List<SnapshotColumn> columns() {
         return columns.stream()
-                .map(column -> new SnapshotColumn(column.name(), column.sqlType(), !column.isRequired()))
+                .map(column ->
+                        new SnapshotColumn(column.name(), column.sqlType(), !column.isRequired(), column.comparison()))
                 .toList();
     }
 

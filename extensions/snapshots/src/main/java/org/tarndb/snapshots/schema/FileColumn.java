@@ -14,8 +14,20 @@ import org.tarndb.storage.type.TypeKind;
  * @param name the current name; older files may use a different one
  * @param sqlType the table column's type, or BIGINT for the row ID
  * @param isRequired whether the column is part of the row key and therefore never NULL
+ * @param comparison see {@link org.tarndb.txn.snapshot.SnapshotColumn#comparison}
  */
-public record FileColumn(int fieldId, String name, Role role, SqlType sqlType, FileType fileType, boolean isRequired) {
+public record FileColumn(
+        int fieldId,
+        String name,
+        Role role,
+        SqlType sqlType,
+        FileType fileType,
+        boolean isRequired,
+        String comparison) {
+    public FileColumn(int fieldId, String name, Role role, SqlType sqlType, FileType fileType, boolean isRequired) {
+        this(fieldId, name, role, sqlType, fileType, isRequired, "");
+    }
+
     /** The kind of data in a file column. */
     public enum Role {
         VALUE,

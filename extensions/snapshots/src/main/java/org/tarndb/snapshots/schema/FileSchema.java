@@ -11,6 +11,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.txn.snapshot.SnapshotColumn;
 
 /**
  * The ordered columns of a table's data files. Immutable.
@@ -109,7 +110,14 @@ public record FileSchema(List<FileColumn> columns, int lastFieldId, List<Integer
             // The bounds and sort orders of Iceberg follow code points.
             SqlType stored =
                     Collation.of(column.type()).isIcu() ? Collation.DEFAULT.applyTo(column.type()) : column.type();
-            columns.add(new FileColumn(valueId(ordinal), column.name(), Role.VALUE, stored, type, inKey));
+            columns.add(new FileColumn(
+                    valueId(ordinal),
+                    column.name(),
+                    Role.VALUE,
+                    stored,
+                    type,
+                    inKey,
+                    SnapshotColumn.comparisonOf(column.type())));
         }
 
         private String uniqueName(String baseName) {

@@ -101,7 +101,7 @@ class PublishedTypesSqlTest {
                 for (String rest : List.of(" ORDER BY 1", " WHERE c::text < 'a' ORDER BY 1")) {
                     assertEquals(
                             sql.query("SELECT c::text, h::text, cs::text FROM t" + rest),
-                            sql.query("SELECT c, h, cs::text FROM " + snapshot + rest),
+                            sql.query("SELECT c::text, h, cs::text FROM " + snapshot + rest),
                             change);
                 }
             }

@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.apache.calcite.plan.RelOptCluster;
 import org.apache.calcite.rel.RelNode;
+import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.Expression;
@@ -39,9 +40,12 @@ import org.tarndb.planner.function.Routine;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.Collation;
+import org.tarndb.storage.type.ExtensionType;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 import org.tarndb.storage.type.TypeOids;
+import org.tarndb.txn.snapshot.SnapshotColumn;
 import org.tarndb.txn.snapshot.SnapshotTable;
 
 /** The analyzer for a function call in FROM: {@code snapshot(...)}, a set-returning function or a scalar function. */
@@ -89,12 +93,40 @@ record TableFunctionAnalyzer(Environment environment, TableFunction node) {
     private AnalyzedQuery snapshot() {
         SnapshotSource source = SnapshotArguments.source(node);
         SnapshotTable table = environment.compilation().sources().versions().tableSnapshot(source);
-        return AnalyzedQuery.of(
+        AnalyzedQuery stored = AnalyzedQuery.of(
                 environment.compilation().scan(new SnapshotRelation(source, table)),
                 table.columns().stream()
                         .map(column -> new ResultColumn(
                                 column.name(), column.name(), column.type(), column.isNullable(), null))
                         .toList());
+        List<OutputColumn> columns = new ArrayList<>();
+        for (SnapshotColumn column : table.columns()) {
+            columns.add(stored.columns()
+                    .get(columns.size())
+                    .map(value -> environment.context().coercer().coerce(value, sourceType(column))));
+        }
+        return stored.withColumns(columns);
+    }
+
+    /** Returns the type with which a published column compares as in its table, or else cannot be compared. */
+    private SqlType sourceType(SnapshotColumn column) {
+        SqlType type = column.type();
+        String clause = column.comparison();
+        if (clause.isEmpty() || !type.baseType().kind().isCharacter()) {
+            return type;
+        }
+        if (clause.startsWith(SnapshotColumn.COLLATE)) {
+            List<String> name = Identifiers.split(clause.substring(SnapshotColumn.COLLATE.length()), '.');
+            Collation found = name == null || name.size() != 2
+                    ? null
+                    : environment.context().findCollation(Identifiers.qualified(name));
+            return Objects.requireNonNullElse(found, Collation.INDETERMINATE).applyTo(type);
+        }
+        return ExtensionType.all()
+                .filter(added -> SnapshotColumn.comparisonOf(added).equals(clause))
+                .findFirst()
+                .map(added -> type.kind() == TypeKind.ARRAY ? SqlType.array(added) : added)
+                .orElseGet(() -> Collation.INDETERMINATE.applyTo(type));
     }
 
     private AnalyzedQuery scalar(Expression value) {
