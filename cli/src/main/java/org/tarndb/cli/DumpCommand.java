@@ -22,6 +22,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.cli.support.BaseCommand;
 import org.tarndb.cli.support.DatabaseUrl;
@@ -37,6 +38,9 @@ import picocli.CommandLine.Parameters;
 /** The {@code tarn dump} command. It writes the result of {@code SHOW CREATE DATABASE} and adds the rows. */
 @Command(name = "dump", description = "Write a database as a SQL script that the shell can load.")
 final class DumpCommand extends BaseCommand {
+    /** The start of a statement that loads rows, positions a sequence or refreshes the materialized views. */
+    private static final Pattern DATA_STATEMENT = Pattern.compile("COPY |SELECT |DO \\S*DECLARE");
+
     private static final String COPY_SUFFIX = " FROM stdin;";
 
     private final Writer standardOutput;
@@ -211,7 +215,7 @@ final class DumpCommand extends BaseCommand {
     }
 
     private void writeStatement(Connection connection, String sql, Writer out) throws SQLException, IOException {
-        if (schemaOnly && (sql.startsWith("COPY ") || sql.startsWith("SELECT ") || sql.startsWith("REFRESH "))) {
+        if (schemaOnly && DATA_STATEMENT.matcher(sql).lookingAt()) {
             return;
         }
         if (!sql.startsWith("COPY ")) {

@@ -322,11 +322,8 @@ class MaterializedViewTest {
     @Test
     void dumpRefreshesInDependencyOrder() throws SQLException {
         run(first, "CREATE MATERIALIZED VIEW a AS TABLE m", "CREATE MATERIALIZED VIEW empty AS TABLE m WITH NO DATA");
-        assertEquals(
-                List.of("REFRESH MATERIALIZED VIEW public.m;", "REFRESH MATERIALIZED VIEW public.a;"),
-                run(first, "SHOW CREATE DATABASE").stream()
-                        .filter(sql -> sql.startsWith("REFRESH"))
-                        .toList());
+        assertTrue(run(first, "SHOW CREATE DATABASE").stream()
+                .anyMatch(sql -> sql.contains("ARRAY['public.m', 'public.a']")));
         try (ResultSet tables = first.getMetaData().getTables(null, null, "m", new String[] {"MATERIALIZED VIEW"})) {
             tables.next();
             assertEquals("MATERIALIZED VIEW", tables.getString("TABLE_TYPE"));

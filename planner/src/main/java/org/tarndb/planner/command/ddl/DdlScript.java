@@ -29,12 +29,10 @@ import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.PublicationDef;
-import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.Volatility;
 import org.tarndb.txn.sequence.Sequences;
 
 /** The statements that recreate a set of objects, in an order that the catalog's dependency graph determines. */
@@ -49,8 +47,8 @@ public final class DdlScript {
         SECURITY
     }
 
-    private static final String REFRESH = "REFRESH MATERIALIZED VIEW ";
-    private static final String RETRY_REFRESHES = """
+    /** Refreshes views, and tries a view that reads an unpopulated one again later. Its query may fail on newer rows. */
+    private static final String REFRESH = """
             DECLARE
                 pending text[] := ARRAY[%s];
                 name text;
@@ -58,17 +56,22 @@ public final class DdlScript {
                 FOR attempt IN REVERSE pg_catalog.cardinality(pending)..1 LOOP
                     FOREACH name IN ARRAY pending LOOP
                         BEGIN
-                            EXECUTE '%s' || name;
+                            EXECUTE 'REFRESH MATERIALIZED VIEW ' || name;
                             pending := pg_catalog.array_remove(pending, name);
                         EXCEPTION WHEN object_not_in_prerequisite_state THEN
                             IF attempt = 1 THEN RAISE WARNING '%% is not populated: %%', name, sqlerrm; END IF;
+                        WHEN insufficient_resources OR system_error THEN
+                            RAISE;
+                        WHEN OTHERS THEN
+                            pending := pg_catalog.array_remove(pending, name);
+                            RAISE WARNING '%% is not populated: %%', name, sqlerrm;
                         END;
                     END LOOP;
                 END LOOP;
             END""";
 
-    /** Adds a check that the rows satisfied when they were written, but may not satisfy now. */
-    private static final String ADD_CHECK = """
+    /** Adds a constraint that is valid in the catalog, although the rows may not satisfy it now. */
+    private static final String ADD_CONSTRAINT = """
             BEGIN
                 %s;
             EXCEPTION WHEN OTHERS THEN
@@ -107,11 +110,8 @@ public final class DdlScript {
     private final List<String> policies = new ArrayList<>();
     private final List<String> alterations = new ArrayList<>();
 
-    /** The REFRESH statements, each after those of the materialized views that it reads. */
+    /** The materialized views to refresh, each after those that it reads other than through a quoted routine body. */
     private final List<String> refreshes = new ArrayList<>();
-
-    /** The materialized views whose queries call a routine with a quoted body, which may read any other view. */
-    private final List<String> unorderedViews = new ArrayList<>();
 
     private final List<String> statements = new ArrayList<>();
 
@@ -270,7 +270,7 @@ public final class DdlScript {
             if (!check.validated()) {
                 addKey(address, true, statement + " NOT VALID"); // The rows may violate it.
             } else if (sequences != null && object instanceof TableDef table && mayChangeResult(table, check)) {
-                addKey(address, true, block(ADD_CHECK.formatted(statement, statement)));
+                addKey(address, true, orNotValid(statement));
             } else if (mayCloseCycle(object, check.condition())) {
                 defer(address, statement);
             } else {
@@ -280,14 +280,16 @@ public final class DdlScript {
         return inline;
     }
 
-    /** Returns whether a check depends on more than the row, such as the clock, a setting or another table. */
-    private boolean mayChangeResult(TableDef table, CheckDef check) {
+    /** Returns whether a check depends on more than the row, such as the clock or a routine, which can be replaced. */
+    private static boolean mayChangeResult(TableDef table, CheckDef check) {
         StoredSql condition = check.condition();
         return condition.callsRoutines()
-                ? condition.uses().stream()
-                        .anyMatch(used -> catalog.object(used.id()) instanceof RoutineDef routine
-                                && routine.volatility() != Volatility.IMMUTABLE)
-                : !check.notNull() && !CheckProofs.dependsOnlyOnRow(table, condition.text());
+                || (!check.notNull() && !CheckProofs.dependsOnlyOnRow(table, condition.text()));
+    }
+
+    /** Returns a statement that adds a constraint, as NOT VALID if the script's rows violate it. */
+    String orNotValid(String statement) {
+        return sequences == null ? statement : block(ADD_CONSTRAINT.formatted(statement, statement));
     }
 
     private static String block(String body) {
@@ -381,32 +383,15 @@ public final class DdlScript {
                     .forEach(referenced -> addCreate(referenced, visited));
             statements.addAll(creates.getOrDefault(object.id(), List.of()));
             if (object.kind() == ObjectKind.MATERIALIZED_VIEW && canBeRead(object, new HashSet<>())) {
-                if (callsQuotedBody(object, new HashSet<>())) {
-                    unorderedViews.add(DdlGenerator.name(object));
-                } else {
-                    refreshes.add(REFRESH + DdlGenerator.name(object));
-                }
+                refreshes.add(DdlGenerator.name(object));
             }
         }
     }
 
-    private boolean callsQuotedBody(@Nullable SchemaObject object, Set<Long> visited) {
-        if (object == null || !visited.add(object.id()) || (object.kind() == ObjectKind.TABLE)) {
-            return false;
-        }
-        return (object instanceof RoutineDef routine && routine.form() == RoutineDef.Form.STRING)
-                || catalog.dependenciesOf(object).stream()
-                        .anyMatch(edge ->
-                                callsQuotedBody(catalog.object(edge.referenced().id()), visited));
-    }
-
-    /** Refreshes the views. If their order is unknown, a view that reads an unpopulated one is tried again later. */
     private void addRefreshes() {
-        statements.addAll(refreshes);
-        if (!unorderedViews.isEmpty()) {
-            String names =
-                    unorderedViews.stream().map(name -> quoteLiteral(name)).collect(Collectors.joining(", "));
-            statements.add(block(RETRY_REFRESHES.formatted(names, REFRESH)));
+        if (!refreshes.isEmpty()) {
+            String names = refreshes.stream().map(name -> quoteLiteral(name)).collect(Collectors.joining(", "));
+            statements.add(block(REFRESH.formatted(names)));
         }
     }
 

@@ -114,10 +114,12 @@ final class TableHandler extends ObjectHandler<TableDef> {
             }
         }
         for (ForeignKeyDef key : table.foreignKeys()) {
+            // Rows that were written under session_replication_role may violate a validated key.
+            String statement = script.ddl.addForeignKey(table, key);
             script.addKey(
                     ObjectAddress.of(ObjectKind.CONSTRAINT, table.id(), key.id()),
                     key.isActive(),
-                    script.ddl.addForeignKey(table, key));
+                    key.isValidated() ? script.orNotValid(statement) : statement);
         }
     }
 
