@@ -1,6 +1,5 @@
 package org.tarndb.snapshots.lance;
 
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.arrow.c.ArrowArrayStream;
@@ -11,9 +10,7 @@ import org.lance.Fragment;
 import org.lance.FragmentMetadata;
 import org.lance.WriteParams.WriteMode;
 import org.lance.fragment.DataFile;
-import org.tarndb.storage.env.FileHandle;
 import org.tarndb.storage.env.FileSystem;
-import org.tarndb.storage.env.FileSystem.OpenMode;
 import org.tarndb.storage.error.TarnException;
 
 /** The Lance data files of one export, written before any dataset version refers to them. Not thread-safe. */
@@ -27,13 +24,12 @@ final class DataFiles {
         this.location = location;
     }
 
-    /** Writes the files on the first call, and syncs them because Lance does not. Durable on return. */
+    /** Writes the files on the first call. The commit syncs them. */
     List<FragmentMetadata> write(BufferAllocator allocator, RowBatches rows, boolean isEmpty) {
         List<FragmentMetadata> written = fragments;
         if (written == null) {
             written = isEmpty ? List.of() : writeRows(allocator, rows);
             fragments = written;
-            force();
         }
         return written;
     }
@@ -63,20 +59,6 @@ final class DataFiles {
             fragments.forEach(fragment -> all.addAll(fragment.getFiles()));
         }
         return all;
-    }
-
-    private void force() {
-        for (DataFile file : dataFiles()) {
-            try (FileHandle handle = files.open(location.dataFile(file.getPath()), OpenMode.READ_WRITE)) {
-                handle.force();
-            }
-        }
-        Path directory = location.directory();
-        for (Path parent : List.of(location.dataFile("."), directory, directory.resolve(".."))) {
-            if (files.isDirectory(parent)) {
-                files.syncDirectory(parent.normalize());
-            }
-        }
     }
 
     int count() {

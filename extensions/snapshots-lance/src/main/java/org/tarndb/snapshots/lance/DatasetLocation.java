@@ -2,7 +2,11 @@ package org.tarndb.snapshots.lance;
 
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.List;
 import org.tarndb.snapshots.manifest.ManifestTable;
+import org.tarndb.storage.env.FileHandle;
+import org.tarndb.storage.env.FileSystem;
+import org.tarndb.storage.env.FileSystem.OpenMode;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
@@ -41,6 +45,32 @@ final class DatasetLocation {
 
     Path dataFile(String name) {
         return directory.resolve("data").resolve(name);
+    }
+
+    /** Syncs the files that a manifest can refer to, and their directories, because Lance does not. */
+    void sync(FileSystem files) {
+        for (String name : List.of("data", "_deletions", "_indices", "_transactions")) {
+            sync(files, directory.resolve(name));
+        }
+        files.syncDirectory(directory);
+        files.syncDirectory(directory.resolve("..").normalize());
+    }
+
+    private static void sync(FileSystem files, Path path) {
+        try {
+            if (files.isDirectory(path)) {
+                files.list(path).forEach(entry -> sync(files, entry));
+                files.syncDirectory(path);
+            } else if (files.exists(path)) {
+                try (FileHandle handle = files.open(path, OpenMode.READ)) {
+                    handle.force();
+                }
+            }
+        } catch (TarnException e) {
+            if (files.exists(path)) { // Otherwise another writer has renamed or deleted it.
+                throw e;
+            }
+        }
     }
 
     /** Converts a dataset-relative path to Lance's form. */

@@ -26,6 +26,7 @@ import org.tarndb.snapshots.manifest.ManifestLocation;
 import org.tarndb.snapshots.manifest.ManifestLog;
 import org.tarndb.snapshots.manifest.ManifestTable;
 import org.tarndb.storage.env.Env;
+import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.error.TarnException;
 
 /**
@@ -38,6 +39,7 @@ import org.tarndb.storage.error.TarnException;
 public final class ManifestLogNamespace implements LanceNamespace {
     private final ManifestTable table;
     private final ManifestLog log;
+    private final FileSystem files;
     private final DatasetLocation dataset;
     private final StagedManifests staged;
     private volatile @Nullable ManifestLocation published;
@@ -53,6 +55,7 @@ public final class ManifestLogNamespace implements LanceNamespace {
     public ManifestLogNamespace(ManifestTable table, ManifestLog log, Env env) {
         this.table = table;
         this.log = log;
+        this.files = env.files();
         this.dataset = DatasetLocation.of(table);
         this.staged = new StagedManifests(table, log, env);
     }
@@ -153,6 +156,7 @@ public final class ManifestLogNamespace implements LanceNamespace {
         long version = request.getVersion();
         try {
             String path = dataset.fromLance(request.getManifestPath());
+            dataset.sync(files);
             Optional<ManifestLocation> location = acceptedVersion == 0 || version == acceptedVersion
                     ? staged.publish(version, path, request.getManifestSize())
                     : Optional.empty();

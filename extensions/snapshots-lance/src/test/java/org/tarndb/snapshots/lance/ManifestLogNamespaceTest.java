@@ -58,7 +58,8 @@ class ManifestLogNamespaceTest {
     @TempDir
     Path directory;
 
-    private final Env env = Env.system();
+    private final SyncRecorder synced = new SyncRecorder();
+    private final Env env = Env.system().withFiles(synced.files());
     private final BufferAllocator allocator = new RootAllocator();
     private final List<AutoCloseable> opened = new ArrayList<>();
 
@@ -128,6 +129,18 @@ class ManifestLogNamespaceTest {
         }
         names.add("latest_version_hint.json");
         return names;
+    }
+
+    @Test
+    void syncsFilesOfOtherWriters() throws IOException {
+        DatasetWriter writer = client().writer;
+        writer.create(0);
+        writer.append(1);
+        try (Stream<Path> files = Files.walk(Path.of(path(), "data"))) {
+            List<Path> written = files.toList();
+            assertEquals(3, written.size());
+            assertTrue(synced.paths().containsAll(written), synced.paths()::toString);
+        }
     }
 
     @ParameterizedTest
