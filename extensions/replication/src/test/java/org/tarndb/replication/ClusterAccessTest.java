@@ -3,10 +3,12 @@ package org.tarndb.replication;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.tarndb.replication.TestCluster.assertFails;
 import static org.tarndb.replication.TestCluster.run;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -16,6 +18,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -100,15 +103,37 @@ class ClusterAccessTest {
     }
 
     @Test
+    void portOpensOnlyAfterPasswordFileExists() throws Exception {
+        cluster.start("a", "ab", ";listen=" + cluster.address("sql a"));
+        assertEquals(
+                "08001",
+                assertThrows(SQLException.class, () -> logIn("a", "tarn", "wrong"))
+                        .getSQLState());
+        cluster.start("b", "ab", ";listen=" + cluster.address("sql b"));
+        awaitPort("a");
+        Path file = Stream.of("a", "b")
+                .map(node -> directory.resolve(node).resolve("admin.password"))
+                .filter(Files::exists)
+                .findFirst()
+                .orElseThrow();
+        logIn("a", "tarn", Files.readString(file).strip()).close();
+    }
+
+    private void awaitPort(String node) throws Exception {
+        cluster.await(() -> !assertThrows(SQLException.class, () -> logIn(node, "tarn", "wrong"))
+                .getSQLState()
+                .equals("08001"));
+    }
+
+    @Test
     void cutOffNodeGrantsNothingFromItsOwnCopyOfTheRoles() throws Exception {
         for (String node : List.of("a", "b", "c", "d")) {
             startServer(node);
         }
         for (String node : List.of("a", "b", "c", "d")) {
             cluster.awaitLocal(node, "role IN ('LEADER', 'FOLLOWER')");
+            awaitPort(node);
         }
-        cluster.await(() ->
-                "1".equals(cluster.tryRun("a", "SELECT count(rolpassword) FROM pg_authid WHERE rolname = 'tarn'")));
         cluster.write("ALTER USER tarn PASSWORD 'old'; CREATE TABLE t AS SELECT 1; CREATE USER u PASSWORD 'old';"
                 + " GRANT SELECT ON t TO u; CREATE USER boss SUPERUSER PASSWORD 'old'");
         List<String> followers = cluster.followers();

@@ -61,6 +61,13 @@ final class InitialPassword implements AutoCloseable {
         return deferred && session.passwordVerifier(ADMINISTRATOR) == null;
     }
 
+    /** Returns whether the password is pending, and neither the environment nor a file has supplied it. */
+    boolean awaitsFile() {
+        return deferred
+                && System.getenv().getOrDefault("TARN_PASSWORD", "").isEmpty()
+                && (configuredFile == null || !Files.exists(configuredFile));
+    }
+
     List<String> warnings() {
         return usedFile == null
                 ? List.of()

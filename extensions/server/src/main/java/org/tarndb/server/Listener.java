@@ -5,6 +5,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.List;
@@ -28,6 +29,8 @@ final class Listener implements Server, Gateway {
     static final Logger LOG = System.getLogger("org.tarndb.server");
 
     private static final long SHUTDOWN_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final long PASSWORD_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+    private static final long BIND_RETRY_NANOS = TimeUnit.SECONDS.toNanos(5);
     private static final int BACKLOG = 1024;
     private static final int MAX_LOGGED_CHARS = 200;
 
@@ -45,6 +48,7 @@ final class Listener implements Server, Gateway {
     private final ServerSettings options;
     private final Server.Host host;
     private final @Nullable Tls tls;
+    private final boolean opensLater;
     private final ServerSocket socket;
     private final Session trusted;
     private final InitialPassword password;
@@ -65,9 +69,10 @@ final class Listener implements Server, Gateway {
         this.tls = tls;
         this.trusted = trusted;
         this.password = password;
-        this.socket = bind(options.address());
-        this.backends = new BackendGroup(
-                Integer.toString(socket.getLocalPort()), options.maxConnections(), options.timeoutNanos());
+        // A script may read the password file as soon as the port is open. Nobody can wait for a random port.
+        this.opensLater = password.awaitsFile() && options.address().getPort() != 0;
+        this.socket = createSocket(options.address(), opensLater);
+        this.backends = new BackendGroup(Integer.toString(port()), options.maxConnections(), options.timeoutNanos());
     }
 
     static Listener start(ServerSettings options, Server.Host host, Authentication authentication) {
@@ -80,7 +85,6 @@ final class Listener implements Server, Gateway {
         boolean awaitsPassword;
         Listener listener;
         try {
-            // A script may read the file as soon as the port is open.
             awaitsPassword = authentication == Authentication.INITIAL_PASSWORD && !password.ensure();
             listener = new Listener(options, host, tls, trusted, password, authentication);
         } catch (RuntimeException | Error e) {
@@ -100,9 +104,16 @@ final class Listener implements Server, Gateway {
         }
     }
 
-    private static ServerSocket bind(InetSocketAddress address) {
+    private static ServerSocket createSocket(InetSocketAddress address, boolean unbound) {
         try {
-            return new ServerSocket(address.getPort(), BACKLOG, address.getAddress());
+            if (!unbound) {
+                return new ServerSocket(address.getPort(), BACKLOG, address.getAddress());
+            }
+            try (Socket probe = new Socket()) { // It detects a port that is in use, but does not listen.
+                probe.setReuseAddress(true);
+                probe.bind(address);
+            }
+            return new ServerSocket();
         } catch (IOException e) {
             throw new TarnException(
                     ErrorCode.CANNOT_CONNECT,
@@ -123,7 +134,31 @@ final class Listener implements Server, Gateway {
         }
     }
 
+    /** Binds the socket once the cluster has a password, which its first leader has written to its file by then. */
+    private void openPort() {
+        while (!env.waits().awaitUninterruptibly(closing, env.clock().deadlineAfter(PASSWORD_POLL_NANOS))) {
+            try {
+                if (!password.isPending()) {
+                    socket.bind(options.address(), BACKLOG);
+                    return;
+                }
+            } catch (IOException | TarnException e) {
+                if (!closing.isSet()) {
+                    LOG.log(Level.WARNING, "could not listen on port " + port(), e);
+                    env.waits().awaitUninterruptibly(closing, env.clock().deadlineAfter(BIND_RETRY_NANOS));
+                }
+            }
+        }
+    }
+
+    private int port() {
+        return opensLater ? options.address().getPort() : socket.getLocalPort();
+    }
+
     private void acceptAll() {
+        if (opensLater) {
+            openPort();
+        }
         while (!closing.isSet()) {
             try {
                 backends.accept(socket.accept(), this);
@@ -214,12 +249,14 @@ final class Listener implements Server, Gateway {
 
     @Override
     public InetSocketAddress address() {
-        return new InetSocketAddress(options.address().getAddress(), socket.getLocalPort());
+        return new InetSocketAddress(options.address().getAddress(), port());
     }
 
     @Override
     public List<String> startupWarnings() {
-        return password.warnings();
+        return opensLater
+                ? List.of("the port opens once the cluster has a password, which its first leader writes to a file")
+                : password.warnings();
     }
 
     @Override
