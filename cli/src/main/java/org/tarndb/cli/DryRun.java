@@ -2,6 +2,8 @@ package org.tarndb.cli;
 
 import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -25,6 +27,7 @@ import org.tarndb.cli.shell.input.ScriptReader;
 import org.tarndb.cli.support.Commands;
 import org.tarndb.cli.support.Console;
 import org.tarndb.cli.support.DatabaseUrl;
+import org.tarndb.jdbc.TransactionProbe;
 import org.tarndb.jdbc.error.SqlErrors;
 import org.tarndb.parser.OnlineStatements;
 import org.tarndb.storage.error.TarnException;
@@ -40,13 +43,19 @@ final class DryRun implements AutoCloseable {
     record Script(Path file, List<ScriptEntry> statements) {
         static Script read(Path file) throws IOException {
             List<ScriptEntry> statements = new ArrayList<>();
-            ScriptReader reader = new ScriptReader(LineSource.of(Files.readString(file)), null);
-            for (ScriptEntry entry = reader.next(); entry != null; entry = reader.next()) {
-                statements.add(entry);
-            }
-            ScriptEntry last = reader.takeStatement();
-            if (last != null) {
-                statements.add(last);
+            try (InputStream in = Files.newInputStream(file)) {
+                ScriptReader reader = new ScriptReader(LineSource.of(in), null);
+                try {
+                    for (ScriptEntry entry = reader.next(); entry != null; entry = reader.next()) {
+                        statements.add(entry);
+                    }
+                } catch (CharacterCodingException e) {
+                    throw new IOException(file + ":" + reader.line() + ": " + Commands.describe(e), e);
+                }
+                ScriptEntry last = reader.takeStatement();
+                if (last != null) {
+                    statements.add(last);
+                }
             }
             // Like Flyway, use one transaction unless the statements cannot run in one.
             if (statements.stream().noneMatch(entry -> Set.of("BEGIN", "START").contains(entry.verb()))
@@ -111,6 +120,10 @@ final class DryRun implements AutoCloseable {
             } else if (!run(entry)) {
                 return false;
             }
+        }
+        if (connection.unwrap(TransactionProbe.class).inTransaction()) {
+            note("The file ends without COMMIT, so its transaction would be rolled back.");
+            return false;
         }
         console.println("%s", "");
         return true;

@@ -1,5 +1,6 @@
 package org.tarndb.cli;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -81,6 +82,19 @@ class MigrateCommandTest {
                 output);
         assertEquals(exitCode == 1, output.contains("SQLSTATE 22012"), output);
         assertEquals(before, contents());
+    }
+
+    /** The files are saved in ISO 8859-1, and a question mark is a zero byte. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            BEGIN;                | CREATE TABLE u (a text);      | without COMMIT
+            CREATE TABLE u ();    | SELECT 'Café';                | V1.sql:2: the input is not valid UTF-8
+            CREATE TABLE u (a text); | INSERT INTO u VALUES ('a?'); | 22021""")
+    void rejectsFileThatShellWouldNotApply(String first, String second, String message) throws IOException {
+        Path file =
+                Files.writeString(directory.resolve("V1.sql"), first + "\n" + second.replace('?', '\0'), ISO_8859_1);
+        assertEquals(1, migrate("--dry-run", database.toString(), file.toString()), output);
+        assertTrue(output.contains(message), output);
     }
 
     @Test
