@@ -341,7 +341,7 @@
         <version>2.0.3</version>
       </dependency>
       <dependency>
-        <!-- Tarn supplies the zstd codec and uses no other compression. -->
+        <!-- Tarn supplies its own codecs. -->
         <groupId>org.apache.parquet</groupId>
         <artifactId>parquet-hadoop</artifactId>
         <version>${parquet.version}</version>

@@ -39,7 +39,6 @@
       <!-- These three are declared directly so that applications also get patched versions instead of Iceberg's. -->
       <groupId>io.airlift</groupId>
       <artifactId>aircompressor</artifactId>
-      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>org.apache.avro</groupId>

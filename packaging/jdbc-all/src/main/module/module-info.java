@@ -25,6 +25,7 @@ module org.tarndb.jdbc.all {
     uses org.tarndb.txn.backup.BackupStore.Provider;
     uses org.tarndb.txn.recovery.FormatUpgrade;
     uses org.tarndb.txn.replica.ReplicatedLog.Provider;
+    uses org.tarndb.txn.snapshot.ParquetFormat;
     uses org.tarndb.txn.snapshot.SnapshotProvider;
 
     provides java.sql.Driver with

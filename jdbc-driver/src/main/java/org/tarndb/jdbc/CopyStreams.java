@@ -1,5 +1,7 @@
 package org.tarndb.jdbc;
 
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.Reader;
 import java.io.Writer;
 import java.sql.SQLException;
@@ -20,4 +22,10 @@ public interface CopyStreams {
 
     /** Sets the stream that COPY TO STDOUT writes, or removes it. The stream is flushed but never closed. */
     void setCopyOutput(@Nullable Writer output) throws SQLException;
+
+    /** Sets the stream that COPY FROM STDIN reads in Parquet format, or removes it. The stream is never closed. */
+    void setCopyInputStream(@Nullable InputStream input) throws SQLException;
+
+    /** Sets the stream that COPY TO STDOUT writes in Parquet format, or removes it. The stream is never closed. */
+    void setCopyOutputStream(@Nullable OutputStream output) throws SQLException;
 }

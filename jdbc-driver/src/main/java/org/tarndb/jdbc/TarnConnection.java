@@ -1,6 +1,8 @@
 package org.tarndb.jdbc;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.Reader;
 import java.io.Writer;
 import java.sql.Array;
@@ -237,6 +239,16 @@ final class TarnConnection
     @Override
     public void setCopyInput(@Nullable Reader input) throws SQLException {
         runLocked(() -> session.setCopyInput(input));
+    }
+
+    @Override
+    public void setCopyInputStream(@Nullable InputStream input) throws SQLException {
+        runLocked(() -> session.setCopyInputStream(input));
+    }
+
+    @Override
+    public void setCopyOutputStream(@Nullable OutputStream output) throws SQLException {
+        runLocked(() -> session.setCopyOutputStream(output));
     }
 
     @Override

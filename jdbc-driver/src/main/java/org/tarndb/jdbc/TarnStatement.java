@@ -1,5 +1,7 @@
 package org.tarndb.jdbc;
 
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.Reader;
 import java.io.Writer;
 import java.sql.BatchUpdateException;
@@ -680,6 +682,16 @@ class TarnStatement implements Statement, JdbcWrapper, JobWatcher, CopyStreams {
     @Override
     public void setCopyInput(@Nullable Reader input) throws SQLException {
         connection.setCopyInput(input);
+    }
+
+    @Override
+    public void setCopyInputStream(@Nullable InputStream input) throws SQLException {
+        connection.setCopyInputStream(input);
+    }
+
+    @Override
+    public void setCopyOutputStream(@Nullable OutputStream output) throws SQLException {
+        connection.setCopyOutputStream(output);
     }
 
     @Override

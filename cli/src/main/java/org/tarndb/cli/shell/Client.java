@@ -149,7 +149,7 @@ final class Client implements AutoCloseable {
         }
         for (Copy.CopyOption option : options) {
             String text = option.name().text() + " " + option.value();
-            if (text.matches("(?i)format binary|encoding (?!(utf.?8|unicode)$).*")) {
+            if (text.matches("(?i)format (binary|parquet)|encoding (?!(utf.?8|unicode)$).*")) {
                 throw new SQLException(
                         "the shell copies only UTF-8 text, and does not support " + text, FEATURE_NOT_SUPPORTED);
             }

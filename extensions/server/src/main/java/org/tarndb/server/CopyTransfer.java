@@ -9,6 +9,7 @@ import java.nio.CharBuffer;
 import java.nio.charset.CharsetEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.ZoneId;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.BinaryCopyStream;
 import org.tarndb.planner.api.CopyFormat;
@@ -49,11 +50,15 @@ final class CopyTransfer {
             remote.setBinaryCopy(new BinaryStream(input, session.zone()));
             session.setCopyInput(format.newReader(input));
             session.setCopyOutput(new CopyOutput());
+            session.setCopyInputStream(input);
+            session.setCopyOutputStream(new ByteOutput());
             statement.run();
         } finally {
             remote.setBinaryCopy(null);
             session.setCopyInput(null);
             session.setCopyOutput(null);
+            session.setCopyInputStream(null);
+            session.setCopyOutputStream(null);
         }
         if (receiving) {
             input.transferTo(OutputStream.nullOutputStream()); // Data may follow the end-of-copy marker.
@@ -66,12 +71,19 @@ final class CopyTransfer {
     }
 
     private void announce(char type) throws IOException {
-        int code = format.binary() ? 1 : 0;
+        int code = format.binary() || format.parquet() ? 1 : 0;
         out.begin(type).int8(code).int16(format.columnCount());
         for (int i = 0; i < format.columnCount(); i++) {
             out.int16(code);
         }
         out.end();
+    }
+
+    private void startSending() throws IOException {
+        if (!sending) {
+            sending = true;
+            announce('H');
+        }
     }
 
     /** Starts a row, or the trailer if the count is -1. Clients expect the header to share the first message. */
@@ -156,6 +168,26 @@ final class CopyTransfer {
         }
     }
 
+    /** Sends data that has no rows, in messages of a bounded size. */
+    private final class ByteOutput extends OutputStream {
+        private static final int MESSAGE_BYTES = 1 << 16;
+
+        @Override
+        public void write(int b) throws IOException {
+            write(new byte[] {(byte) b}, 0, 1);
+        }
+
+        @Override
+        public void write(byte[] bytes, int offset, int length) throws IOException {
+            startSending();
+            for (int start = offset; start < offset + length; start += MESSAGE_BYTES) {
+                out.begin('d')
+                        .bytes(Arrays.copyOfRange(bytes, start, Math.min(start + MESSAGE_BYTES, offset + length)))
+                        .end();
+            }
+        }
+    }
+
     /** Sends one message per row, as clients expect. The engine writes each row in one call. */
     private final class CopyOutput extends Writer {
         private final CharsetEncoder encoder = format.encoding().newEncoder();
@@ -169,10 +201,7 @@ final class CopyTransfer {
 
         @Override
         public void flush() throws IOException {
-            if (!sending) {
-                sending = true;
-                announce('H');
-            }
+            startSending();
         }
 
         @Override

@@ -6,8 +6,8 @@ import java.io.Reader;
 import java.nio.charset.Charset;
 import java.nio.charset.CodingErrorAction;
 
-/** The layout of a COPY statement's data. Binary data goes through a {@link BinaryCopyStream}. */
-public record CopyFormat(int columnCount, Charset encoding, boolean binary) {
+/** The layout of a COPY statement's data. Binary data goes through a {@link BinaryCopyStream}, and Parquet data through byte streams. */
+public record CopyFormat(int columnCount, Charset encoding, boolean binary, boolean parquet) {
     /** An unpaired surrogate. It marks invalid input, so that the error is raised for the row that contains it. */
     public static final char MALFORMED = Character.MAX_LOW_SURROGATE;
 

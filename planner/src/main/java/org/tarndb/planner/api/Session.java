@@ -1,5 +1,7 @@
 package org.tarndb.planner.api;
 
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.Reader;
 import java.io.Writer;
 import java.time.ZoneId;
@@ -124,6 +126,12 @@ public interface Session extends AutoCloseable {
 
     /** Sets the stream that COPY TO STDOUT writes, or removes it. The stream is flushed but never closed. */
     void setCopyOutput(@Nullable Writer output);
+
+    /** Sets the stream that COPY FROM STDIN reads in Parquet format, or removes it. The stream is never closed. */
+    void setCopyInputStream(@Nullable InputStream input);
+
+    /** Sets the stream that COPY TO STDOUT writes in Parquet format, or removes it. The stream is never closed. */
+    void setCopyOutputStream(@Nullable OutputStream output);
 
     /** Creates a token for canceling statements. It is also canceled when the session ends. Thread-safe. */
     Cancellation newCancellation();

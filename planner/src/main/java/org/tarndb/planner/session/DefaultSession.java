@@ -1,5 +1,7 @@
 package org.tarndb.planner.session;
 
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.Reader;
 import java.io.Writer;
 import java.time.ZoneId;
@@ -356,6 +358,16 @@ public final class DefaultSession implements Session {
     @Override
     public void setCopyInput(@Nullable Reader input) {
         executor.copyStreams.input = input;
+    }
+
+    @Override
+    public void setCopyInputStream(@Nullable InputStream input) {
+        executor.copyStreams.inputBytes = input;
+    }
+
+    @Override
+    public void setCopyOutputStream(@Nullable OutputStream output) {
+        executor.copyStreams.outputBytes = output;
     }
 
     @Override

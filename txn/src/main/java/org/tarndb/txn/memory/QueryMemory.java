@@ -27,6 +27,11 @@ public final class QueryMemory implements AutoCloseable {
     public long operatorLimitBytes() {
         return operatorLimitBytes;
     }
+    /** Returns the size at which a new reservation would now be exhausted. */
+    public long shareBytes() {
+        return Math.min(operatorLimitBytes, account.operatorShareBytes());
+    }
+
     /** Returns the location for the statement's temporary files. */
     public SortFiles files() {
         return usage().group;

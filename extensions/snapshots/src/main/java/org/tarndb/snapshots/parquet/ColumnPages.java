@@ -1,12 +1,17 @@
 package org.tarndb.snapshots.parquet;
 
 import com.github.luben.zstd.Zstd;
+import io.airlift.compress.lz4.Lz4Decompressor;
+import io.airlift.compress.snappy.SnappyDecompressor;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.util.ArrayDeque;
 import java.util.Queue;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.zip.CRC32;
+import java.util.zip.GZIPInputStream;
 import org.apache.parquet.bytes.BytesInput;
 import org.apache.parquet.column.page.DataPage;
 import org.apache.parquet.column.page.DataPageV1;
@@ -34,21 +39,27 @@ final class ColumnPages implements PageReader {
     /** A byte range of whole pages, holding the row group's rows from {@code firstRow} up to but excluding {@code endRow}. */
     record Extent(long offset, int length, int firstRow, int endRow) {}
 
-    private final boolean compressed;
+    private static final Set<CompressionCodecName> CODECS = Set.of(
+            CompressionCodecName.UNCOMPRESSED,
+            CompressionCodecName.ZSTD,
+            CompressionCodecName.SNAPPY,
+            CompressionCodecName.GZIP,
+            CompressionCodecName.LZ4_RAW);
+
+    private final CompressionCodecName codec;
     private final Statistics<?> noStatistics;
     private final Queue<Supplier<DataPage>> pages = new ArrayDeque<>();
     private @Nullable DictionaryPage dictionary;
     private long valueCount;
 
-    ColumnPages(String fileName, ColumnChunkMetaData chunk) {
-        this.compressed = chunk.getCodec() != CompressionCodecName.UNCOMPRESSED;
+    ColumnPages(ColumnChunkMetaData chunk) {
+        this.codec = chunk.getCodec();
         this.noStatistics =
                 Statistics.getBuilderForReading(chunk.getPrimitiveType()).build();
-        if (compressed && chunk.getCodec() != CompressionCodecName.ZSTD) {
+        if (!CODECS.contains(codec)) {
             throw new TarnException(
-                            ErrorCode.FEATURE_NOT_SUPPORTED,
-                            "data file \"" + fileName + "\" uses unsupported compression " + chunk.getCodec())
-                    .withDetail("Only ZSTD and uncompressed files can be read.");
+                            ErrorCode.FEATURE_NOT_SUPPORTED, "Parquet compression " + codec + " is not supported")
+                    .withHint("Write the file with Zstandard, Snappy, gzip or LZ4_RAW.");
         }
     }
 
@@ -60,11 +71,6 @@ final class ColumnPages implements PageReader {
             PageHeader header = Util.readPageHeader(input);
             int start = offset + extent.length() - input.available();
             input.skipNBytes(header.getCompressed_page_size());
-            CRC32 crc = new CRC32();
-            crc.update(buffer, start, header.getCompressed_page_size());
-            if (header.isSetCrc() && header.getCrc() != (int) crc.getValue()) {
-                throw new ParquetDecodingException("page checksum mismatch");
-            }
             row += addPage(header, buffer, start, row);
         }
         // No checksum covers page headers, so compare their row counts with the footer.
@@ -74,8 +80,13 @@ final class ColumnPages implements PageReader {
         valueCount += row - extent.firstRow();
     }
 
-    /** Adds a page and returns its row count, which equals its value count because no column is repeated. */
-    private int addPage(PageHeader header, byte[] buffer, int start, long firstRow) {
+    /** Verifies and adds a page. Returns its number of values, which is its number of rows unless it is repeated. */
+    int addPage(PageHeader header, byte[] buffer, int start, long firstRow) {
+        CRC32 crc = new CRC32();
+        crc.update(buffer, start, header.getCompressed_page_size());
+        if (header.isSetCrc() && header.getCrc() != (int) crc.getValue()) {
+            throw new ParquetDecodingException("page checksum mismatch");
+        }
         int storedBytes = header.getCompressed_page_size();
         int sizeBytes = header.getUncompressed_page_size();
         return switch (header.getType()) {
@@ -129,18 +140,34 @@ final class ColumnPages implements PageReader {
     }
 
     private BytesInput decompress(byte[] buffer, int start, int storedBytes, int sizeBytes) {
-        if (!compressed) {
+        if (codec == CompressionCodecName.UNCOMPRESSED) {
             return BytesInput.from(buffer, start, storedBytes);
         }
         // Validate the header's size against the checksummed frame before allocating.
-        long frameBytes = Zstd.getFrameContentSize(buffer, start, storedBytes);
+        long frameBytes = codec == CompressionCodecName.ZSTD ? Zstd.getFrameContentSize(buffer, start, storedBytes) : 0;
         if (sizeBytes >= 0 && (frameBytes <= 0 || frameBytes == sizeBytes)) {
             byte[] bytes = new byte[sizeBytes];
-            if (Zstd.decompressByteArray(bytes, 0, sizeBytes, buffer, start, storedBytes) == sizeBytes) {
+            long length = switch (codec) {
+                case SNAPPY -> new SnappyDecompressor().decompress(buffer, start, storedBytes, bytes, 0, sizeBytes);
+                case LZ4_RAW -> new Lz4Decompressor().decompress(buffer, start, storedBytes, bytes, 0, sizeBytes);
+                case GZIP -> gunzip(new ByteArrayInputStream(buffer, start, storedBytes), bytes);
+                default -> Zstd.decompressByteArray(bytes, 0, sizeBytes, buffer, start, storedBytes);
+            };
+            if (length == sizeBytes) {
                 return BytesInput.from(bytes);
             }
         }
         throw new ParquetDecodingException("page does not decompress to " + sizeBytes + " bytes");
+    }
+
+    /** Returns the decompressed length, or -1 if it exceeds the array. */
+    private static int gunzip(InputStream stored, byte[] bytes) {
+        try (InputStream input = new GZIPInputStream(stored)) {
+            int length = input.readNBytes(bytes, 0, bytes.length);
+            return input.read() < 0 ? length : -1;
+        } catch (IOException e) {
+            throw new ParquetDecodingException("invalid gzip data", e);
+        }
     }
 
     @Override

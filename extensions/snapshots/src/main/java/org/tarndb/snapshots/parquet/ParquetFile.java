@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.PrimitiveIterator;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 import org.apache.parquet.column.ColumnDescriptor;
 import org.apache.parquet.column.page.PageReadStore;
@@ -66,7 +67,7 @@ final class ParquetFile {
             throws IOException {
         this.name = name;
         this.reader = new VerifiedReader(name, object);
-        this.footer = readFooter(reader);
+        this.footer = readFooter(reader.sizeBytes(), reader::read);
         this.groups = footer.getBlocks().iterator();
         for (Type field : footer.getFileMetaData().getSchema().getFields()) {
             if (field.getId() != null && field.isPrimitive()) {
@@ -113,16 +114,17 @@ final class ParquetFile {
         }
     }
 
-    private static ParquetMetadata readFooter(VerifiedReader reader) throws IOException {
-        long trailerStart = reader.sizeBytes() - TRAILER_BYTES;
+    /** Parses the footer. {@code reader} returns the bytes with a position and a length. */
+    static ParquetMetadata readFooter(long sizeBytes, BiFunction<Long, Integer, byte[]> reader) throws IOException {
+        long trailerStart = sizeBytes - TRAILER_BYTES;
         ByteBuffer trailer =
-                ByteBuffer.wrap(reader.read(trailerStart, TRAILER_BYTES)).order(ByteOrder.LITTLE_ENDIAN);
+                ByteBuffer.wrap(reader.apply(trailerStart, TRAILER_BYTES)).order(ByteOrder.LITTLE_ENDIAN);
         int length = trailer.getInt();
         if (trailer.getInt() != MAGIC) {
             throw new ParquetDecodingException("not a Parquet file");
         }
         return ColumnPages.CONVERTER.readParquetMetadata(
-                new ByteArrayInputStream(reader.read(trailerStart - length, length)),
+                new ByteArrayInputStream(reader.apply(trailerStart - length, length)),
                 ParquetMetadataConverter.NO_FILTER);
     }
 
@@ -199,8 +201,7 @@ final class ParquetFile {
                 .toList());
         Map<ColumnDescriptor, ColumnPages> columns = new HashMap<>();
         for (Map.Entry<ColumnDescriptor, List<Extent>> column : extents.entrySet()) {
-            ColumnPages pages =
-                    new ColumnPages(name, chunk(group, column.getKey().getPrimitiveType()));
+            ColumnPages pages = new ColumnPages(chunk(group, column.getKey().getPrimitiveType()));
             for (Extent extent : column.getValue()) {
                 Map.Entry<Long, byte[]> buffer = Objects.requireNonNull(buffers.floorEntry(extent.offset()));
                 pages.add(buffer.getValue(), (int) (extent.offset() - buffer.getKey()), extent);
@@ -283,14 +284,11 @@ final class ParquetFile {
     }
 
     private static TarnException translate(String name, Exception cause) {
-        return cause instanceof TarnException error
-                ? error
-                : StoreErrors.corrupted(
-                        name,
-                        THRIFT_IDENTITY
-                                .matcher(String.valueOf(cause.getMessage()))
-                                .replaceAll(""),
-                        cause);
+        return cause instanceof TarnException error ? error : StoreErrors.corrupted(name, describe(cause), cause);
+    }
+
+    static String describe(Exception cause) {
+        return THRIFT_IDENTITY.matcher(String.valueOf(cause.getMessage())).replaceAll("");
     }
 
     void close() {

@@ -78,7 +78,18 @@ public final class ParquetTableWriter implements AutoCloseable {
             FileSystem files, Path path, List<FileColumn> columns, ParquetOptions options, Runnable yieldPoint) {
         LocalOutput output = new LocalOutput(files, path);
         return new ParquetTableWriter(
-                path, output, columns, new Builder(output, columns, options).configure(options, yieldPoint));
+                path,
+                output,
+                columns,
+                new Builder(output, columns, options)
+                        .configure(options, new ZstdCodec(yieldPoint))
+                        .withExtraMetaData(Map.of(TailChecksum.KEY, TailChecksum.PLACEHOLDER)));
+    }
+
+    /** Opens a writer for an output that cannot be read back, and that therefore gets no {@link TailChecksum}. */
+    static ParquetWriter<@Nullable Object[]> openSequential(
+            OutputFile output, List<FileColumn> columns, ParquetOptions options, ZstdCodec codec) throws IOException {
+        return new Builder(output, columns, options).configure(options, codec).build();
     }
 
     /**
@@ -218,14 +229,14 @@ public final class ParquetTableWriter implements AutoCloseable {
             return this;
         }
 
-        Builder configure(ParquetOptions options, Runnable yieldPoint) {
+        Builder configure(ParquetOptions options, ZstdCodec codec) {
             options.constants().forEach(column -> withStatisticsEnabled(column, false));
             // Parquet orders UUIDs as unsigned numbers, but Iceberg Java compares with these bounds as signed ones.
             columns.stream()
                     .filter(column -> column.fileType() == FileType.UUID)
                     .forEach(column -> withStatisticsEnabled(column.name(), false));
             return withConf(new PlainParquetConfiguration())
-                    .withCodecFactory(new ZstdCodec(yieldPoint))
+                    .withCodecFactory(codec)
                     .withCompressionCodec(CompressionCodecName.ZSTD)
                     .withRowGroupSize((long) options.rowGroupBytes())
                     .withPageSize(options.pageBytes())
@@ -329,8 +340,7 @@ public final class ParquetTableWriter implements AutoCloseable {
 
         @Override
         public WriteContext init(ParquetConfiguration configuration) {
-            return new WriteContext(
-                    ParquetSchemas.message(columns), Map.of(TailChecksum.KEY, TailChecksum.PLACEHOLDER));
+            return new WriteContext(ParquetSchemas.message(columns), Map.of());
         }
 
         @Override

@@ -1,8 +1,7 @@
 package org.tarndb.planner.command.copy;
 
-import java.io.OutputStreamWriter;
+import java.io.OutputStream;
 import java.io.Reader;
-import java.io.Writer;
 import java.nio.ByteBuffer;
 import java.nio.channels.ByteChannel;
 import java.nio.channels.Channels;
@@ -17,19 +16,22 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Utf8;
 
-/** Character streams over the files that the session's external-access policy allows. */
+/** Streams over the files that the session's external-access policy allows. */
 final class CopyFiles {
 
     private CopyFiles() {}
 
-    static Reader open(String name, CopyFormat format, StatementContext context) {
+    static FileHandle open(String name, StatementContext context) {
         Path path = context.externalAccess().fileToRead(name);
         requireUsable(path, path, context.files());
-        FileHandle file = context.files().open(path, FileSystem.OpenMode.READ);
+        return context.files().open(path, FileSystem.OpenMode.READ);
+    }
+
+    static Reader newReader(FileHandle file, CopyFormat format) {
         return format.newReader(Channels.newInputStream(new SequentialChannel(file)));
     }
 
-    /** Rejects a field that contains bytes that {@link #open} could not decode. */
+    /** Rejects a field that contains bytes that {@link #newReader} could not decode. */
     static void requireDecoded(String field, Charset encoding) {
         if (!Utf8.isValid(field)) {
             throw new TarnException(
@@ -40,7 +42,7 @@ final class CopyFiles {
     }
 
     /** Creates a file, replacing any existing one. */
-    static Writer create(String name, Charset encoding, StatementContext context) {
+    static OutputStream create(String name, StatementContext context) {
         Path path = context.externalAccess().fileToWrite(name);
         FileSystem files = context.files();
         requireUsable(path, Objects.requireNonNullElse(path.getParent(), path), files);
@@ -52,7 +54,7 @@ final class CopyFiles {
             file.close();
             throw e;
         }
-        return new OutputStreamWriter(Channels.newOutputStream(new SequentialChannel(file)), encoding.newEncoder());
+        return Channels.newOutputStream(new SequentialChannel(file));
     }
 
     private static void requireUsable(Path path, Path required, FileSystem files) {

@@ -19,6 +19,7 @@ import org.tarndb.planner.exec.modify.TableWriter;
 import org.tarndb.planner.exec.statement.DmlPlan;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.env.FileHandle;
 import org.tarndb.storage.error.ErrorCategory;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -53,7 +54,7 @@ record CopyFromPlan(
 
     @Override
     public Result run(StatementScope scope, StatementContext context) {
-        try (Reader opened = file == null ? null : CopyFiles.open(file, copyFormat(), context)) {
+        try (FileHandle opened = file == null ? null : CopyFiles.open(file, context)) {
             return new Loader(records(opened, context), context).load(scope);
         } catch (IOException e) {
             throw new TarnException(ErrorCode.IO_ERROR, "could not read COPY data: " + e.getMessage(), e);
@@ -67,19 +68,23 @@ record CopyFromPlan(
 
     @Override
     public List<SqlType> binaryInput() {
-        return options.binary
-                ? ordinals.stream()
-                        .map(ordinal ->
-                                target.table().columns().get(ordinal).type().unconstrained())
-                        .toList()
-                : List.of();
+        return options.binary ? columnTypes() : List.of();
     }
 
-    private RecordReader records(@Nullable Reader opened, StatementContext context) {
+    private List<SqlType> columnTypes() {
+        return ordinals.stream()
+                .map(ordinal -> target.table().columns().get(ordinal).type().unconstrained())
+                .toList();
+    }
+
+    private RecordReader records(@Nullable FileHandle opened, StatementContext context) throws IOException {
+        if (options.parquet) {
+            return new ParquetRecordReader(opened, columnTypes(), options, context);
+        }
         if (options.binary) {
             return new BinaryRecordReader(context.takeBinaryCopy(), binaryInput(), options);
         }
-        Reader input = opened == null ? context.takeCopyInput() : opened;
+        Reader input = opened == null ? context.takeCopyInput() : CopyFiles.newReader(opened, copyFormat());
         return options.csv ? new CsvRecordReader(input, options) : new TextRecordReader(input, options);
     }
 

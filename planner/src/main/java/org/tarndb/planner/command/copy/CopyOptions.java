@@ -41,6 +41,7 @@ final class CopyOptions {
     final List<String> columns;
 
     final boolean binary;
+    final boolean parquet;
     final boolean csv;
     final char delimiter;
     final char quote;
@@ -64,11 +65,12 @@ final class CopyOptions {
             }
         }
         this.columns = columns;
-        String format = choice("format", "text", "csv", "binary");
+        String format = choice("format", "text", "csv", "binary", "parquet");
         binary = format.equals("binary");
         if (binary && node.file() != null) {
             throw StatementErrors.unsupported("COPY format binary with a file", node);
         }
+        parquet = format.equals("parquet");
         csv = format.equals("csv");
         options.values().forEach(option -> requireApplicable(option, node.from()));
         delimiter = character("delimiter", csv ? ',' : '\t');
@@ -90,7 +92,7 @@ final class CopyOptions {
     }
 
     CopyFormat format() {
-        return new CopyFormat(columns.size(), encoding, binary);
+        return new CopyFormat(columns.size(), encoding, binary, parquet);
     }
 
     private void rejectTextOptions() {
@@ -108,6 +110,9 @@ final class CopyOptions {
         String subject = "COPY " + name.toUpperCase(Locale.ROOT);
         if (!GENERAL.contains(name) && !CSV_ONLY.contains(name) && !FROM_ONLY.contains(name)) {
             throw errorAt(option, ErrorCode.SYNTAX_ERROR, "option \"" + name + "\" not recognized");
+        }
+        if (parquet && Set.of("delimiter", "null", "default", "encoding").contains(name)) {
+            throw errorAt(option, ErrorCode.SYNTAX_ERROR, subject + " cannot be used with format parquet");
         }
         if (!csv && CSV_ONLY.contains(name)) {
             throw errorAt(option, ErrorCode.FEATURE_NOT_SUPPORTED, subject + " requires CSV mode");

@@ -2,10 +2,13 @@ package org.tarndb.planner.command.copy;
 
 import java.io.BufferedWriter;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.io.OutputStreamWriter;
 import java.io.Writer;
 import java.nio.charset.CharacterCodingException;
 import java.time.ZoneId;
 import java.util.BitSet;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.BinaryCopyStream;
 import org.tarndb.planner.api.CopyFormat;
@@ -15,15 +18,27 @@ import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.exec.statement.StatementPlan;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.SqlType;
+import org.tarndb.txn.snapshot.ParquetFormat;
 
 /** The plan for COPY TO. A null {@code file} stands for STDOUT. */
 record CopyToPlan(StatementPlan source, @Nullable String file, CopyOptions options) implements ExportPlan {
+    private static final int MIN_BUFFER_BYTES = 1 << 18;
+    private static final int MAX_BUFFER_BYTES = 64 << 20;
+
     @Override
     public long export(Rows rows, StatementContext context) {
-        try (Writer opened = file == null ? null : CopyFiles.create(file, options.encoding, context)) {
-            return options.binary
-                    ? writeBinary(rows, context)
-                    : write(rows, opened == null ? context.copyOutput() : new BufferedWriter(opened), context);
+        ParquetFormat parquet = options.parquet ? ParquetFormat.find() : null;
+        try (OutputStream opened = file == null ? null : CopyFiles.create(file, context)) {
+            if (parquet != null) {
+                return writeParquet(parquet, rows, opened == null ? context.takeCopyOutputStream() : opened, context);
+            }
+            if (opened == null) {
+                return options.binary ? writeBinary(rows, context) : write(rows, context.copyOutput(), context);
+            }
+            try (Writer text = new OutputStreamWriter(opened, options.encoding.newEncoder())) {
+                return write(rows, new BufferedWriter(text), context);
+            }
         } catch (CharacterCodingException e) {
             throw new TarnException(
                     ErrorCode.UNTRANSLATABLE_CHARACTER,
@@ -72,6 +87,29 @@ record CopyToPlan(StatementPlan source, @Nullable String file, CopyOptions optio
             out.writeRow(rows);
         }
         return count;
+    }
+
+    private static long writeParquet(ParquetFormat format, Rows rows, OutputStream out, StatementContext context)
+            throws IOException {
+        List<SqlType.Field> columns = rows.columns().stream()
+                .map(column -> new SqlType.Field(column.label(), column.type()))
+                .toList();
+        int bufferBytes = (int) Math.max(
+                MIN_BUFFER_BYTES, Math.min(MAX_BUFFER_BYTES, context.memory().shareBytes() / 4));
+        try (ParquetFormat.RowSink sink =
+                format.write(out, columns, bufferBytes, context.memory().newReservation()::add)) {
+            long count = 0;
+            for (; rows.next(); count++) {
+                context.cancellation().throwIfCancelled();
+                @Nullable Object[] row = new @Nullable Object[columns.size()];
+                for (int i = 0; i < row.length; i++) {
+                    row[i] = rows.get(i);
+                }
+                sink.write(row);
+            }
+            sink.finish();
+            return count;
+        }
     }
 
     private StringBuilder line(@Nullable String[] fields, BitSet forceQuote) {

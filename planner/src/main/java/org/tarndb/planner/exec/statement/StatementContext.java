@@ -1,5 +1,7 @@
 package org.tarndb.planner.exec.statement;
 
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.Reader;
 import java.io.Writer;
 import java.time.Instant;
@@ -75,6 +77,8 @@ public final class StatementContext implements PooledContext, VersionResolver {
     public static final class CopyStreams {
         public @Nullable Reader input;
         public @Nullable Writer output;
+        public @Nullable InputStream inputBytes;
+        public @Nullable OutputStream outputBytes;
         public @Nullable BinaryCopyStream binary;
     }
 
@@ -330,6 +334,18 @@ public final class StatementContext implements PooledContext, VersionResolver {
     public Reader takeCopyInput() {
         requireFirstCopyAttempt();
         return requireStream(host.copyStreams.input, "FROM STDIN");
+    }
+
+    /** Returns STDIN as bytes. Fails like {@link #takeCopyInput}. */
+    public InputStream takeCopyInputStream() {
+        requireFirstCopyAttempt();
+        return requireStream(host.copyStreams.inputBytes, "FROM STDIN");
+    }
+
+    /** Returns STDOUT as bytes. Fails like {@link #takeCopyInput}. */
+    public OutputStream takeCopyOutputStream() {
+        requireFirstCopyAttempt();
+        return requireStream(host.copyStreams.outputBytes, "TO STDOUT");
     }
 
     /** Returns the binary STDIN or STDOUT. Fails like {@link #takeCopyInput}. */
