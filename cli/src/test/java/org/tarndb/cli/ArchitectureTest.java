@@ -24,7 +24,8 @@ class ArchitectureTest {
     void onlyFileCommandsAndFaultInjectionUseEngineInternals() {
         noClasses()
                 .that()
-                .haveNameNotMatching(".*\\.(DumpCommand|MigrateCommand|CheckCommand|SalvageCommand|FaultyJournal)")
+                .haveNameNotMatching(
+                        ".*\\.(DumpCommand|MigrateCommand|CheckCommand|SalvageCommand|FaultyJournal|ParquetRecords)")
                 .should()
                 .dependOnClassesThat(resideInAPackage("org.tarndb..")
                         .and(resideOutsideOfPackages(

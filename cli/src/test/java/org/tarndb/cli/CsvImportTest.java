@@ -104,8 +104,10 @@ class CsvImportTest {
     }
 
     @Test
-    void rejectsQuoteInUnquotedField() throws IOException {
-        assertFails(importOf("a,b\n1,5\" pipe\n2,6\" pipe\n"), "contains a quote", 2);
+    void keepsQuoteInUnquotedField() throws IOException {
+        assertEquals(
+                "b\n5' pipe\n6' pipe\n",
+                csv(importOf("a,b\n1,5\" pipe\n2,6\" pipe\n") + "SELECT replace(b, '\"', '''') b FROM t"));
         assertEquals("a,b\n1,\"5\"\" pipe\"\n", csv(importOf("\"a\",b\n1,\"5\"\" pipe\"\n") + "TABLE t"));
     }
 
@@ -146,9 +148,13 @@ class CsvImportTest {
     void loadsEncodingsAndGzip(String encoding, @Nullable String option) throws IOException {
         byte[] content = ((encoding.startsWith("UTF") ? "\uFEFF" : "") + "\"Preis,\r\nnetto\";Größe\r\n3 €;1\r\n\r\n")
                 .getBytes(encoding);
-        for (byte[] file : List.of(content, gzip(content))) {
-            assertEquals("preis_netto,größe\n3 €,1\n", csv(importOf(file, option == null ? "" : option) + "TABLE t"));
-        }
+        String options = option == null ? "" : option;
+        String expected = "preis_netto,größe\n3 €,1\n";
+        assertEquals(expected, csv(importOf(content, options) + "TABLE t"));
+        assertEquals(expected, csv(importOf(gzip(content), options + " compression=gzip") + "TABLE t"));
+        Path named = Files.write(directory.resolve("in.CSV.GZ"), gzip(content));
+        assertEquals(expected, csv("\\import '" + named + "' t " + options + "\nTABLE t"));
+        assertTrue(ShellRun.of(importOf(gzip(content), "")).err().contains("compression=gzip"));
     }
 
     @Test
@@ -164,11 +170,11 @@ class CsvImportTest {
     @Test
     void errorsGiveLineAndHint() throws IOException {
         assertFails(importOf("a,b\n1,2".getBytes(UTF_16LE), ""), "encoding=", 1);
-        assertFails(importOf(Arrays.copyOf(gzip("a,b\n1,2".getBytes(UTF_8)), 12), ""), "gzip", 1);
+        assertFails(importOf(Arrays.copyOf(gzip("a,b\n1,2".getBytes(UTF_8)), 12), "compression=gzip"), "gzip", 1);
         assertFails(importOf("\"a\nb\",c\n1,2\n1,2,3\n"), "extra data", 4);
         assertFails(importOf("a,b\n1,2\n\"3,4\n5,6\n"), "invalid CSV", 3);
         assertFails(importOf("a,b\n1,2\n\"3\"x,4\n"), "invalid CSV", 3);
-        assertFails(importOf("\na,b\n"), "no header", 1);
+        assertFails(importOf("\n\n"), "empty", 1);
         assertFails("CREATE TABLE t (a int);\n" + importOf("a\n1\nx\n"), "integer", 3);
         assertFails("CREATE TABLE t (a int);\n" + importOf("b\n1\n"), "\"b\"", 1);
     }

@@ -6,7 +6,7 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** The column types that a CSV import can infer. A type is chosen only if the text has no other meaning. */
+/** The column types that an import can infer. A type is chosen only if the text has no other meaning. */
 enum InferredType {
     /** The type of a column in which all values so far were empty. */
     UNKNOWN,

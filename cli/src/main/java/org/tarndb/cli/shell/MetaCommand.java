@@ -19,7 +19,7 @@ enum MetaCommand {
     JOBS("", "List online schema changes"),
     CONNECT("DATABASE", "Switch to another database of the server"),
     CONNECTIONS("", "List the server's connections"),
-    IMPORT("FILE TABLE [OPT...]", "Load a CSV file; options: delimiter=C, encoding=NAME"),
+    IMPORT("FILE TABLE [OPT...]", "Load a CSV, JSON or Parquet file"),
     I("FILE", "Run a script"),
     O("[FILE]", "Send results to a file, or back to standard output"),
     G("", "Run the current or previous statement"),

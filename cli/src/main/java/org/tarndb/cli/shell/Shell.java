@@ -284,7 +284,7 @@ final class Shell {
                 if (implicit != null) {
                     implicit.begin();
                 }
-                abortOnError(() -> timed(new CsvImport(
+                abortOnError(() -> timed(new FileImport(
                         client,
                         output,
                         Commands.expandHome(first),

@@ -1,0 +1,377 @@
+package org.tarndb.cli.shell;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.tarndb.parser.Identifiers.quote;
+
+import de.siegmar.fastcsv.reader.CsvParseException;
+import java.io.IOException;
+import java.io.Reader;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.cli.shell.Records.Cell;
+import org.tarndb.cli.shell.output.Output;
+import org.tarndb.cli.shell.output.Progress;
+import org.tarndb.parser.print.SqlPrinter;
+import org.tarndb.storage.error.TarnException;
+
+/** The import of a file. A first pass determines the types and notations of its columns, and COPY loads the rows. */
+final class FileImport {
+    private static final String UNDEFINED_TABLE = "42P01";
+    private static final String BAD_FORMAT = "22P04";
+    private static final int MAX_COLUMNS = 1600;
+    private static final int MAX_NAME_BYTES = 63;
+    private static final Set<String> SYSTEM_COLUMNS = Set.of("tableoid", "xmin", "cmin", "xmax", "cmax", "ctid");
+    private static final Pattern COPY_LINE = Pattern.compile("COPY .*?, line (\\d+)");
+
+    private final Client client;
+    private final Output output;
+    private final Path path;
+    private final String table;
+    private final ImportOptions options;
+
+    /** The SQL type of each column of the existing table, by quoted name. */
+    private final Map<String, String> tableTypes = new LinkedHashMap<>();
+    /** The quoted column names, in the order of the file. */
+    private final List<String> names = new ArrayList<>();
+
+    private final List<ImportColumn> columns = new ArrayList<>();
+    /** The SQL types of the columns to load, by their position in the file. */
+    private final Map<Integer, String> loaded = new LinkedHashMap<>();
+
+    private boolean exists;
+    private @Nullable CsvLayout layout;
+    private long rowCount;
+
+    FileImport(Client client, Output output, Path path, String table, List<String> options) {
+        this.client = client;
+        this.output = output;
+        this.path = path;
+        this.table = table;
+        this.options = new ImportOptions(path, options);
+    }
+
+    void run() throws SQLException, IOException {
+        if (Files.exists(path) && !Files.isRegularFile(path)) {
+            throw new IllegalArgumentException("\"" + path + "\" is not a regular file");
+        }
+        try (FileChannel file = FileChannel.open(path)) {
+            exists = describeTable();
+            if (options.format == ImportOptions.Format.CSV) {
+                layout = CsvLayout.of(file, options, heading -> tableTypes.containsKey(name(heading, 0)));
+            }
+            analyze(file);
+            if (!exists) {
+                createAndCopy(file);
+            } else if (!loaded.isEmpty()) {
+                copy(file);
+            }
+            output.status("COPY " + rowCount);
+        } catch (UncheckedIOException e) {
+            throw Objects.requireNonNull(e.getCause());
+        } catch (TarnException e) {
+            throw new SQLException(e.getMessage(), e.code().sqlState());
+        } catch (IllegalArgumentException e) {
+            throw new SQLException(e.getMessage(), BAD_FORMAT, e);
+        } catch (CsvParseException e) {
+            throw new SQLException(
+                    "invalid CSV file \"" + path + "\": " + e.getMessage()
+                            + (e.getCause() == null ? "" : ": " + e.getCause().getMessage())
+                            + "\n  Hint: Add quote=none if quotes are part of the values, or name the format with delimiter=C or format=json.",
+                    BAD_FORMAT,
+                    e);
+        }
+    }
+
+    private Records open(FileChannel file) throws IOException {
+        if (layout != null) {
+            return new CsvRecords(file, options, layout);
+        }
+        return options.format == ImportOptions.Format.PARQUET
+                ? new ParquetRecords(file)
+                : new JsonRecords(file, options);
+    }
+
+    /** Reads the table's column types, and returns false if it does not exist. */
+    private boolean describeTable() throws SQLException, IOException {
+        // On a server, an error would abort the open transaction.
+        if (client.inTransaction()
+                && client.strings("SELECT 1 WHERE pg_catalog.to_regclass(" + SqlPrinter.quoteLiteral(table)
+                                + ") IS NOT NULL")
+                        .isEmpty()) {
+            return false;
+        }
+        try (Statement statement = client.connection().createStatement();
+                ResultSet rows = statement.executeQuery("DESCRIBE " + table)) {
+            while (rows.next()) {
+                tableTypes.put(quote(rows.getString("column")), rows.getString("type"));
+            }
+            return true;
+        } catch (SQLException e) {
+            if (UNDEFINED_TABLE.equals(e.getSQLState())) {
+                return false;
+            }
+            throw e;
+        }
+    }
+
+    /** Determines the columns to load, with their types and notations. */
+    private void analyze(FileChannel file) throws SQLException, IOException {
+        Records records = open(file);
+        addColumns(records);
+        BitSet filled = new BitSet();
+        boolean declared = options.format == ImportOptions.Format.PARQUET;
+        try (Progress bar = progress("analyzing", file)) {
+            for (List<@Nullable Cell> row; (exists || !declared) && (row = records.next()) != null; ) {
+                client.checkCanceled();
+                addColumns(records);
+                for (int i = 0; i < Math.min(columns.size(), row.size()); i++) {
+                    Cell cell = row.get(i);
+                    if (cell != null) {
+                        columns.get(i).examine(cell, records.line());
+                        filled.set(i, filled.get(i) || !cell.text().isBlank());
+                    }
+                }
+            }
+        }
+        if (records.omittedRows() > 0) {
+            output.status("Omitting empty rows and repeated headings: " + records.omittedRows());
+        }
+        // Spreadsheets separate fields with commas only in regions that use a decimal point.
+        boolean pointIsDecimal = options.decimal != DecimalMark.COMMA
+                && !proves(DecimalMark.COMMA)
+                && (layout == null || layout.delimiter() == ',' || proves(DecimalMark.POINT));
+        // Spreadsheets add empty columns without headings, and some programs end each line with a delimiter.
+        int width = columns.size();
+        while (layout != null
+                && width > 1
+                && !filled.get(width - 1)
+                && records.headings().get(width - 1).isBlank()) {
+            width--;
+        }
+        for (int i = 0; i < width; i++) {
+            if (!exists || tableTypes.containsKey(names.get(i))) {
+                loaded.put(i, columns.get(i).resolve(pointIsDecimal));
+            } else if (filled.get(i) || !records.headings().get(i).isBlank()) {
+                throw new SQLException(
+                        Records.message(
+                                "column \"" + names.get(i).replace("\"", "") + "\" of table " + table
+                                        + " does not exist",
+                                layout == null ? 1 : layout.skippedLines() + 1,
+                                "The file must name columns of the table."
+                                        + (layout == null
+                                                ? ""
+                                                : " Add header=false to load by position, with skip=N to omit N lines.")),
+                        "42703");
+            }
+        }
+        if (loaded.isEmpty() && !exists) {
+            throw Records.error("file has no columns", 1, "Create the table first.");
+        }
+    }
+
+    private boolean proves(DecimalMark mark) {
+        return columns.stream().anyMatch(column -> column.proves(mark));
+    }
+
+    /** Adds the columns that have appeared in the file since the last call. */
+    private void addColumns(Records records) throws SQLException, IOException {
+        for (int i = columns.size(); i < records.headings().size(); i++) {
+            if (i == MAX_COLUMNS) {
+                throw Records.error(
+                        "file has more than " + MAX_COLUMNS + " columns", records.line(), "Remove some of them.");
+            }
+            String name = Objects.equals(options.header, false) && i < tableTypes.size()
+                    ? List.copyOf(tableTypes.keySet()).get(i)
+                    : name(records.headings().get(i), i);
+            String type = tableTypes.get(name);
+            names.add(name);
+            columns.add(
+                    type == null ? new NewColumn(name, records.declaredType(i), options) : existingColumn(name, type));
+        }
+    }
+
+    private ImportColumn existingColumn(String name, String type) throws SQLException, IOException {
+        String literal = SqlPrinter.quoteLiteral(type);
+        List<String> base =
+                client.strings("SELECT pg_catalog.format_type(typbasetype, typtypmod) FROM pg_catalog.pg_type"
+                        + " WHERE typtype = 'd' AND oid = pg_catalog.to_regtype(" + literal + ")");
+        if (!base.isEmpty()) {
+            return existingColumn(name, base.get(0));
+        }
+        boolean acceptsEmpty = !client.strings("SELECT 1 WHERE pg_catalog.pg_input_is_valid('', " + literal + ")")
+                .isEmpty();
+        return new ExistingColumn(name, type, acceptsEmpty, options);
+    }
+
+    /** Converts a heading such as "Order ID" to {@code order_id}, unless the table has a column of the exact name. */
+    private String name(String heading, int index) {
+        String simple = heading.toLowerCase(Locale.ROOT)
+                .replaceAll("(?U)\\W+", " ")
+                .strip()
+                .replace(' ', '_');
+        String base =
+                simple.isEmpty() ? "column" + (index + 1) : SYSTEM_COLUMNS.contains(simple) ? simple + "_" : simple;
+        String name = tableTypes.containsKey(quote(heading)) ? quote(heading) : quoteTruncated(base, "");
+        for (int suffix = 2; names.contains(name); suffix++) {
+            name = quoteTruncated(base, "_" + suffix);
+        }
+        return name;
+    }
+
+    private static String quoteTruncated(String name, String suffix) {
+        CharBuffer rest = CharBuffer.wrap(name);
+        UTF_8.newEncoder().encode(rest, ByteBuffer.allocate(MAX_NAME_BYTES - suffix.length()), true);
+        return quote(name.substring(0, rest.position()) + suffix);
+    }
+
+    private void createAndCopy(FileChannel file) throws SQLException, IOException {
+        String create = "CREATE TABLE " + table
+                + loaded.entrySet().stream()
+                        .map(column -> names.get(column.getKey()) + " " + column.getValue())
+                        .collect(Collectors.joining(", ", " (", ")"));
+        boolean nested = client.inTransaction() || !client.connection().getAutoCommit();
+        // This statement cannot be canceled, so the rollback also runs after Ctrl-C.
+        try (Statement control = client.connection().createStatement()) {
+            control.execute(nested ? "SAVEPOINT tarn_import" : "BEGIN");
+            try {
+                client.run(statement -> statement.execute(create));
+                copy(file);
+            } catch (SQLException | IOException | RuntimeException e) {
+                control.execute(nested ? "ROLLBACK TO tarn_import" : "ROLLBACK");
+                throw e;
+            }
+            control.execute(nested ? "RELEASE tarn_import" : "COMMIT");
+        }
+        output.status(create);
+    }
+
+    private void copy(FileChannel file) throws SQLException, IOException {
+        String sql = loaded.keySet().stream()
+                .map(names::get)
+                .collect(Collectors.joining(", ", "COPY " + table + " (", ") FROM STDIN"));
+        Records records = open(file);
+        loaded.forEach((column, type) -> {
+            if (type.matches("jsonb?")) {
+                records.readAsJson(column);
+            }
+        });
+        CopyData data = new CopyData(records);
+        try (Progress bar = progress("loading", file)) {
+            client.run(statement -> rowCount = client.driver().copyIn(statement, sql, data));
+        } catch (SQLException e) {
+            data.rethrowFailure();
+            throw explain(client.driver().translate(e, ""), file);
+        } catch (IOException e) {
+            data.rethrowFailure();
+            throw e;
+        }
+    }
+
+    /** Replaces the row number in an error of COPY with the line in the file, and adds a hint. */
+    private SQLException explain(SQLException error, FileChannel file) throws IOException {
+        String state = String.valueOf(error.getSQLState());
+        String message = String.valueOf(error.getMessage());
+        Matcher context = COPY_LINE.matcher(message);
+        if (client.isCanceled() || !context.find()) {
+            return error;
+        }
+        Records records = open(file);
+        long remaining = Long.parseLong(context.group(1));
+        while (remaining > 0 && !client.isCanceled() && records.next() != null) {
+            remaining--;
+        }
+        message = message.substring(0, context.start(1)) + records.line() + message.substring(context.end(1));
+        if (layout != null && state.matches("22P02|22007")) {
+            message = message.replaceFirst("\n *Hint: Check the value .*", "");
+        }
+        if (state.matches("2[23]...") && !message.contains("Hint:")) {
+            message += "\n  Hint: Correct the line, "
+                    + (layout != null && state.matches("22P02|22007")
+                            ? "add null=TEXT if the value stands for NULL, "
+                            : "")
+                    + "or import the file into a new table.";
+        }
+        return new SQLException(message, state, error.getErrorCode());
+    }
+
+    private Progress progress(String phase, FileChannel file) {
+        long startNanos = System.nanoTime();
+        return output.progress(() -> Progress.Status.ofFile(phase + " " + path.getFileName(), file, startNanos));
+    }
+
+    /** The converted rows in the text format of COPY, one per line. */
+    private final class CopyData extends Reader {
+        private final Records records;
+        private final StringBuilder text = new StringBuilder();
+        private int position;
+        private @Nullable RuntimeException failure;
+
+        CopyData(Records records) {
+            this.records = records;
+        }
+
+        @Override
+        public int read(char[] buffer, int offset, int length) throws IOException {
+            if (position == text.length()) {
+                position = 0;
+                text.setLength(0);
+                try {
+                    for (List<@Nullable Cell> row; text.length() < length && (row = records.next()) != null; ) {
+                        append(row);
+                    }
+                } catch (RuntimeException e) {
+                    failure = e; // The drivers end a COPY cleanly only after an IOException.
+                    throw new IOException(e.getMessage(), e);
+                }
+            }
+            int count = Math.min(length, text.length() - position);
+            text.getChars(position, position + count, buffer, offset);
+            position += count;
+            return text.isEmpty() ? -1 : count;
+        }
+
+        private void append(List<@Nullable Cell> row) throws IOException {
+            for (int column : loaded.keySet()) {
+                Cell cell = column < row.size() ? row.get(column) : null;
+                String value = cell == null ? null : columns.get(column).convert(cell, records.line());
+                text.append(
+                                value == null
+                                        ? "\\N"
+                                        : value.replace("\\", "\\\\")
+                                                .replace("\t", "\\t")
+                                                .replace("\n", "\\n")
+                                                .replace("\r", "\\r"))
+                        .append('\t');
+            }
+            text.setCharAt(text.length() - 1, '\n');
+        }
+
+        void rethrowFailure() {
+            if (failure != null) {
+                throw failure;
+            }
+        }
+
+        @Override
+        public void close() {}
+    }
+}
