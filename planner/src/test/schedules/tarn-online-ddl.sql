@@ -1309,3 +1309,24 @@ m: SELECT setval('s', 1, false); UPDATE u SET n = nextval('s'); SELECT setval('s
 --> m: [[2]]
 m: COMMIT; SELECT nextval('s') > (SELECT max(n) FROM t)
 --> m: [[true]]
+
+-- A count that the client has read through a setting must not change.
+m: CREATE TABLE t (id int); SET online_ddl = prefer
+m: BEGIN; DO $$BEGIN PERFORM set_config('my.n', count(*)::text, true) FROM t;END$$; SELECT current_setting('my.n')
+--> m: [[0]]
+w: INSERT INTO t VALUES (1)
+--> w: 1
+m: DROP TABLE t
+--> m: error 40001
+
+-- A backfill notices that another session has hidden a name with an uppercase letter that is not folded.
+m: CREATE SCHEMA a; SET search_path = a, public; CREATE TABLE public.t AS SELECT 1 id, 0 n
+--> m: 1
+m: CREATE FUNCTION public.Ärzte() RETURNS int LANGUAGE plpgsql AS 'BEGIN RETURN 1;END'
+m: CREATE FUNCTION public.f() RETURNS int LANGUAGE plpgsql AS 'BEGIN RETURN Ärzte();END'
+m: SET online_ddl = prefer; BEGIN; ALTER TABLE t ADD b int; UPDATE t SET n = f()
+--> m: 1
+w: CREATE FUNCTION a.Ärzte() RETURNS int LANGUAGE plpgsql AS 'BEGIN RETURN 2;END'; INSERT INTO t VALUES (2)
+--> w: 1
+m: COMMIT; SELECT n FROM t
+--> m: [[2], [2]]

@@ -84,6 +84,7 @@ ROLLBACK;
 CREATE TABLE unlocked (id int PRIMARY KEY);
 BEGIN;
 SET LOCAL online_ddl = require;
+SET LOCAL online_dml = on;
 LOCK locked;
 EXPLAIN (COSTS OFF) DELETE FROM locked /* ORDER BY */;
 --> Delete locked
@@ -127,6 +128,7 @@ EXPLAIN LOCK unshared /* ORDER BY */;
 ROLLBACK;
 -- The first DDL locks the tables that were read before it, except by the small writes that it repeats.
 BEGIN;
+SET LOCAL online_dml = on;
 DELETE FROM locked WHERE id = 1;
 EXPLAIN CREATE TABLE unrelated (id int) /* ORDER BY */;
 --> CREATE TABLE

@@ -62,8 +62,7 @@ class MigrationSessionsTest {
                     }
                     break;
                 }
-                write.join();
-                write = CompletableFuture.runAsync(() -> run(writer, line), threads);
+                write = write.thenRunAsync(() -> run(writer, line), threads);
                 while (!write.isDone() && server.run(WAITS).equals("0")) {
                     LockSupport.parkNanos(1_000_000);
                 }

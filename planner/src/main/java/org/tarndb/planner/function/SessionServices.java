@@ -274,7 +274,13 @@ public interface SessionServices {
     default void onTimeStored(TableDef table, int ordinal) {}
 
     /** Reports that a statement has written to a table. */
-    default void afterWrite(TableDef table) {}
+    default void afterWrite(TableDef table, Write write) {}
+
+    /** The values that a statement assigns. */
+    interface Write {
+        /** Returns whether the value for a column may derive from the clock. */
+        boolean mayStoreTime(int ordinal);
+    }
 
     /** Reports that a function is about to take or release an advisory lock. */
     default void beforeAdvisoryLock(SessionLocks.Scope scope) {}

@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -102,6 +103,8 @@ public final class SessionMigration implements MigrationSession {
     private final Set<Long> countedIds = new HashSet<>();
 
     private final Set<String> warnings = new HashSet<>();
+    /** Whether a function has changed the session, for example with {@code set_config}. */
+    private boolean hasEffects;
     /** Whether {@code now()} must stay the same, because no replay can reach the statements that have read it. */
     private boolean isTimeFixed;
 
@@ -171,13 +174,14 @@ public final class SessionMigration implements MigrationSession {
         }
         Cancellation cancellation = context.cancellation();
         if (log.isFull()) {
-            retry(context, false, () -> seal(cancellation));
+            retry(context, false, () -> seal(statement.sql(), cancellation));
         }
         boolean autoCommits = host.commitsEachStatement();
         Transaction before = host.open();
         long progress = before == null ? 0 : before.migrations().progress();
         markPosition(before);
         StatementLog.Entry entry = new StatementLog.Entry(statement.sql());
+        entry.readsSetting = hasEffects;
         log.setRunning(entry);
         Result result = null;
         try {
@@ -325,9 +329,13 @@ public final class SessionMigration implements MigrationSession {
         if (isInSandbox()) {
             throw new BlockingRequiredException("A function or trigger changes the session, takes a lock or notifies.");
         }
+        hasEffects = true;
         times.onEscape();
         if (isLasting && log.running() != null && !isReplaying && !isUnrepeatable) {
-            settle(cancellation);
+            settle(
+                    Objects.requireNonNull(log.running()).sql,
+                    "It has an effect that cannot be repeated.",
+                    cancellation);
             isUnrepeatable = true;
         }
     }
@@ -338,17 +346,20 @@ public final class SessionMigration implements MigrationSession {
     }
 
     /** Makes the results so far final, so that they need no replay. */
-    private void settle(Cancellation cancellation) {
+    private void settle(String sql, String reason, Cancellation cancellation) {
         Transaction open = host.open();
         if (open != null && open.migrations().isMigration()) {
             requireTrueCounts(open);
+            if (!open.migrations().deferredObjectIds().isEmpty()) {
+                onFallback(sql, reason);
+            }
             open.migrations().cutOverToRead(cancellation);
             requireNoConflict();
         }
     }
 
-    private boolean seal(Cancellation cancellation) {
-        settle(cancellation);
+    private boolean seal(String sql, Cancellation cancellation) {
+        settle(sql, "The transaction has too many statements or parameters to keep in memory.", cancellation);
         restartLog();
         return true;
     }
@@ -366,16 +377,15 @@ public final class SessionMigration implements MigrationSession {
 
     /** Reports the end of the transaction. */
     public void onEnd() {
-        if (start != null || names != null || times.size() > 0 || !warnings.isEmpty()) {
-            log.clear();
-            times.truncate(0);
-            start = null;
-            recent = null;
-            names = null;
-            uncountedIds.clear();
-            countedIds.clear();
-            warnings.clear();
-        }
+        log.clear();
+        times.truncate(0);
+        start = null;
+        recent = null;
+        names = null;
+        uncountedIds.clear();
+        countedIds.clear();
+        warnings.clear();
+        hasEffects = false;
         isTimeFixed = false;
     }
 
@@ -774,8 +784,8 @@ public final class SessionMigration implements MigrationSession {
     }
 
     /** See {@link TimeUses#afterWrite}. */
-    public void afterWrite(Catalog catalog, TableDef table) {
-        times.afterWrite(catalog, table);
+    public void afterWrite(Catalog catalog, TableDef table, IntPredicate mayStoreTime) {
+        times.afterWrite(catalog, table, mayStoreTime);
     }
 
     @Override

@@ -53,6 +53,9 @@ final class StatementLog {
         @Nullable
         Long tableId;
 
+        /** Whether it may read a setting that an earlier function or routine has computed. */
+        boolean readsSetting;
+
         private Function<Cancellation, Result> action = cancellation -> Result.ofCount(0);
         private @Nullable DigestedRows rows;
         /** The update count, or -1 if the client ignores it. */
@@ -282,8 +285,8 @@ final class StatementLog {
         }
         Rows rows = result.rows();
         if (rows != null && entry.rows != null) {
-            // A query that uses no table, such as SELECT now(), cannot have seen the effect of another transaction.
-            return entry.rows.continueWith(rows) || transaction.migrations().progress() == progress;
+            // A query that uses no table, such as SELECT now(), sees the rows of others only through a setting.
+            return entry.rows.continueWith(rows) || (transaction.migrations().progress() == progress && !entry.readsSetting);
         }
         result.discard();
         return entry.sqlState == null

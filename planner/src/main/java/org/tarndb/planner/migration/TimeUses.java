@@ -9,7 +9,9 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.analyzer.query.TableLinks;
@@ -125,19 +127,12 @@ final class TimeUses {
         }
     }
 
-    /** Reports a write outside the stages. Any of its times, or else any of its values, may come from the clock. */
-    void afterWrite(Catalog catalog, TableDef table) {
+    /** Reports a write outside the stages. */
+    void afterWrite(Catalog catalog, TableDef table, IntPredicate mayStoreTime) {
         if (hasRead && stage == null) {
-            List<Integer> all = Lists.range(table.columns().size());
-            List<Integer> times = Lists.filter(
-                    all,
-                    ordinal -> table.columns()
-                            .get(ordinal)
-                            .type()
-                            .baseType()
-                            .kind()
-                            .isDateTime());
-            (times.isEmpty() ? all : times).forEach(ordinal -> onStored(catalog, table, ordinal));
+            IntStream.range(0, table.columns().size())
+                    .filter(mayStoreTime)
+                    .forEach(ordinal -> onStored(catalog, table, ordinal));
         }
     }
 

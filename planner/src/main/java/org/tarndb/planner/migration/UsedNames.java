@@ -1,13 +1,11 @@
 package org.tarndb.planner.migration;
 
 import java.util.HashSet;
-import java.util.Locale;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.Identifiers;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.txn.job.StatementJob;
@@ -17,8 +15,7 @@ import org.tarndb.txn.job.StatementJob;
  * protects the meaning of a name, so the migration checks after each round that all rows have used the same one. Not
  * thread-safe.
  */
-public final class UsedNames {
-    private static final Pattern WORD = Pattern.compile("(?U)[\\w$]+|\"(?=([^\"]+)\")");
+final class UsedNames {
 
     /** The number of texts above which all names count as used. */
     private static final int MAX_TEXTS = 1_000;
@@ -36,7 +33,7 @@ public final class UsedNames {
     void add(String text, SearchPath path) {
         usesAll |= texts.size() == MAX_TEXTS;
         if (!usesAll && texts.add(text)) {
-            names.addAll(wordsOf(text));
+            names.addAll(Identifiers.mentionedIn(text));
         }
         paths.add(path);
     }
@@ -44,15 +41,6 @@ public final class UsedNames {
     /** Reports a function that may read any part of the catalog. */
     void addAll() {
         usesAll = true;
-    }
-
-    /** Returns the words of a text, folded like identifiers. */
-    public static Set<String> wordsOf(String text) {
-        Set<String> words = new HashSet<>();
-        for (Matcher word = WORD.matcher(text); word.find(); ) {
-            words.add(word.group(1) != null ? word.group(1) : word.group().toLowerCase(Locale.ROOT));
-        }
-        return words;
     }
 
     /** Returns a name whose meaning another transaction has changed, or null. */

@@ -218,10 +218,10 @@ class FunctionServices implements SessionServices {
     }
 
     @Override
-    public void afterWrite(TableDef table) {
+    public void afterWrite(TableDef table, Write write) {
         SessionMigration migration = session.transaction().migration();
         if (migration != null && migration.timeReads() > 0) {
-            migration.afterWrite(catalog.catalog(), table);
+            migration.afterWrite(catalog.catalog(), table, write::mayStoreTime);
         }
     }
 

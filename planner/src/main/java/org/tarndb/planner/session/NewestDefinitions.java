@@ -7,7 +7,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.planner.migration.UsedNames;
+import org.tarndb.parser.Identifiers;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.Dependency;
@@ -80,7 +80,7 @@ final class NewestDefinitions {
             checkedSnapshot = snapshot;
         }
         if (!usable.contains(routine)) {
-            Set<String> words = UsedNames.wordsOf(routine.body().text());
+            Set<String> words = Identifiers.mentionedIn(routine.body().text());
             for (SchemaObject used : newest.objects()) {
                 SchemaObject namesake = used.kind().hasRows()
                                 && !used.name().isTemporary()

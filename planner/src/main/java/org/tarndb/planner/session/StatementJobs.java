@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.statement.OnlineDml;
 import org.tarndb.parser.ast.statement.TransactionModes.IsolationLevel;
 import org.tarndb.planner.analyzer.ParameterTypes;
@@ -15,7 +16,6 @@ import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.command.ddl.DdlCommand;
 import org.tarndb.planner.command.ddl.OnlineDmlPlan;
 import org.tarndb.planner.exec.statement.StatementContext;
-import org.tarndb.planner.migration.UsedNames;
 import org.tarndb.planner.prepare.ParsedStatement;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ObjectAddress;
@@ -106,7 +106,7 @@ final class StatementJobs {
     /** Returns every object whose name occurs as a word in a statement. */
     private static Stream<SchemaObject> mentionedObjects(DefaultPreparedSql prepared) {
         Catalog catalog = prepared.session().catalog();
-        return UsedNames.wordsOf(prepared.sql()).stream().flatMap(word -> catalog.objectsWithName(word).stream());
+        return Identifiers.mentionedIn(prepared.sql()).stream().flatMap(word -> catalog.objectsWithName(word).stream());
     }
 
     /** Throws UNDEFINED_TABLE if a name in a job's statement no longer refers to the same object. */

@@ -11,6 +11,7 @@ import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Literal;
+import org.tarndb.planner.expr.ParameterRef;
 import org.tarndb.planner.expr.Subquery;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.storage.catalog.Volatility;
@@ -80,5 +81,13 @@ public final class RowExpr {
             row[i] = input.get(columns.get(i).index());
         }
         return compiled.value(row, context);
+    }
+
+    /** Returns whether the value may derive from the clock, also through a column or a variable. */
+    boolean mayHoldTime() {
+        return Exprs.mayReadTime(source)
+                || Exprs.contains(
+                        source,
+                        node -> node instanceof ColumnRef || node instanceof ParameterRef || node instanceof Subquery);
     }
 }

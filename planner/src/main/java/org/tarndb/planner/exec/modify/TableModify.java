@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.Result;
 import org.tarndb.planner.api.ResultColumn;
@@ -18,6 +19,7 @@ import org.tarndb.planner.exec.scan.TableScan;
 import org.tarndb.planner.exec.statement.DmlPlan;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.exec.subquery.WithSubPlans;
+import org.tarndb.planner.function.SessionServices;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.TableDef;
@@ -58,7 +60,7 @@ public record TableModify(
         boolean isVolatile,
         boolean readsOneRow,
         boolean mayChangeKeys)
-        implements DmlPlan {
+        implements DmlPlan, SessionServices.Write {
     static final Object[] NO_COLUMNS = {};
 
     public TableModify(
@@ -139,6 +141,15 @@ public record TableModify(
             Upsert.@Nullable Arbiters arbiters,
             Action action,
             @Nullable LockMode updateMode) {}
+
+    @Override
+    public boolean mayStoreTime(int ordinal) {
+        return table().columns().get(ordinal).isGenerated()
+                || Stream.concat(actions.stream(), Stream.ofNullable(onConflict).map(OnConflict::action))
+                        .flatMap(action -> action.values().stream())
+                        .anyMatch(value ->
+                                value.ordinal() == ordinal && value.value().mayHoldTime());
+    }
 
     /** Returns the kinds of change that the statement can make, each with the columns that it assigns. */
     public Map<Action.Kind, Set<Integer>> assignedOrdinals() {

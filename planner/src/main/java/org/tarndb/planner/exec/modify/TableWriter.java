@@ -595,7 +595,7 @@ public final class TableWriter {
 
     /** Ends the changes, and returns the rows of RETURNING, or else the number of changed rows. */
     public Result result() {
-        context.session().services().afterWrite(table);
+        context.session().services().afterWrite(table, plan);
         endTriggers();
         return returned == null ? Result.ofCount(count) : Result.ofRows(returned);
     }
