@@ -177,8 +177,9 @@ class AttackTest extends ConsoleFixture {
                 "SET autocommit = off",
                 "SET SESSION AUTHORIZATION DEFAULT")) {
             String session = open();
-            run(session, escape);
-            assertEquals("25006", state(run(session, "DELETE FROM t")), escape);
+            var first = run(session, escape);
+            boolean aborts = escape.startsWith("BEGIN; ") && !state(first).isEmpty();
+            assertEquals(aborts ? "25P02" : "25006", state(run(session, "DELETE FROM t")), escape);
             call("close", session, "");
         }
         String session = open();

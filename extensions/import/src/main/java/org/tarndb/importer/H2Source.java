@@ -86,7 +86,20 @@ final class H2Source extends Source {
 
     private void add(Tokens sql) {
         int kind = 1;
-        while (sql.upper(kind).matches("FORCE|CACHED|MEMORY|UNIQUE|NULLS|NOT|ALL|DISTINCT|HASH|ON|OR|REPLACE")) {
+        while (Set.of(
+                        "FORCE",
+                        "CACHED",
+                        "MEMORY",
+                        "UNIQUE",
+                        "NULLS",
+                        "NOT",
+                        "ALL",
+                        "DISTINCT",
+                        "HASH",
+                        "ON",
+                        "OR",
+                        "REPLACE")
+                .contains(sql.upper(kind))) {
             kind++;
         }
         int start = sql.is(kind + 1, "IF", "NOT", "EXISTS") ? kind + 4 : kind + 1;
@@ -248,7 +261,8 @@ final class H2Source extends Source {
         String name = name(sourceName.from(sourceName.size() - 1));
         Tokens body = action.from(2 + sourceName.size());
         addComment("CONSTRAINT " + name + " ON " + (kind.equals("DOMAIN") ? "DOMAIN " : "") + owner, body);
-        while (body.size() > 0 && !body.upper(0).matches("PRIMARY|UNIQUE|CHECK|FOREIGN")) {
+        while (body.size() > 0
+                && !Set.of("PRIMARY", "UNIQUE", "CHECK", "FOREIGN").contains(body.upper(0))) {
             body = body.from(1); // A comment
         }
         List<String> kept = new ArrayList<>(body.list());

@@ -130,7 +130,8 @@ final class SqliteDialect {
             } else if (previous.equals("COLLATE")) {
                 result.add(tokens.is(i, "BINARY") ? "\"C\"" : name(tokens.unquoted(i)));
             } else if (tokens.isGroup(i + 1)
-                    && tokens.upper(i).matches("IIF|GROUP_CONCAT|JSON_VALID|DATE|TIME|DATETIME")) {
+                    && Set.of("IIF", "GROUP_CONCAT", "JSON_VALID", "DATE", "TIME", "DATETIME")
+                            .contains(tokens.upper(i))) {
                 result.add(call(tokens.upper(i), tokens.inside(++i)));
             } else {
                 result.add(word(tokens, i));
@@ -142,7 +143,7 @@ final class SqliteDialect {
     private String call(String function, Tokens inside) {
         List<String> arguments =
                 inside.splitAtCommas().stream().map(this::translate).toList();
-        if (function.matches("DATE|TIME|DATETIME") && arguments.size() <= 1) {
+        if (Set.of("DATE", "TIME", "DATETIME").contains(function) && arguments.size() <= 1) {
             // Tarn would evaluate 'now' only once.
             boolean now = arguments.isEmpty() || arguments.get(0).equalsIgnoreCase("'now'");
             return "(" + (now ? UTC_NOW : arguments.get(0)) + ")::"
@@ -173,8 +174,11 @@ final class SqliteDialect {
                 && !token.startsWith("'")
                 && Character.isLetter(token.charAt(0))
                 && !tokens.isGroup(i + 1)
-                && (operand || previous.matches("SELECT|FROM|JOIN|WHERE|ON|AND|OR|BY|AS"))
-                && !tokens.upper(i).matches("CASE|NOT|NULL|DISTINCT|ALL|SELECT|WITH")) {
+                && (operand
+                        || Set.of("SELECT", "FROM", "JOIN", "WHERE", "ON", "AND", "OR", "BY", "AS")
+                                .contains(previous))
+                && !Set.of("CASE", "NOT", "NULL", "DISTINCT", "ALL", "SELECT", "WITH")
+                        .contains(tokens.upper(i))) {
             return name(token);
         }
         return switch (tokens.upper(i)) {

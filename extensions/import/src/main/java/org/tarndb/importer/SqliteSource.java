@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
 
@@ -50,7 +51,7 @@ final class SqliteSource extends Source {
     @Override
     List<Table> tables() throws SQLException {
         for (Definition definition : definitions) {
-            if (definition.type.matches("table|view") && isReadable(definition)) {
+            if (Set.of("table", "view").contains(definition.type) && isReadable(definition)) {
                 dialect.names.add(Identifier.fold(definition.name));
                 columns(definition).forEach(column -> dialect.names.add(Identifier.fold(column[0])));
             }
@@ -244,7 +245,9 @@ final class SqliteSource extends Source {
     private String keys(Tokens keys) {
         List<String> result = new ArrayList<>();
         for (Tokens key : keys.splitAtCommas()) {
-            int end = key.size() > 1 && key.upper(key.size() - 1).matches("ASC|DESC") ? key.size() - 1 : key.size();
+            int end = key.size() > 1 && Set.of("ASC", "DESC").contains(key.upper(key.size() - 1))
+                    ? key.size() - 1
+                    : key.size();
             end = key.is(end - 2, "COLLATE") ? end - 2 : end;
             String value = end == 1 && !key.isGroup(0)
                     ? name(key.unquoted(0))

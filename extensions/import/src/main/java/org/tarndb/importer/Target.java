@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.importer.TarnImport.Difference;
 import org.tarndb.jdbc.TarnDriver;
 import org.tarndb.jdbc.error.SqlErrors;
+import org.tarndb.storage.error.ErrorCategory;
 import org.tarndb.storage.error.TarnException;
 
 /** The new database, and the list of its differences from the source. */
@@ -44,7 +45,7 @@ final class Target implements AutoCloseable {
 
     /** Throws an error unless it is Tarn's, and is caused by a statement or a value instead of the environment. */
     static SQLException requireRejection(SQLException error) throws SQLException {
-        if (SqlErrors.unwrap(error).isEmpty() || error.getSQLState().matches("(08|40|53|57|58).*|XX00[12]")) {
+        if (SqlErrors.unwrap(error).isEmpty() || ErrorCategory.of(error.getSQLState()) == ErrorCategory.ENVIRONMENT) {
             throw error;
         }
         return error;

@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -80,7 +81,7 @@ final class ViewComparison {
             String type = rows.getMetaData().getColumnTypeName(i);
             kinds[i] = type.matches("int\\d|float\\d|numeric")
                     ? Number.class
-                    : type.matches("text|varchar|bpchar") ? String.class : Object.class;
+                    : Set.of("text", "varchar", "bpchar").contains(type) ? String.class : Object.class;
         }
     }
 

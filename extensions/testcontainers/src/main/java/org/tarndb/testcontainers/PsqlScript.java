@@ -5,6 +5,8 @@ import java.io.Reader;
 import java.io.StringReader;
 import java.io.Writer;
 import java.util.Iterator;
+import java.util.List;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +44,8 @@ final class PsqlScript implements AutoCloseable {
         this.user = user;
         this.database = database;
         this.name = name;
-        this.lines = text.replaceFirst("^\uFEFF", "").lines().iterator();
+        // As in psql, a carriage return in a string is data.
+        this.lines = List.of(text.replaceFirst("^\uFEFF", "").split("\n")).iterator();
         this.session = server.openSession(user, database);
     }
 
@@ -116,7 +119,7 @@ final class PsqlScript implements AutoCloseable {
         public int read(char[] buffer, int offset, int length) throws IOException {
             if (data == null) {
                 StringBuilder text = new StringBuilder();
-                for (String line; lines.hasNext() && !(line = nextLine()).equals("\\."); ) {
+                for (String line; lines.hasNext() && !Set.of("\\.", "\\.\r").contains(line = nextLine()); ) {
                     text.append(line).append('\n');
                 }
                 data = new StringReader(text.toString());

@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.stream.Stream;
@@ -150,6 +151,23 @@ class TarnContainerTest {
             assertEquals("a, public UTC", value(container, "TABLE t"));
             assertEquals("1h", value(container, "SHOW statement_timeout"));
             assertEquals("2", value(container, "SHOW app.x"));
+        }
+    }
+
+    @Test
+    void keepsCarriageReturnsInStrings(@TempDir Path directory) throws IOException, SQLException {
+        Files.writeString(
+                directory.resolve("1.sql"), "CREATE TABLE t AS SELECT 'a\rb' v;\r\nCOPY t FROM stdin;\r\nc\r\n\\.\r\n");
+        try (TarnContainer container = new TarnContainer("postgres:18")) {
+            container
+                    .withFileSystemBind(directory.toString(), "/docker-entrypoint-initdb.d", BindMode.READ_ONLY)
+                    .start();
+            try (Connection connection = container.createConnection("");
+                    ResultSet rows =
+                            connection.createStatement().executeQuery("SELECT string_agg(v, ',' ORDER BY v) FROM t")) {
+                assertTrue(rows.next());
+                assertEquals("a\rb,c", rows.getString(1));
+            }
         }
     }
 

@@ -104,7 +104,7 @@ class ArchiveIT {
                 .put(
                         "TARN_JAVA_OPTS",
                         "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC"
-                                + " --limit-modules=java.se,jdk.management,jdk.unsupported");
+                                + " --limit-modules=java.se,jdk.crypto.ec,jdk.management,jdk.unsupported");
         Process process =
                 builder.directory(home().toFile()).redirectErrorStream(true).start();
         process.getOutputStream().close();

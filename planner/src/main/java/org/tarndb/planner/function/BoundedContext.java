@@ -43,6 +43,11 @@ public final class BoundedContext implements EvaluationContext {
     }
 
     @Override
+    public Instant transactionTime() {
+        return parent.transactionTime();
+    }
+
+    @Override
     public SessionInfo session() {
         return parent.session();
     }

@@ -17,6 +17,11 @@ public interface EvaluationContext {
     /** Returns the current time, which is fixed for the duration of the statement. */
     Instant statementTime();
 
+    /** Returns the value of {@code now()}. A migration records this as a use of the time. */
+    default Instant transactionTime() {
+        return session().services().transactionTime(statementTime());
+    }
+
     SessionInfo session();
 
     Entropy entropy();

@@ -286,7 +286,8 @@ final class StatementLog {
         Rows rows = result.rows();
         if (rows != null && entry.rows != null) {
             // A query that uses no table, such as SELECT now(), sees the rows of others only through a setting.
-            return entry.rows.continueWith(rows) || (transaction.migrations().progress() == progress && !entry.readsSetting);
+            return entry.rows.continueWith(rows)
+                    || (transaction.migrations().progress() == progress && !entry.readsSetting);
         }
         result.discard();
         return entry.sqlState == null

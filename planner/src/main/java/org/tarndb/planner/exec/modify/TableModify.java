@@ -144,7 +144,8 @@ public record TableModify(
 
     @Override
     public boolean mayStoreTime(int ordinal) {
-        return table().columns().get(ordinal).isGenerated()
+        return actions.isEmpty() // The caller supplies the rows.
+                || table().columns().get(ordinal).isGenerated()
                 || Stream.concat(actions.stream(), Stream.ofNullable(onConflict).map(OnConflict::action))
                         .flatMap(action -> action.values().stream())
                         .anyMatch(value ->

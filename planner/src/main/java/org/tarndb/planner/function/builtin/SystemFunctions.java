@@ -246,7 +246,7 @@ final class SystemFunctions implements FunctionLibrary {
     }
 
     static long now(Arguments a) {
-        return DateTimes.toMicros(services(a).transactionTime(a.context().statementTime()));
+        return DateTimes.toMicros(a.context().transactionTime());
     }
 
     static long localNow(Arguments a) {

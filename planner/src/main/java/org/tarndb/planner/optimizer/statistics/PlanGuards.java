@@ -342,6 +342,11 @@ public final class PlanGuards {
         }
 
         @Override
+        public Instant transactionTime() {
+            return statementTime(); // Close enough for an estimate, on which no result depends.
+        }
+
+        @Override
         public SessionInfo session() {
             return execution.session();
         }
