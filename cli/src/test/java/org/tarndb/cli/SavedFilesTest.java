@@ -42,6 +42,8 @@ class SavedFilesTest {
             "sep=;"~a,b;qty~x,y;3~                         |                  | a_b,qty~"x,y",3
             ~item,qty~Tea,3~~ ~,~Salt,4~,~                 |                  | item,qty~Tea,3~Salt,4
             item,qty,,~Tea,3,,~                            |                  | item,qty~Tea,3
+            ,,~,item,qty~,Tea,3~                           |                  | item,qty~Tea,3
+            ,a,b,~,x,3,~                                   | a text, b int    | a,b~x,3
             item;qty~Tea;3;~                               |                  | item,qty~Tea,3
             item;qty;~Tea;3~                               |                  | item,qty~Tea,3
             item,qty~Tea,3~item,qty~Salt,4~                |                  | item,qty~Tea,3~Salt,4
@@ -72,6 +74,9 @@ class SavedFilesTest {
             Stock~~item;price~Tea;3,50                      |                   | skip=2        | item,price~Tea,"3,50"
             Stock, March~item;qty~Tea;3                     |                   | skip=1        | item,qty~Tea,3
             Account;Giro~~day;sum~2024-03-04;3              |                   | skip=2        | day,sum~2024-03-04,3
+            Account,Giro~item,qty~Tea,3                     |                   | skip=1        | item,qty~Tea,3
+            Stock~qty~3~4                                   |                   | skip=1        | qty~3~4
+            x,~y,2                                          | a text, b int DEFAULT 1 | header=false | a,b~x,~y,2
             IBAN;DE02~From;01.03.2024~a;b;c~x;y;3           |                   | skip=2        | a,b,c~x,y,3
             Stock,~item,qty~Tea,3                           | item text, qty int | skip=1       | item,qty~Tea,3
             1,2024-03-04~2,2024-03-05                       |                   | header=false  | column1,column2~1,2024-03-04~2,2024-03-05

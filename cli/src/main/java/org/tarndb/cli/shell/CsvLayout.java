@@ -125,7 +125,7 @@ record CsvLayout(char delimiter, int skippedLines) {
         Row first = rows.get(0);
         int width = rows.stream().mapToInt(Row::width).max().orElseThrow();
         long named = countFilled(first);
-        for (int i = 1; width > 1 && i < Math.min(rows.size(), MAX_TITLE_ROWS); i++) {
+        for (int i = 1; i < Math.min(rows.size(), MAX_TITLE_ROWS); i++) {
             Row row = rows.get(i);
             if (row.width() < width || row.texts().stream().anyMatch(VALUE)) {
                 continue;
@@ -151,7 +151,7 @@ record CsvLayout(char delimiter, int skippedLines) {
                                             .filter(other -> other.cells().size() >= width)
                                             .count()
                             >= below.size();
-            if (sparse || (!row.texts().equals(first.texts()) && typed >= (setApart ? 1 : 2))) {
+            if (sparse || (!row.texts().equals(first.texts()) && typed >= (setApart || i == 1 ? 1 : 2))) {
                 throw Records.error(
                         "file seems to start with a title",
                         first.line(),

@@ -23,6 +23,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -160,14 +161,19 @@ final class FileImport {
                 && !proves(DecimalMark.COMMA)
                 && (layout == null || layout.delimiter() == ',' || proves(DecimalMark.POINT));
         // Spreadsheets add empty columns without headings, and some programs end each line with a delimiter.
-        int width = columns.size();
-        while (layout != null
-                && width > 1
-                && !filled.get(width - 1)
-                && records.headings().get(width - 1).isBlank()) {
-            width--;
+        int start = 0;
+        int end = columns.size();
+        IntPredicate isMargin = i -> layout != null
+                && !exists
+                && !filled.get(i)
+                && records.headings().get(i).isBlank();
+        while (end > 1 && isMargin.test(end - 1)) {
+            end--;
         }
-        for (int i = 0; i < width; i++) {
+        while (start < end - 1 && isMargin.test(start)) {
+            start++;
+        }
+        for (int i = start; i < end; i++) {
             if (!exists || tableTypes.containsKey(names.get(i))) {
                 loaded.put(i, columns.get(i).resolve(pointIsDecimal));
             } else if (filled.get(i) || !records.headings().get(i).isBlank()) {
