@@ -25,7 +25,7 @@ import org.tarndb.txn.view.ReadView;
 final class AccessChecks {
     private final Database database;
     private final SessionSettings settings;
-    private final SessionViews views;
+    private final SessionReadViews views;
     private final SessionObjects objects;
     private final DefaultSessionCatalog catalog;
     private final SessionIdentity identity;
@@ -34,7 +34,7 @@ final class AccessChecks {
     AccessChecks(
             Database database,
             SessionSettings settings,
-            SessionViews views,
+            SessionReadViews views,
             SessionObjects objects,
             DefaultSessionCatalog catalog) {
         this.database = database;

@@ -23,7 +23,7 @@ import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.exec.statement.StatementPlan;
 import org.tarndb.planner.prepare.ParsedStatement;
-import org.tarndb.planner.session.StatementExecutor.TransactionCall;
+import org.tarndb.planner.session.PlanRunner.TransactionCall;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
@@ -58,8 +58,8 @@ final class CommandSession implements SessionControl {
     private final StatementContext context;
     private Set<Long> assumedReadLocks = Set.of();
 
-    CommandSession(DefaultSession session, DefaultPreparedSql prepared, StatementContext context) {
-        this.session = session;
+    CommandSession(DefaultPreparedSql prepared, StatementContext context) {
+        this.session = prepared.session();
         this.prepared = prepared;
         this.parsed = prepared.parsed();
         this.context = context;
@@ -146,7 +146,7 @@ final class CommandSession implements SessionControl {
                 transaction.migrations().cutOver(cancellation);
             }
             return transaction.execute(sql, cancellation, scope -> {
-                session.executor().beforeAttempt(notices);
+                session.stack().beforeAttempt(notices);
                 return attempt.run(scope);
             });
         });
@@ -162,7 +162,7 @@ final class CommandSession implements SessionControl {
 
     private <R> R write(boolean alone, Consumer<StatementScope> body, TransactionCall<Boolean, R> call) {
         confirmLeader();
-        return session.executor().inTransaction(prepared, alone, description(), cancellation(), authorized(body), call);
+        return session.runner().inTransaction(prepared, alone, description(), cancellation(), authorized(body), call);
     }
 
     /** Runs a statement that PostgreSQL excludes from transaction blocks, and commits it durably. */
@@ -198,7 +198,7 @@ final class CommandSession implements SessionControl {
 
     @Override
     public Job startDdl(TableDef table, String indexName, JobSettings settings) {
-        if (session.executor().isNested() || table.name().isTemporary()) {
+        if (session.nested().isNested() || table.name().isTemporary()) {
             throw new BlockingRequiredException("The job of a partitioned table needs a session of its own.");
         }
         return database()
@@ -216,7 +216,7 @@ final class CommandSession implements SessionControl {
     @Override
     public boolean runsAlone() {
         return !session.inTransaction()
-                && !session.executor().isNested()
+                && !session.nested().isNested()
                 && session.transaction().isAlone();
     }
 
@@ -237,14 +237,14 @@ final class CommandSession implements SessionControl {
 
     @Override
     public @Nullable RefreshJob backgroundJob() {
-        return session.executor().isNested() ? null : session.job();
+        return session.nested().isNested() ? null : session.job();
     }
 
     @Override
     public DdlPlan explain(boolean plansJobs, boolean alone, Consumer<StatementScope> ddl) {
         TransactionCall<Boolean, DdlPlan> explain = (transaction, sql, cancellation, attempt) ->
                 transaction.migrations().explain(sql, cancellation, plansJobs, plansJobs && !alone, attempt);
-        return session.executor().inTransaction(null, alone, description(), cancellation(), authorized(ddl), explain);
+        return session.runner().inTransaction(null, alone, description(), cancellation(), authorized(ddl), explain);
     }
 
     @Override
@@ -355,7 +355,7 @@ final class CommandSession implements SessionControl {
 
     @Override
     public StatementPlan lockedPlan(StatementScope scope) {
-        return session.executor().lockedPlan(prepared, scope, context);
+        return session.validator().lockedPlan(prepared, scope, context);
     }
 
     @Override
@@ -369,7 +369,7 @@ final class CommandSession implements SessionControl {
         };
         session.checks()
                 .runRestricted(() -> session.routines()
-                        .runAs(user, settings, () -> session.executor().inNewContext(context, cancellation, action)));
+                        .runAs(user, settings, () -> session.stack().inNewContext(context, cancellation, action)));
     }
 
     @Override

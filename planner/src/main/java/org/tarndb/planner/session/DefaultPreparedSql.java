@@ -323,7 +323,7 @@ final class DefaultPreparedSql implements PreparedSql, HostStatement {
         if (bind(values)) {
             return this;
         }
-        if (hasStaleTypes(session.preparer().planningView(parsed).catalog())) {
+        if (hasStaleTypes(session.views().planningView(parsed).catalog())) {
             replan(cancellation);
         }
         return bind(values)
@@ -463,24 +463,24 @@ final class DefaultPreparedSql implements PreparedSql, HostStatement {
 
     /** Returns whether the statement's names may now denote other objects. */
     boolean isStale() {
-        return !planned.isBoundTo(session.preparer().planningView(parsed).catalog())
+        return !planned.isBoundTo(session.views().planningView(parsed).catalog())
                 || !session.searchPath().equals(parsed.path());
     }
 
     void replan(Cancellation cancellation) {
         requireSameInference(
-                session.preparer().planningView(parsed).catalog(),
+                session.views().planningView(parsed).catalog(),
                 source -> session.preparer().prepare(source, cancellation).planned);
         boolean keepsLiterals = parsed.literals().keepsValues();
         if (keepsLiterals && !needsReparse && session.searchPath().equals(parsed.path())) {
-            forgetLiteralsIfChanged(session.preparer().planningView(parsed).catalog());
+            forgetLiteralsIfChanged(session.views().planningView(parsed).catalog());
             setPlanned(parsed, session.preparer().prepare(parsed, cancellation).planned);
             return;
         }
         ParsedStatement reparsed =
                 session.engine().parse(sql(), session.searchPath(), parsed.variables(), cancellation);
         if (fixed != null) {
-            fixed.requireTypes(session.preparer().planningView(parsed).catalog());
+            fixed.requireTypes(session.views().planningView(parsed).catalog());
         }
         DefaultPreparedSql fresh = session.preparer().prepare(withFixedParameters(reparsed), cancellation);
         if (keepsLiterals) {

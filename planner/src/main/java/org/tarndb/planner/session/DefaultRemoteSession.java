@@ -497,7 +497,7 @@ public final class DefaultRemoteSession implements RemoteSession, ClientConnecti
 
     @Override
     public void setBinaryCopy(@Nullable BinaryCopyStream stream) {
-        session.executor().copyStreams.binary = stream;
+        session.stack().copyStreams.binary = stream;
     }
 
     @Override

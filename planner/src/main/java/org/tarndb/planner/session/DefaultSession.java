@@ -69,6 +69,7 @@ import org.tarndb.txn.cluster.Cluster;
 import org.tarndb.txn.job.RefreshJob;
 import org.tarndb.txn.memory.SessionMemory;
 import org.tarndb.txn.schema.OnlineDdl;
+import org.tarndb.txn.statement.RowEvaluator;
 import org.tarndb.txn.view.ReadView;
 
 /**
@@ -89,13 +90,18 @@ public final class DefaultSession implements Session {
     private final SessionSettings settings;
     private final StatementPreparer preparer;
     private final StatementExecutor executor;
-    private final SessionTriggers triggers = new SessionTriggers(this);
-    private final SessionIndexes indexes = new SessionIndexes(this);
+    private final StatementStack stack;
+    private final RoutineStatements nested;
+    private final PlanValidator validator;
+    private final PlanRunner runner;
+    private final RowEvaluator rowEvaluator;
+    private final SessionTriggers triggers;
+    private final SessionIndexes indexes;
 
     private final SessionIdentity identity;
     private final AccessChecks checks;
 
-    private final RoutineCalls routines = new RoutineCalls(this);
+    private final RoutineCalls routines;
     private final SentNotices sentNotices = new SentNotices(() -> transaction().onSideEffect(false));
     private final SessionMemory memory;
     private final RetainedMemory.Account retained;
@@ -124,14 +130,15 @@ public final class DefaultSession implements Session {
         this.engine = engine;
         this.memory = engine.database().newSessionMemory();
         this.processId = engine.server().lastProcessId.incrementAndGet() & Integer.MAX_VALUE;
-        this.notifications = new SessionNotifications(this, sessionCancellation);
+        this.notifications = new SessionNotifications(
+                engine.database(), this::processId, () -> nested().joinTransaction(), sessionCancellation);
         this.retained = engine.server().retainedMemory.newAccount();
         this.objects = new SessionObjects(retained, engine.database().env().clock());
         this.transaction = new SessionTransaction(
                 engine.database(),
                 processId,
                 retained,
-                new SessionRowEvaluator(this),
+                this::rowEvaluator,
                 this::runDeferredWork,
                 () -> afterTransaction(false),
                 this::warn);
@@ -146,15 +153,24 @@ public final class DefaultSession implements Session {
         engine.server().parameters.forEach(settings::defineReadOnly);
         this.identity = settings.identity();
         this.checks = new AccessChecks(engine.database(), settings, views(), objects, services.catalog());
+        this.stack = new StatementStack(
+                transaction, settings, objects, sentNotices, memory, access, caller -> nested().of(caller));
+        this.routines = new RoutineCalls(engine, transaction, settings, stack);
+        this.triggers = new SessionTriggers(settings, stack, routines, checks);
+        this.indexes = new SessionIndexes(transaction, settings, stack, triggers, routines);
+        this.rowEvaluator = new SessionRowEvaluator(transaction, settings, stack, triggers, indexes);
+        this.nested = new RoutineStatements(this);
         this.preparer = new StatementPreparer(this);
-        this.executor = new StatementExecutor(this, access);
+        this.validator = new PlanValidator(transaction, settings, preparer, checks);
+        this.runner = new PlanRunner(transaction, settings, stack, nested, validator, checks, sentNotices, memory);
+        this.executor = new StatementExecutor(this);
     }
 
     /** Returns an action that opens, on any thread, a session with the current users and settings of this one. */
     Supplier<DefaultSession> copyFor(RefreshJob background) {
         Map<String, SettingChanges.Saved> values = settings.inheritable();
         List<Long> users = identity.userIds();
-        ExternalAccess access = executor.access();
+        ExternalAccess access = stack.access();
         int id = processId;
         return () -> {
             DefaultSession copy = engine.openSession(access, List.of(), () -> {});
@@ -179,7 +195,7 @@ public final class DefaultSession implements Session {
         try {
             return preparer.prepare(sql, timeoutNanos, cancellation);
         } catch (TarnException e) {
-            if (transaction.commitsEachStatement() && !executor.isNested()) {
+            if (transaction.commitsEachStatement() && !nested.isNested()) {
                 // PostgreSQL parses a statement within its transaction.
                 transaction.activity().beginStatement(true);
                 transaction.activity().endTransaction(false);
@@ -203,6 +219,26 @@ public final class DefaultSession implements Session {
         return preparer;
     }
 
+    StatementStack stack() {
+        return stack;
+    }
+
+    RoutineStatements nested() {
+        return nested;
+    }
+
+    PlanValidator validator() {
+        return validator;
+    }
+
+    PlanRunner runner() {
+        return runner;
+    }
+
+    private RowEvaluator rowEvaluator() {
+        return rowEvaluator;
+    }
+
     StatementExecutor executor() {
         return executor;
     }
@@ -210,7 +246,7 @@ public final class DefaultSession implements Session {
     @Override
     public void onFetchError(TarnException error) {
         if (inTransaction()) {
-            executor.afterError(error);
+            stack.afterError(error);
         }
     }
 
@@ -357,7 +393,7 @@ public final class DefaultSession implements Session {
 
     @Override
     public void setCopyInput(@Nullable Reader input) {
-        executor.copyStreams.input = input;
+        stack.copyStreams.input = input;
     }
 
     @Override
@@ -372,7 +408,7 @@ public final class DefaultSession implements Session {
 
     @Override
     public void setCopyOutput(@Nullable Writer output) {
-        executor.copyStreams.output = output;
+        stack.copyStreams.output = output;
     }
 
     void warn(ErrorCode code, String message) {
@@ -380,7 +416,7 @@ public final class DefaultSession implements Session {
     }
 
     void notice(Notice notice) {
-        if (!executor.isReplaying() && isSent(notice) && sentNotices.add(notice)) {
+        if (!stack.isReplaying() && isSent(notice) && sentNotices.add(notice)) {
             notices.accept(notice);
         }
     }
@@ -479,7 +515,7 @@ public final class DefaultSession implements Session {
             @Nullable String deferrable) {}
 
     private void endTransaction(Runnable commit) {
-        executor.requireNotNested();
+        nested.requireNotNested();
         boolean committed = false;
         try {
             commit.run();
@@ -510,7 +546,7 @@ public final class DefaultSession implements Session {
     @Override
     public void rollback() {
         requireOpen();
-        executor.requireNotNested();
+        nested.requireNotNested();
         transaction.rollback();
         afterTransaction(false);
     }
@@ -518,7 +554,7 @@ public final class DefaultSession implements Session {
     @Override
     public SessionSavepoint setSavepoint(@Nullable String name) {
         requireOpen();
-        executor.requireNotNested();
+        nested.requireNotNested();
         SessionMigration migration = migrationInUse();
         TransactionSavepoint savepoint =
                 transaction.savepoints().set(name, settings.changes().snapshot(), objects.lastPortalNumber());
@@ -575,7 +611,7 @@ public final class DefaultSession implements Session {
     void beforeEffect(boolean isLasting) {
         SessionMigration migration = migrationInUse();
         if (migration != null) {
-            migration.beforeEffect(isLasting, executor.currentContext().cancellation());
+            migration.beforeEffect(isLasting, stack.currentContext().cancellation());
         }
     }
 
@@ -583,7 +619,7 @@ public final class DefaultSession implements Session {
         return transaction.modes();
     }
 
-    SessionViews views() {
+    SessionReadViews views() {
         return transaction.views();
     }
 
@@ -668,7 +704,7 @@ public final class DefaultSession implements Session {
     /** Returns the login, which from now on is checked before each statement. */
     public SessionLogin login() {
         if (executor.login == null) {
-            executor.login = new SessionLogin(this);
+            executor.login = new SessionLogin(engine, identity, views(), sessionCancellation);
         }
         return executor.login;
     }

@@ -255,7 +255,7 @@ final class DefaultSessionCatalog implements SessionCatalog {
                     .open(
                             used,
                             SequenceAccess.READ,
-                            session.executor().currentContext().cancellation());
+                            session.stack().currentContext().cancellation());
         }
         Long value = sequence == null ? null : currentValues.get(sequence.id());
         if (value == null) {
@@ -295,7 +295,7 @@ final class DefaultSessionCatalog implements SessionCatalog {
         // A rollback does not undo later draws, so a repetition of the statement could read another position.
         session.transaction().onSideEffect(false);
         session.beforeEffect(true);
-        Cancellation cancellation = session.executor().currentContext().cancellation();
+        Cancellation cancellation = session.stack().currentContext().cancellation();
         return counters().position(session.transaction().open(sequence, SequenceAccess.READ, cancellation));
     }
 

@@ -35,13 +35,6 @@ import org.tarndb.txn.view.ReadView;
 
 /** The adapter through which migrations access their session. */
 record MigrationAdapter(DefaultSession session) implements MigrationHost {
-    private SessionTransaction transaction() {
-        return session.transaction();
-    }
-
-    private StatementExecutor executor() {
-        return session.executor();
-    }
 
     @Override
     public Database database() {
@@ -85,59 +78,59 @@ record MigrationAdapter(DefaultSession session) implements MigrationHost {
 
     @Override
     public @Nullable Transaction open() {
-        return transaction().open();
+        return session.transaction().open();
     }
 
     @Override
     public @Nullable Transaction writing() {
-        return transaction().writing();
+        return session.transaction().writing();
     }
 
     @Override
     public Transaction join(StatementContext context) {
-        transaction().beginNested(context);
-        transaction().countEffect();
-        return transaction().current();
+        session.transaction().beginNested(context);
+        session.transaction().countEffect();
+        return session.transaction().current();
     }
 
     @Override
     public boolean commitsEachStatement() {
-        return transaction().commitsEachStatement();
+        return session.transaction().commitsEachStatement();
     }
 
     @Override
     public boolean readOnly() {
-        return transaction().modes().readOnly();
+        return session.modes().readOnly();
     }
 
     @Override
     public boolean isJob() {
-        return transaction().job() != null;
+        return session.transaction().job() != null;
     }
 
     @Override
     public ReadView view() {
-        return transaction().views().view();
+        return session.views().view();
     }
 
     @Override
     public Set<Long> blockedTableIds() {
-        return transaction().relationLocks().blockedTableIds();
+        return session.transaction().relationLocks().blockedTableIds();
     }
 
     @Override
     public void openDefinitions(PlannedStatement planned, boolean isUsed, Cancellation cancellation) {
-        transaction().views().openDefinitions(planned, isUsed, cancellation);
+        session.views().openDefinitions(planned, isUsed, cancellation);
     }
 
     @Override
     public long rowsRead() {
-        return transaction().rowsRead();
+        return session.transaction().rowsRead();
     }
 
     @Override
     public long startCsn() {
-        return transaction().startCsn();
+        return session.transaction().startCsn();
     }
 
     @Override
@@ -147,27 +140,27 @@ record MigrationAdapter(DefaultSession session) implements MigrationHost {
 
     @Override
     public StatementContext currentContext() {
-        return executor().currentContext();
+        return session.stack().currentContext();
     }
 
     @Override
     public StatementContext newContext(Parameters parameters, Cancellation cancellation) {
-        return executor().newContext(parameters, cancellation);
+        return session.stack().newContext(parameters, cancellation);
     }
 
     @Override
     public boolean isInRoutine() {
-        return executor().isInRoutine();
+        return session.nested().isInRoutine();
     }
 
     @Override
     public boolean dependsOnOutcome() {
-        return executor().dependsOnOutcome();
+        return session.nested().dependsOnOutcome();
     }
 
     @Override
     public SessionControl control(HostStatement statement, StatementContext context, Set<Long> assumedReadLocks) {
-        CommandSession control = new CommandSession(session, (DefaultPreparedSql) statement, context);
+        CommandSession control = new CommandSession((DefaultPreparedSql) statement, context);
         control.assumeReadLocks(assumedReadLocks);
         return control;
     }
@@ -189,7 +182,7 @@ record MigrationAdapter(DefaultSession session) implements MigrationHost {
     public void refresh(HostStatement statement, StatementContext context) {
         DefaultPreparedSql prepared = (DefaultPreparedSql) statement;
         try (Pin pin = database().stores().pin()) {
-            session.preparer().revalidate(prepared, view(), context);
+            session.validator().revalidate(prepared, view(), context);
         }
     }
 
@@ -205,13 +198,13 @@ record MigrationAdapter(DefaultSession session) implements MigrationHost {
 
     @Override
     public ReadView forPlanning(ReadView view) {
-        return transaction().views().forPlanning(view);
+        return session.views().forPlanning(view);
     }
 
     @Override
     public long run(TableModify plan, String sql, Parameters parameters) {
         long[] count = {0};
-        executor()
+        session.executor()
                 .runInternal(
                         sql,
                         currentContext().cancellation(),
@@ -223,7 +216,7 @@ record MigrationAdapter(DefaultSession session) implements MigrationHost {
     @Override
     public @Nullable String explain(
             String sql, Cancellation cancellation, boolean alone, StatementBody<List<DataStatement>> planner) {
-        return executor()
+        return session.runner()
                 .inTransaction(
                         null,
                         alone,
@@ -249,7 +242,7 @@ record MigrationAdapter(DefaultSession session) implements MigrationHost {
     @Override
     public Runnable repeatSavepoint(int id) {
         Runnable settings = markSettings();
-        Runnable changes = transaction().savepoints().repeat(id);
+        Runnable changes = session.transaction().savepoints().repeat(id);
         return () -> {
             changes.run();
             settings.run();
@@ -258,7 +251,7 @@ record MigrationAdapter(DefaultSession session) implements MigrationHost {
 
     @Override
     public void replay(Runnable statements) {
-        executor().replay(statements);
+        session.executor().replay(statements);
     }
 
     @Override
@@ -268,7 +261,7 @@ record MigrationAdapter(DefaultSession session) implements MigrationHost {
 
     @Override
     public void abort(TarnException error) {
-        transaction().abort(error);
+        session.transaction().abort(error);
     }
 
     @Override
@@ -278,13 +271,13 @@ record MigrationAdapter(DefaultSession session) implements MigrationHost {
 
     @Override
     public MigrationSession.Settings captureSettings() {
-        transaction().beginNested(currentContext()); // The statements of a stage need an open transaction.
+        session.transaction().beginNested(currentContext()); // The statements of a stage need an open transaction.
         Consumer<Runnable> settings = session.settings().changes().capture();
         long userId = session.triggers().currentUserId();
         Consumer<Runnable> restrictions = session.checks().captureRestrictions();
         Instant time = currentContext().statementTime();
         return (cancellation, action) -> {
-            Runnable statement = () -> executor().runInternal("a backfill", cancellation, scope -> {
+            Runnable statement = () -> session.executor().runInternal("a backfill", cancellation, scope -> {
                 currentContext().setStatementTime(time);
                 currentContext().setView(null); // Routines must see the catalog of the sandbox instead.
                 action.run();

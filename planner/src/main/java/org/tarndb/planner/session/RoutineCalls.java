@@ -29,6 +29,7 @@ import org.tarndb.planner.function.RoutineLanguage.PendingRows;
 import org.tarndb.planner.function.RoutineLanguage.TriggerData;
 import org.tarndb.planner.function.builtin.OidCasts;
 import org.tarndb.planner.migration.SessionMigration;
+import org.tarndb.planner.settings.SessionSettings;
 import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
@@ -81,7 +82,10 @@ final class RoutineCalls {
         }
     }
 
-    private final DefaultSession session;
+    private final SqlEngine engine;
+    private final SessionTransaction transaction;
+    private final SessionSettings settings;
+    private final StatementStack stack;
 
     /** The compiled bodies. The reference is soft because they retain their plans in each connection of a pool. */
     private SoftReference<@Nullable Bodies> cached = new SoftReference<>(null);
@@ -98,8 +102,11 @@ final class RoutineCalls {
     /** The number of running routines that cannot end the transaction. */
     private int atomicDepth;
 
-    RoutineCalls(DefaultSession session) {
-        this.session = session;
+    RoutineCalls(SqlEngine engine, SessionTransaction transaction, SessionSettings settings, StatementStack stack) {
+        this.engine = engine;
+        this.transaction = transaction;
+        this.settings = settings;
+        this.stack = stack;
     }
 
     /** Looks up a language. Throws UNDEFINED_OBJECT or FEATURE_NOT_SUPPORTED. */
@@ -121,7 +128,7 @@ final class RoutineCalls {
 
     /** Checks the running procedures as if they returned, because their changes so far are about to be committed. */
     void beforeCommit() {
-        running.forEach(routine -> session.views().afterCall(routine, null));
+        running.forEach(routine -> transaction.views().afterCall(routine, null));
     }
 
     /** Returns whether a running routine prevents COMMIT and ROLLBACK. */
@@ -164,7 +171,7 @@ final class RoutineCalls {
 
     /** Opens a routine, and returns its newest definition if a read snapshot or a lock wait has outdated the plan's. */
     private Routine current(Routine routine, StatementContext caller) {
-        SessionTransaction transaction = session.transaction();
+
         Routine current = routine;
         if (transaction.modes().usesSnapshot() || transaction.isMigration()) {
             transaction.views().openDefinition(routine.definition(), false, caller.cancellation());
@@ -192,7 +199,7 @@ final class RoutineCalls {
         caller.cancellation().throwIfCancelled();
         RoutineDef definition = routine.definition();
         RoutineDef.Attributes attributes = definition.attributes();
-        if (trigger == null && !session.identity().isAdministrator()) {
+        if (trigger == null && !settings.identity().isAdministrator()) {
             requireExecute(definition, caller);
         }
         int atomic = definition.procedure() && !definition.language().equals(RoutineDef.SQL) ? 0 : 1;
@@ -215,14 +222,11 @@ final class RoutineCalls {
                 result = runAs(
                         owner,
                         attributes.settings(),
-                        () -> session.executor()
-                                .inNewContext(
-                                        caller,
-                                        caller.cancellation(),
-                                        own -> invoke(
-                                                routine,
-                                                new Invocation(arguments, own, renamedRows, trigger),
-                                                onDemand)));
+                        () -> stack.inNewContext(
+                                caller,
+                                caller.cancellation(),
+                                own -> invoke(
+                                        routine, new Invocation(arguments, own, renamedRows, trigger), onDemand)));
                 result = rename.apply(result);
             }
             afterCall(routine, caller, null);
@@ -240,8 +244,8 @@ final class RoutineCalls {
 
     /** Throws MIGRATION_CONFLICT if another transaction has changed a routine or the types of its signature. */
     private void afterCall(Routine routine, StatementContext caller, @Nullable TarnException failure) {
-        session.views().afterCall(routine.definition(), failure);
-        ConcurrentDdl ddl = session.views().concurrentDdl(caller);
+        transaction.views().afterCall(routine.definition(), failure);
+        ConcurrentDdl ddl = transaction.views().concurrentDdl(caller);
         if (ddl != null) {
             routine.parameters().forEach(parameter -> ddl.requireCurrent(parameter.type(), failure));
             ddl.requireCurrent(routine.result().type(), failure);
@@ -253,31 +257,30 @@ final class RoutineCalls {
         if (type.withNestedTypes().noneMatch(nested -> nested.kind() == TypeKind.OID_ALIAS)) {
             return value -> value;
         }
-        SearchPath path = session.searchPath();
+        SearchPath path = settings.searchPath();
         return value -> OidCasts.rename(
                 value,
                 type,
                 new PgNames(
-                        session.engine().systemViews().describe(session.views().latestCatalog()),
-                        path.withTemporarySchema(session.searchPath().temporarySchema()),
-                        session.style().quotesAll()));
+                        engine.systemViews().describe(transaction.views().latestCatalog()),
+                        path.withTemporarySchema(settings.searchPath().temporarySchema()),
+                        settings.style().quotesAll()));
     }
 
     /** Runs an action as another user, unless that is null, and with some settings. It cannot end the transaction. */
-    <T extends @Nullable Object> T runAs(@Nullable UserDef user, Map<String, String> settings, Supplier<T> action) {
+    <T extends @Nullable Object> T runAs(@Nullable UserDef user, Map<String, String> values, Supplier<T> action) {
         atomicDepth++;
         try {
             return user == null
-                    ? session.settings().changes().with(settings, action)
-                    : session.identity()
-                            .runAs(user, () -> session.settings().changes().with(settings, action));
+                    ? settings.changes().with(values, action)
+                    : settings.identity().runAs(user, () -> settings.changes().with(values, action));
         } finally {
             atomicDepth--;
         }
     }
 
     private void requireExecute(RoutineDef routine, StatementContext caller) {
-        Authorizer user = session.identity().authorizer();
+        Authorizer user = settings.identity().authorizer();
         if (user.catalog().object(routine.id()) == null) {
             user = new Authorizer(catalogOf(routine, caller), user.userId());
         }
@@ -291,11 +294,11 @@ final class RoutineCalls {
 
     /** Returns a catalog with this version of a routine, so that an old body never runs as a newer owner. */
     private Catalog catalogOf(RoutineDef routine, StatementContext caller) {
-        Catalog latest = session.views().latestCatalog();
+        Catalog latest = transaction.views().latestCatalog();
         if (Objects.equals(routine, latest.object(routine.id()))) {
             return latest;
         }
-        Catalog read = Objects.requireNonNullElseGet(caller.view(), session.views()::view)
+        Catalog read = Objects.requireNonNullElseGet(caller.view(), transaction.views()::view)
                 .catalog();
         if (!routine.equals(read.object(routine.id()))) {
             throw new TarnException(
@@ -349,7 +352,7 @@ final class RoutineCalls {
     }
 
     private Compiled compile(Routine routine, Invocation call) {
-        Catalog catalog = session.views().latestCatalog();
+        Catalog catalog = transaction.views().latestCatalog();
         Bodies bodies = cached.get();
         if (bodies == null
                 || bodies.catalog != catalog
@@ -358,7 +361,7 @@ final class RoutineCalls {
             cached = new SoftReference<>(bodies);
         }
         Compiled compiled = bodies.byIdentity.get(routine);
-        SearchPath path = session.searchPath();
+        SearchPath path = settings.searchPath();
         if (compiled == null || !compiled.path.equals(path)) {
             String trigger = call.trigger() == null ? null : call.trigger().name();
             Key key = new Key(routine, trigger, path);

@@ -92,7 +92,7 @@ final class SessionCommands {
     }
 
     void begin(StartTransaction node) {
-        session.executor().requireNotNested();
+        session.nested().requireNotNested();
         if (!session.transaction().canBegin()) {
             session.transaction().requireNotFailed();
             session.warn(ErrorCode.ACTIVE_TRANSACTION, "there is already a transaction in progress");
@@ -174,7 +174,7 @@ final class SessionCommands {
     }
 
     private SessionSavepoint savepoint(Identifier name) {
-        session.executor().requireNotNested();
+        session.nested().requireNotNested();
         return session.transaction().savepoints().find(name.text());
     }
 

@@ -36,7 +36,11 @@ final class SessionIndexes {
     private record Extended(Catalog base, List<SchemaObject> objects, Catalog result) {}
 
     private final Deque<Extended> extended = new ArrayDeque<>(0);
-    private final DefaultSession session;
+    private final SessionTransaction transaction;
+    private final SessionSettings settings;
+    private final StatementStack stack;
+    private final SessionTriggers triggers;
+    private final RoutineCalls routines;
     private final IndexFunctions functions = new IndexFunctions();
 
     // The settings of the last fill that differ from the session's. Formatting them for each row would be slow.
@@ -45,8 +49,17 @@ final class SessionIndexes {
     private @Nullable SessionInfo comparedSession;
     private Map<String, String> overrides = Map.of();
 
-    SessionIndexes(DefaultSession session) {
-        this.session = session;
+    SessionIndexes(
+            SessionTransaction transaction,
+            SessionSettings settings,
+            StatementStack stack,
+            SessionTriggers triggers,
+            RoutineCalls routines) {
+        this.transaction = transaction;
+        this.settings = settings;
+        this.stack = stack;
+        this.triggers = triggers;
+        this.routines = routines;
     }
 
     /** See {@link org.tarndb.txn.statement.RowEvaluator#indexEvaluator}. */
@@ -61,7 +74,7 @@ final class SessionIndexes {
         if (shape.unique()
                 && fill != null
                 && !fill.zoneRules().isEmpty()
-                && shape.hasOutdatedFill(session.views().latestCatalog())) {
+                && shape.hasOutdatedFill(transaction.views().latestCatalog())) {
             throw new TarnException(
                             ErrorCode.OBJECT_NOT_IN_STATE,
                             "index \"" + index + "\" was built with the time zone rules " + fill.zoneRules())
@@ -72,36 +85,30 @@ final class SessionIndexes {
 
     private @Nullable Object @Nullable [] evaluate(TableDef table, IndexEntries index, byte[] row) {
         return functions.evaluate(
-                table,
-                index.index(),
-                row,
-                session.views().latestCatalog(),
-                session.executor().currentContext());
+                table, index.index(), row, transaction.views().latestCatalog(), stack.currentContext());
     }
 
     /** Keeps the owner's functions from acting with the privileges or in the session of another user. */
     private @Nullable Object @Nullable [] evaluateAsOwner(TableDef table, IndexEntries index, byte[] row) {
-        Map<String, String> settings =
+        Map<String, String> values =
                 overridesOf(table, Objects.requireNonNull(index.index().shape().fill()));
-        Catalog catalog = session.views().latestCatalog();
-        StatementContext context = session.executor().currentContext();
+        Catalog catalog = transaction.views().latestCatalog();
+        StatementContext context = stack.currentContext();
         ReadView view = context.view();
         if (!index.isTask()
                 && view != null
                 && view.catalog() != catalog
-                && !session.modes().usesSnapshot()) {
-            context.setView(session.views().view()); // The statement may have replaced one of the functions.
+                && !transaction.modes().usesSnapshot()) {
+            context.setView(transaction.views().view()); // The statement may have replaced one of the functions.
         }
         long owner = catalog.ownerOf(table);
         List<@Nullable Object @Nullable []> result = new ArrayList<>(1);
-        Runnable call = () -> session.triggers()
-                .runAsOwner(
-                        owner,
-                        () -> session.routines().runAs(null, settings, () -> result.add(evaluate(table, index, row))));
+        Runnable call = () -> triggers.runAsOwner(
+                owner, () -> routines.runAs(null, values, () -> result.add(evaluate(table, index, row))));
         if (index.jobObjects().isEmpty()) {
             call.run();
         } else {
-            session.views().withJobObjects(base -> withJobObjects(base, index.jobObjects(), owner), call);
+            transaction.views().withJobObjects(base -> withJobObjects(base, index.jobObjects(), owner), call);
         }
         return result.get(0);
     }
@@ -124,10 +131,10 @@ final class SessionIndexes {
 
     @SuppressWarnings("ReferenceEquality") // A miss only repeats the comparison.
     private Map<String, String> overridesOf(TableDef table, IndexFill fill) {
-        SessionSettings settings = session.settings();
+
         if (table != comparedTable || fill != comparedFill || settings.info() != comparedSession) {
             overrides = new HashMap<>(fill.settings());
-            if (session.searchPath().temporarySchema() != null && !table.name().isTemporary()) {
+            if (settings.searchPath().temporarySchema() != null && !table.name().isTemporary()) {
                 // The user's temporary objects would otherwise hide those that the owner's functions name.
                 overrides.computeIfPresent("search_path", (name, path) -> withTemporaryLast(path));
             }
@@ -185,7 +192,7 @@ final class SessionIndexes {
             session.executor().runInternal("evaluate index " + index.index().name(), cancellation, scope -> {
                 result.add(0, own.indexes().evaluateAsOwner(table, index, row));
                 // An exception handler must not turn a shutdown into a result.
-                own.executor().currentContext().cancellation().throwIfCancelled();
+                own.stack().currentContext().cancellation().throwIfCancelled();
             });
             return result.get(0);
         }

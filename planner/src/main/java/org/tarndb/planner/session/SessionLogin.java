@@ -16,6 +16,7 @@ import org.tarndb.parser.ast.statement.ShowVariable;
 import org.tarndb.parser.ast.statement.StartTransaction;
 import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.planner.prepare.ParsedStatement;
+import org.tarndb.planner.settings.SessionIdentity;
 import org.tarndb.storage.catalog.AccessControl;
 import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.error.Cancellation;
@@ -28,7 +29,10 @@ import org.tarndb.txn.Database;
  * its user. Not thread-safe.
  */
 public final class SessionLogin {
-    private final DefaultSession session;
+    private final SqlEngine engine;
+    private final SessionIdentity identity;
+    private final SessionReadViews views;
+    private final Cancellation session;
     private final Database database;
 
     /** The name of a trusted connection for which no role exists yet, or null. */
@@ -39,9 +43,12 @@ public final class SessionLogin {
     /** The user as this node knew it when it checked the password without a quorum, or null. */
     private @Nullable UserDef unconfirmed;
 
-    SessionLogin(DefaultSession session) {
+    SessionLogin(SqlEngine engine, SessionIdentity identity, SessionReadViews views, Cancellation session) {
+        this.engine = engine;
+        this.identity = identity;
+        this.views = views;
         this.session = session;
-        this.database = session.engine().database();
+        this.database = engine.database();
     }
 
     /**
@@ -57,7 +64,7 @@ public final class SessionLogin {
         AccessControl access = access();
         UserDef user = access.user(name);
         if (user != null) {
-            session.identity().logIn(user);
+            identity.logIn(user);
             unknownName = null;
         } else if (!hasManagedRoles && access.users().stream().anyMatch(role -> role.canLogIn() && !role.isBuiltIn())) {
             throw new TarnException(ErrorCode.INVALID_AUTHORIZATION, "role \"" + name + "\" does not exist")
@@ -67,8 +74,8 @@ public final class SessionLogin {
 
     /** Records that a node has checked the password without a quorum, so that it may have been an old one. */
     void markUnconfirmed() {
-        unconfirmed = Objects.requireNonNull(
-                access().user(session.identity().sessionUser().id()));
+        unconfirmed =
+                Objects.requireNonNull(access().user(identity.sessionUser().id()));
     }
 
     private void confirm(UserDef then, Cancellation cancellation) {
@@ -106,7 +113,7 @@ public final class SessionLogin {
         String name = unknownName;
         if (name != null && isOutermost) {
             if (needsPrivileges && parsed.readsReplicatedData()) {
-                session.views().awaitCurrent(cancellation); // The roles may not have reached this node yet.
+                views.awaitCurrent(cancellation); // The roles may not have reached this node yet.
             }
             try {
                 resolve(name);
@@ -116,13 +123,13 @@ public final class SessionLogin {
         }
         // The connection that creates the first role must be able to grant it privileges.
         hasManagedRoles |= statement instanceof CreateUser || statement instanceof AlterUser;
-        if (needsPrivileges && !session.identity().isAuthenticatedAs(UserDef.BUILT_IN.id())) {
-            session.engine().awaitRecent(cancellation);
+        if (needsPrivileges && !identity.isAuthenticatedAs(UserDef.BUILT_IN.id())) {
+            engine.awaitRecent(cancellation);
         }
     }
 
     private TarnException end(TarnException reason) {
-        session.stop(reason);
+        session.cancel(reason);
         return reason;
     }
 

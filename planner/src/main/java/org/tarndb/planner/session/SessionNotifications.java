@@ -2,6 +2,8 @@ package org.tarndb.planner.session;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
+import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.planner.api.Notification;
@@ -12,13 +14,15 @@ import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.Database;
+import org.tarndb.txn.Transaction;
 import org.tarndb.txn.notify.NotificationQueue;
 
 /** LISTEN, UNLISTEN and NOTIFY for one session. Only the methods of the inbox are thread-safe. */
 final class SessionNotifications implements NotificationInbox {
     private static final int MAX_PAYLOAD_BYTES = 7999;
 
-    private final DefaultSession session;
+    private final IntSupplier processId;
+    private final Supplier<Transaction> transaction;
     private final Database database;
     private final NotificationQueue.Subscriber subscriber;
     private final ThreadScope threads;
@@ -26,10 +30,12 @@ final class SessionNotifications implements NotificationInbox {
     private volatile @Nullable NotificationListener listener;
 
     /** Creates the state of a session that ends when {@code end} is canceled. */
-    SessionNotifications(DefaultSession session, Cancellation end) {
-        this.session = session;
-        this.database = session.engine().database();
-        this.subscriber = database.notifications().new Subscriber(session.processId());
+    SessionNotifications(
+            Database database, IntSupplier processId, Supplier<Transaction> transaction, Cancellation end) {
+        this.database = database;
+        this.processId = processId;
+        this.transaction = transaction;
+        this.subscriber = database.notifications().new Subscriber(processId.getAsInt());
         this.threads = new ThreadScope(database.env());
         end.onCancel(subscriber::close);
     }
@@ -58,7 +64,7 @@ final class SessionNotifications implements NotificationInbox {
                 || payload.getBytes(StandardCharsets.UTF_8).length > MAX_PAYLOAD_BYTES) {
             throw new TarnException(ErrorCode.INVALID_PARAMETER_VALUE, "payload string too long");
         }
-        add(new NotificationQueue.Message(channel, payload, session.processId()));
+        add(new NotificationQueue.Message(channel, payload, processId.getAsInt()));
     }
 
     private void requireLeader(String statement) {
@@ -69,7 +75,7 @@ final class SessionNotifications implements NotificationInbox {
     }
 
     private void add(NotificationQueue.Action action) {
-        session.executor().joinTransaction().addNotification(action);
+        transaction.get().addNotification(action);
     }
 
     Set<String> channels() {
@@ -102,7 +108,7 @@ final class SessionNotifications implements NotificationInbox {
         boolean first = listener == null;
         listener = replacement;
         if (first) {
-            threads.start("tarn-notify-" + database.name() + "-" + session.processId(), this::deliver);
+            threads.start("tarn-notify-" + database.name() + "-" + processId.getAsInt(), this::deliver);
         }
     }
 

@@ -14,6 +14,7 @@ import org.tarndb.planner.exec.modify.RowAssembler;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
 import org.tarndb.planner.function.EvaluationContext;
+import org.tarndb.planner.settings.SessionSettings;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.IndexEvaluator;
 import org.tarndb.storage.catalog.SchemaObject;
@@ -29,24 +30,37 @@ import org.tarndb.txn.statement.TriggerEvaluator;
  */
 final class SessionRowEvaluator implements RowEvaluator {
 
-    private final DefaultSession session;
+    private final SessionTransaction transaction;
+    private final SessionSettings settings;
+    private final StatementStack stack;
+    private final SessionTriggers triggers;
+    private final SessionIndexes indexes;
 
     /** The assembler of the table that a referential action last updated. */
     private @Nullable RowAssembler lastAssembler;
 
     private @Nullable NameResolver lastNames;
 
-    SessionRowEvaluator(DefaultSession session) {
-        this.session = session;
+    SessionRowEvaluator(
+            SessionTransaction transaction,
+            SessionSettings settings,
+            StatementStack stack,
+            SessionTriggers triggers,
+            SessionIndexes indexes) {
+        this.transaction = transaction;
+        this.settings = settings;
+        this.stack = stack;
+        this.triggers = triggers;
+        this.indexes = indexes;
     }
 
     private EvaluationContext context() {
-        return session.executor().currentContext();
+        return stack.currentContext();
     }
 
     @Override
     public boolean isReplica() {
-        return session.settings().isReplica();
+        return settings.isReplica();
     }
 
     @Override
@@ -61,12 +75,12 @@ final class SessionRowEvaluator implements RowEvaluator {
 
     @Override
     public TriggerEvaluator triggers() {
-        return session.triggers();
+        return triggers;
     }
 
     @Override
     public IndexEvaluator indexEvaluator(boolean builds) {
-        return session.indexes().evaluator(builds);
+        return indexes.evaluator(builds);
     }
 
     @Override
@@ -81,8 +95,7 @@ final class SessionRowEvaluator implements RowEvaluator {
 
     @Override
     public long nowMicros() {
-        return DateTimes.toMicros(
-                Objects.requireNonNullElseGet(session.transaction().startTime(), context()::statementTime));
+        return DateTimes.toMicros(Objects.requireNonNullElseGet(transaction.startTime(), context()::statementTime));
     }
 
     @Override
@@ -115,7 +128,7 @@ final class SessionRowEvaluator implements RowEvaluator {
             Expr expr = DefaultBinder.bind(
                     table.columns().get(ordinal),
                     BindContext.of(
-                            session.views().latestCatalog(),
+                            transaction.views().latestCatalog(),
                             evaluation.session().searchPath()));
             Object value = ExprCompiler.compile(expr).value(evaluation);
             values[i] = assembler.assign(ordinal, value, expr.type(), evaluation.session());

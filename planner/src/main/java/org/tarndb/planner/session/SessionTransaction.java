@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.statement.OnCommit;
@@ -59,14 +60,14 @@ final class SessionTransaction implements TransactionModes.State {
     }
 
     private final Database database;
-    private final RowEvaluator rowEvaluator;
+    private final Supplier<RowEvaluator> rowEvaluator;
     private final Consumer<Cancellation> deferredWork;
     private final Runnable onRollback;
     private final SessionLocks locks;
     private final SessionActivity activity;
     private final TransactionModes modes;
     private final Savepoints savepoints;
-    private final SessionViews views;
+    private final SessionReadViews views;
     private final RelationLocks relationLocks;
     /** Null until the session uses {@code online_ddl}. */
     private @Nullable SessionMigration migration;
@@ -108,7 +109,7 @@ final class SessionTransaction implements TransactionModes.State {
             Database database,
             int processId,
             RetainedMemory.Account retained,
-            RowEvaluator rowEvaluator,
+            Supplier<RowEvaluator> rowEvaluator,
             Consumer<Cancellation> deferredWork,
             Runnable onRollback,
             BiConsumer<ErrorCode, String> warnings) {
@@ -121,8 +122,12 @@ final class SessionTransaction implements TransactionModes.State {
         this.activity = new SessionActivity(database.activity());
         this.modes = new TransactionModes(this, warnings);
         this.savepoints = new Savepoints(this, retained);
-        this.views = new SessionViews(database, this, modes);
+        this.views = new SessionReadViews(database, this, modes);
         this.relationLocks = new RelationLocks(database, this, modes, locks);
+    }
+
+    Database database() {
+        return database;
     }
 
     TransactionModes modes() {
@@ -133,7 +138,7 @@ final class SessionTransaction implements TransactionModes.State {
         return savepoints;
     }
 
-    SessionViews views() {
+    SessionReadViews views() {
         return views;
     }
 
@@ -588,7 +593,7 @@ final class SessionTransaction implements TransactionModes.State {
         if (failed == null) {
             implicit = beginNew();
         } else {
-            implicit = attach(database.begin(failed.isolation(), failed.isReadOnly(), rowEvaluator));
+            implicit = attach(database.begin(failed.isolation(), failed.isReadOnly(), rowEvaluator.get()));
             implicit.setDurability(failed.durability());
         }
         return implicit;
@@ -610,7 +615,7 @@ final class SessionTransaction implements TransactionModes.State {
 
     private Transaction beginNew() {
         requireNotFailed();
-        return attach(modes.begin(database, rowEvaluator));
+        return attach(modes.begin(database, rowEvaluator.get()));
     }
 
     private Transaction attach(Transaction transaction) {

@@ -37,19 +37,25 @@ import org.tarndb.txn.statement.TriggerEvaluator;
 
 /** The part of a session that evaluates the conditions of triggers and calls their functions. Not thread-safe. */
 final class SessionTriggers implements TriggerEvaluator {
-    private final DefaultSession session;
+    private final SessionSettings settings;
+    private final StatementStack stack;
+    private final RoutineCalls routines;
+    private final AccessChecks checks;
 
     /** The compiled conditions for {@link #compiledFor}, by trigger ID. */
     private final Map<Long, RowExpr> conditions = new HashMap<>();
 
     /** The last routine of each trigger, by its ID. The session finds the compiled body by the routine's identity. */
-    private final Map<Long, Routine> routines = new HashMap<>();
+    private final Map<Long, Routine> functions = new HashMap<>();
 
     private @Nullable Catalog compiledFor;
     private int depth;
 
-    SessionTriggers(DefaultSession session) {
-        this.session = session;
+    SessionTriggers(SessionSettings settings, StatementStack stack, RoutineCalls routines, AccessChecks checks) {
+        this.settings = settings;
+        this.stack = stack;
+        this.routines = routines;
+        this.checks = checks;
     }
 
     /** Returns the result of {@code pg_trigger_depth}. */
@@ -59,25 +65,25 @@ final class SessionTriggers implements TriggerEvaluator {
 
     @Override
     public long currentUserId() {
-        return session.identity().authorizer().userId();
+        return settings.identity().authorizer().userId();
     }
 
     @Override
     public void runAs(long userId, SchemaObject relation, Runnable action) {
-        Authorizer caller = session.identity().authorizer();
+        Authorizer caller = settings.identity().authorizer();
         if (caller.inherits(userId)) {
             runAs(userId, action);
             return;
         }
         switchUser(userId, () -> {
-            SearchPath path = session.searchPath();
+            SearchPath path = settings.searchPath();
             String home = relation.name().schema();
             String trusted = path.schemas().stream()
                     .map(path::expand)
                     .filter(schema -> schema.equals(home) || isTrusted(schema, userId, caller.catalog()))
                     .map(Identifiers::quote)
                     .collect(Collectors.joining(", "));
-            SessionSettings settings = session.settings();
+
             settings.changes().with(Map.of("search_path", trusted), () -> {
                 if (relation.name().isTemporary()) {
                     action.run();
@@ -115,11 +121,11 @@ final class SessionTriggers implements TriggerEvaluator {
     }
 
     private void switchUser(long userId, Runnable action) {
-        UserDef user = session.identity().authorizer().catalog().access().user(userId);
+        UserDef user = settings.identity().authorizer().catalog().access().user(userId);
         if (user == null) {
             throw new TarnException(ErrorCode.UNDEFINED_OBJECT, "the user of a trigger has been dropped");
         }
-        session.routines().runAs(user, Map.of(), () -> {
+        routines.runAs(user, Map.of(), () -> {
             action.run();
             return true;
         });
@@ -128,23 +134,23 @@ final class SessionTriggers implements TriggerEvaluator {
     @Override
     public void runAsOwner(long ownerId, Runnable action) {
         // After SET ROLE, the owner's functions could return to the authenticated user.
-        if (currentUserId() == ownerId && session.identity().isAuthenticatedAs(ownerId)) {
+        if (currentUserId() == ownerId && settings.identity().isAuthenticatedAs(ownerId)) {
             action.run();
         } else {
-            session.checks().runRestricted(() -> switchUser(ownerId, action));
+            checks.runRestricted(() -> switchUser(ownerId, action));
         }
     }
 
     @Override
     public void requireCanDefer() {
-        session.checks().requireUnrestricted("defer a trigger");
+        checks.requireUnrestricted("defer a trigger");
     }
 
     private void follow(Catalog catalog) {
         if (catalog != compiledFor) {
             compiledFor = catalog;
             conditions.clear();
-            routines.clear();
+            functions.clear();
         }
     }
 
@@ -161,20 +167,17 @@ final class SessionTriggers implements TriggerEvaluator {
             condition = new RowExpr(context.inStoredSql(sql, () -> TriggerConditions.bind(node, relation, context)));
             conditions.put(trigger.id(), condition);
         }
-        return condition.test(values::apply, session.executor().currentContext());
+        return condition.test(values::apply, stack.currentContext());
     }
 
     @Override
     public @Nullable Object @Nullable [] call(Catalog catalog, Call call) {
         ObjectAddress function = call.trigger().function();
         if (function == null) {
-            return BuiltInTriggers.call(
-                    Objects.requireNonNull(call.trigger().builtIn()),
-                    call,
-                    session.executor().currentContext());
+            return BuiltInTriggers.call(Objects.requireNonNull(call.trigger().builtIn()), call, stack.currentContext());
         }
         follow(catalog);
-        Routine routine = routines.get(call.trigger().id());
+        Routine routine = functions.get(call.trigger().id());
         if (routine == null || routine.table() != call.relation()) {
             // An earlier trigger of the statement may have dropped the function.
             if (!(catalog.object(function.id()) instanceof RoutineDef definition)) {
@@ -183,7 +186,7 @@ final class SessionTriggers implements TriggerEvaluator {
                         "the function of trigger \"" + call.trigger().name() + "\" has been dropped");
             }
             routine = Routine.ofTrigger(definition, call.relation());
-            routines.put(call.trigger().id(), routine);
+            functions.put(call.trigger().id(), routine);
         }
         int levels = call.inAction() ? 2 : 1;
         depth += levels;
@@ -214,6 +217,6 @@ final class SessionTriggers implements TriggerEvaluator {
                 call.oldRow() == null ? null : Arrays.asList(call.oldRow()),
                 call.newRow() == null ? null : Arrays.asList(call.newRow()),
                 tables);
-        return session.routines().call(session.executor().currentContext(), routine, new Object[0], null, data);
+        return routines.call(stack.currentContext(), routine, new Object[0], null, data);
     }
 }

@@ -39,7 +39,7 @@ final class StatementJobs {
     /** Checks that a job can run the statement, and returns what the job must store. */
     static Request request(OnlineDml statement, DefaultPreparedSql prepared, StatementContext context) {
         DefaultSession session = prepared.session();
-        if (session.executor().isNested()) {
+        if (session.nested().isNested()) {
             throw new TarnException(
                     ErrorCode.ACTIVE_TRANSACTION,
                     OnlineDmlPlan.tag(statement) + " ... ONLINE cannot be executed from a function");
@@ -124,7 +124,7 @@ final class StatementJobs {
     /** Returns the relations and columns to which the names in a statement refer. */
     private static List<ObjectAddress> namedObjects(DefaultPreparedSql prepared, StatementContext context) {
         if (prepared.planned().plan() instanceof DdlCommand ddl) { // DDL resolves its names only while it runs.
-            Set<Long> locked = ddl.lockedIds(new CommandSession(prepared.session(), prepared, context));
+            Set<Long> locked = ddl.lockedIds(new CommandSession(prepared, context));
             return mentionedObjects(prepared)
                     .filter(object -> locked.contains(object.id()))
                     .sorted(Comparator.comparingLong(SchemaObject::id))

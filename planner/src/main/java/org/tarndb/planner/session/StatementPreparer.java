@@ -6,19 +6,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.SqlTokens;
 import org.tarndb.parser.ast.QualifiedName;
-import org.tarndb.parser.ast.statement.Commit;
 import org.tarndb.parser.ast.statement.DmlStatement;
-import org.tarndb.parser.ast.statement.Rollback;
-import org.tarndb.parser.ast.statement.SessionStatement;
 import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.parser.ast.statement.WithStatement;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.RequiredPrivileges;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.PreparedSql;
-import org.tarndb.planner.command.ddl.CreateTableAsPlan;
 import org.tarndb.planner.exec.statement.StatementContext;
-import org.tarndb.planner.exec.statement.StatementPlan;
 import org.tarndb.planner.optimizer.statistics.PlanVariants;
 import org.tarndb.planner.prepare.ParsedStatement;
 import org.tarndb.planner.prepare.PlannedStatement;
@@ -31,7 +26,7 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.run.Pin;
 import org.tarndb.txn.view.ReadView;
 
-/** The part of a session that turns SQL text into plans and keeps them valid. Not thread-safe. */
+/** The part of a session that turns SQL text into plans . Not thread-safe. */
 final class StatementPreparer {
     private final DefaultSession session;
     private final SqlEngine engine;
@@ -70,7 +65,7 @@ final class StatementPreparer {
         try {
             return new DefaultPreparedSql(session, parsed, plan(parsed, cancellation));
         } catch (TarnException e) {
-            session.executor().afterError(e);
+            session.stack().afterError(e);
             return new DefaultPreparedSql(
                     session,
                     parsed,
@@ -84,7 +79,7 @@ final class StatementPreparer {
                 plan, Map.of(), view, List.of(), RequiredPrivileges.NONE, List.of(), new PlanVariants<>());
     }
 
-    private PlannedStatement planOrPlaceholder(ParsedStatement parsed, ReadView view, StatementContext context) {
+    PlannedStatement planOrPlaceholder(ParsedStatement parsed, ReadView view, StatementContext context) {
         try {
             return engine.plan(session, parsed, view, context);
         } catch (TarnException e) {
@@ -129,19 +124,12 @@ final class StatementPreparer {
     }
 
     private PlannedStatement planOnLocalState(ParsedStatement parsed, Cancellation cancellation) {
-        StatementContext context = session.executor().newContext(new Parameters(0), cancellation);
+        StatementContext context = session.stack().newContext(new Parameters(0), cancellation);
         try (Pin pin = engine.database().stores().pin()) {
-            return engine.plan(session, parsed, planningView(parsed), context);
+            return engine.plan(session, parsed, transaction.views().planningView(parsed), context);
         } finally {
             context.close();
         }
-    }
-
-    /** Keeps COMMIT and ROLLBACK runnable if the transaction's catalog changes conflict with another commit. */
-    ReadView planningView(ParsedStatement parsed) {
-        return parsed.statement() instanceof Commit || parsed.statement() instanceof Rollback
-                ? engine.database().confirmed()
-                : transaction.views().forPlanning(transaction.views().view());
     }
 
     /** Returns whether a plan is valid for the next statement. */
@@ -150,7 +138,7 @@ final class StatementPreparer {
             return planned.isValidFor(
                     transaction.views().forPlanning(transaction.views().view()));
         } catch (TarnException e) {
-            session.executor().afterError(e);
+            session.stack().afterError(e);
             throw e;
         }
     }
@@ -158,7 +146,7 @@ final class StatementPreparer {
     /** Returns the variant of a valid plan that suits some values, outside an execution. */
     PlannedStatement forValues(
             ParsedStatement parsed, PlannedStatement planned, Parameters values, Cancellation cancellation) {
-        StatementContext context = session.executor().newContext(values, cancellation);
+        StatementContext context = session.stack().newContext(values, cancellation);
         try (Pin pin = engine.database().stores().pin()) {
             ReadView view = transaction.views().forPlanning(transaction.views().view());
             return planned.isValidFor(view) && !planned.guards().isEmpty()
@@ -169,7 +157,7 @@ final class StatementPreparer {
         }
     }
 
-    private PlannedStatement forValues(
+    PlannedStatement forValues(
             ParsedStatement parsed, PlannedStatement planned, ReadView view, StatementContext context) {
         return planned.variants()
                 .choose(
@@ -178,61 +166,5 @@ final class StatementPreparer {
                         context,
                         known -> known.reuseFor(view, context),
                         () -> engine.planVariant(session, parsed, view, context, planned.variants()));
-    }
-
-    /** Returns a plan that is valid for the view and that the user may run, replanning if necessary. */
-    StatementPlan currentPlan(DefaultPreparedSql prepared, ReadView read, StatementContext context) {
-        PlannedStatement planned = revalidate(prepared, read, context);
-        // CREATE TABLE AS plans its query again.
-        transaction
-                .views()
-                .openDefinitions(planned, !(planned.plan() instanceof CreateTableAsPlan), context.cancellation());
-        return planned.executable();
-    }
-
-    /** Acts like {@link #currentPlan} but leaves opening the views and routines to the caller. */
-    PlannedStatement revalidate(DefaultPreparedSql prepared, ReadView read, StatementContext context) {
-        Statement statement = prepared.parsed().statement();
-        ReadView view = statement instanceof Commit || statement instanceof Rollback
-                ? read
-                : transaction.views().forPlanning(read);
-        if (prepared.fixedParameters() != null || prepared.hasStaleTypes(view.catalog())) {
-            followTypes(prepared, view, context);
-        }
-        PlannedStatement planned = prepared.planned();
-        if (!planned.isValidFor(view, context) || prepared.parsed().statement() instanceof SessionStatement) {
-            planned = replan(prepared, view, context);
-        }
-        if (!planned.guards().isEmpty()) {
-            planned = forValues(prepared.parsed(), planned, view, context);
-            prepared.setVariant(planned);
-        }
-        if (!session.identity().isBuiltIn() || !planned.privileges().usesOnlyPlainTables()) {
-            session.checks().authorize(prepared.parsed().statement(), view);
-            session.checks().authorize(planned.privileges(), view.catalog());
-        }
-        transaction.views().requireNoRewrite(planned);
-        context.setTables(planned);
-        return planned;
-    }
-
-    private PlannedStatement replan(DefaultPreparedSql prepared, ReadView view, StatementContext context) {
-        ParsedStatement parsed = prepared.parsedForReplanning(view.catalog(), context.cancellation());
-        PlannedStatement planned = engine.plan(session, parsed, view, context);
-        // The old plan stays if this fails, so that an automatic retry cannot hide the error from the client.
-        DefaultPreparedSql.requireSameEncoding(prepared.planned(), planned);
-        prepared.setPlanned(parsed, planned);
-        return planned;
-    }
-
-    /** Updates or verifies the parameter types, which depend on the catalog. */
-    private void followTypes(DefaultPreparedSql prepared, ReadView view, StatementContext context) {
-        if (prepared.hasStaleTypes(view.catalog())) {
-            prepared.retype(
-                    context.parameters(), parsed -> planOrPlaceholder(parsed, view, context), context.cancellation());
-        }
-        if (prepared.fixedParameters() != null) {
-            prepared.requireSameInference(view.catalog(), source -> planOrPlaceholder(source, view, context));
-        }
     }
 }

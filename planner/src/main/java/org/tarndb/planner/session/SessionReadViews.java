@@ -2,10 +2,13 @@ package org.tarndb.planner.session;
 
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.statement.Commit;
+import org.tarndb.parser.ast.statement.Rollback;
 import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.function.ConcurrentDdl;
 import org.tarndb.planner.function.NestedStatements;
+import org.tarndb.planner.prepare.ParsedStatement;
 import org.tarndb.planner.prepare.PlannedStatement;
 import org.tarndb.planner.settings.ReadConsistency;
 import org.tarndb.planner.settings.TransactionModes;
@@ -23,7 +26,7 @@ import org.tarndb.txn.ddl.BlockingRequiredException;
 import org.tarndb.txn.view.ReadView;
 
 /** The data and the definitions that a session's statements see. Not thread-safe. */
-final class SessionViews {
+final class SessionReadViews {
     private final Database database;
     private final SessionTransaction owner;
     private final TransactionModes modes;
@@ -35,7 +38,7 @@ final class SessionViews {
     /** The latest comparison of two catalogs, which each call of a routine would otherwise repeat. */
     private @Nullable ConcurrentDdl lastConcurrentDdl;
 
-    SessionViews(Database database, SessionTransaction owner, TransactionModes modes) {
+    SessionReadViews(Database database, SessionTransaction owner, TransactionModes modes) {
         this.database = database;
         this.owner = owner;
         this.modes = modes;
@@ -64,6 +67,13 @@ final class SessionViews {
         Transaction open = owner.open();
         ReadView newest = open != null && modes.usesSnapshot() ? newestDefinitions.addTo(view, open.catalog()) : view;
         return jobObjects == null ? newest : new NewestDefinitions.View(newest, jobObjects.apply(newest.catalog()));
+    }
+
+    /** Keeps COMMIT and ROLLBACK runnable if the transaction's catalog changes conflict with another commit. */
+    ReadView planningView(ParsedStatement parsed) {
+        return parsed.statement() instanceof Commit || parsed.statement() instanceof Rollback
+                ? database.confirmed()
+                : forPlanning(view());
     }
 
     /** Returns a planning view with the newest catalog if that of the read snapshot differs, and otherwise null. */
