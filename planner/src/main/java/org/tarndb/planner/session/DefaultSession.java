@@ -398,12 +398,12 @@ public final class DefaultSession implements Session {
 
     @Override
     public void setCopyInputStream(@Nullable InputStream input) {
-        executor.copyStreams.inputBytes = input;
+        stack.copyStreams.inputBytes = input;
     }
 
     @Override
     public void setCopyOutputStream(@Nullable OutputStream output) {
-        executor.copyStreams.outputBytes = output;
+        stack.copyStreams.outputBytes = output;
     }
 
     @Override
