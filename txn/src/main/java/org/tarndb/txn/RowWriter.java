@@ -20,8 +20,10 @@ import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.IndexEvaluator;
 import org.tarndb.storage.catalog.JobDef;
+import org.tarndb.storage.catalog.KeyLengths;
 import org.tarndb.storage.catalog.Partitions;
 import org.tarndb.storage.catalog.RowConversion;
+import org.tarndb.storage.catalog.RowText;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TypeDef;
 import org.tarndb.storage.codec.KeyCodec;
@@ -677,7 +679,7 @@ public final class RowWriter {
 
     private void put(TableDef table, byte[] key, byte @Nullable [] oldRow, byte[] newRow) {
         transaction.onRowWrite();
-        table.checkKeyLength(key.length);
+        KeyLengths.check(table, key.length);
         if (nested != null) {
             nested.beforeWrite(table, key, oldRow);
         }
@@ -686,7 +688,7 @@ public final class RowWriter {
         if (!table.filledIndexes().isEmpty()) {
             stamped = table.layout().withFills(stamped, table.layout().fills(newRow));
         }
-        if (table.fills() != null) {
+        if (table.jobs().fills() != null) {
             stamped = fill(table, stamped, oldRow, statement.cancellation());
         }
         if (separated != null) {
@@ -699,10 +701,12 @@ public final class RowWriter {
 
     private byte[] fill(TableDef table, byte[] row, byte @Nullable [] oldRow, Cancellation cancellation) {
         try {
-            return transaction.context().fill(Objects.requireNonNull(table.fills()), row, oldRow, cancellation);
+            return transaction
+                    .context()
+                    .fill(Objects.requireNonNull(table.jobs().fills()), row, oldRow, cancellation);
         } catch (TarnException e) {
-            JobDef job = table.jobs().get(table.jobs().size() - 1);
-            throw RowConversion.isRowError(e) ? table.rejection(job.id(), e) : e;
+            JobDef job = table.jobs().last();
+            throw RowConversion.isRowError(e) ? table.jobs().rejection(job.id(), e) : e;
         }
     }
 
@@ -717,7 +721,7 @@ public final class RowWriter {
         if (tip.catalog() != statement.confirmed().catalog()) {
             statement.awaitConfirmed(tip); // The session must see the functions that belong to the tip's indexes.
         }
-        byte[] filled = table.fills() == null ? row : fill(table, row, oldRow, statement.cancellation());
+        byte[] filled = table.jobs().fills() == null ? row : fill(table, row, oldRow, statement.cancellation());
         for (IndexEntries index : table.filledIndexes()) {
             if (!onlyUnique || index.index().unique()) {
                 filled = statement
@@ -749,7 +753,7 @@ public final class RowWriter {
                             ErrorCode.CHECK_VIOLATION,
                             "new row for " + table.describeRelation() + " violates partition constraint")
                     .withSubject(table.name().tableSubject())
-                    .withDetail(table.describeFailingRow(table.layout().decodeInline(row)));
+                    .withDetail(RowText.failingRow(table, table.layout().decodeInline(row)));
         }
     }
 
@@ -944,7 +948,8 @@ public final class RowWriter {
         try (IndexEvaluator evaluator = transaction.openIndexEvaluator(cancellation)) {
             for (int i = 0; i < written.tableCount(); i++) {
                 TableDef table = statement.catalog().table(written.tableId(i));
-                if (table == null || (table.fills() == null && lateIds.stream().noneMatch(table::hasIndexFill))) {
+                if (table == null
+                        || (table.jobs().fills() == null && lateIds.stream().noneMatch(table::hasIndexFill))) {
                     continue;
                 }
                 for (Cursor<byte[]> rows = written.changes(i).cursor(KeyRange.all()); rows.next(); ) {
@@ -952,7 +957,8 @@ public final class RowWriter {
                     if (row == WriteSet.DELETED) {
                         continue;
                     }
-                    byte[] filled = table.fills() == null ? row : fill(table, row, null, transaction.abortSignal());
+                    byte[] filled =
+                            table.jobs().fills() == null ? row : fill(table, row, null, transaction.abortSignal());
                     filled = statement.values().fill(table, filled, evaluator);
                     if (filled != row) {
                         statement.putRow(table, rows.key(), row, filled);

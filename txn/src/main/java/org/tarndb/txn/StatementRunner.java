@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.RowConversion;
 import org.tarndb.storage.env.HeapReserve;
 import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.error.ErrorCategory;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.version.DatabaseVersion;
@@ -22,9 +23,8 @@ import org.tarndb.txn.statement.TransactionState;
 
 /** The executor of a transaction's statements, which restarts or undoes a statement that fails. Not thread-safe. */
 public final class StatementRunner {
-    /** The prefixes of the SQLSTATEs that say nothing about the data. */
-    private static final List<String> UNRELATED_TO_DATA =
-            List.of("08", "25", "40", "55P03", "55006", "57", "53", "58", "XX");
+    /** The prefixes of the SQLSTATEs that say nothing about the data, apart from those of the environment. */
+    private static final List<String> UNRELATED_TO_DATA = List.of("25", "55006");
 
     private final Transaction transaction;
     private final TransactionState state;
@@ -176,7 +176,8 @@ public final class StatementRunner {
         if (error.code().isKeyConflict()) {
             // Uniqueness checks have already waited for the commits that matter, which may have rolled back.
             state.abortSignal().throwIfCancelled();
-        } else if (UNRELATED_TO_DATA.stream().noneMatch(error.code().sqlState()::startsWith)) {
+        } else if (ErrorCategory.of(error) != ErrorCategory.ENVIRONMENT
+                && UNRELATED_TO_DATA.stream().noneMatch(error.code().sqlState()::startsWith)) {
             scope.awaitReadsConfirmed();
         }
     }

@@ -95,7 +95,7 @@ public final class Upsert {
             return arbiters == null || arbiters.primaryKey;
         }
         long id = index.index().id();
-        return arbiters == null ? !index.table().isProvisional(id) : arbiters.indexIds.contains(id);
+        return arbiters == null ? !index.table().jobs().isProvisional(id) : arbiters.indexIds.contains(id);
     }
 
     /** Creates the error for a conflict target that matches no usable index. */

@@ -137,7 +137,7 @@ class ClusterJobTest {
                     TableDef table =
                             Objects.requireNonNull(scope.view().catalog().table(TestDatabase.T));
                     scope.lockTarget(table, SearchPath.DEFAULT);
-                    boolean isNew = table.completedJobId() != 0;
+                    boolean isNew = table.jobs().completedId() != 0;
                     List<@Nullable Long> old = Arrays.asList(id, 3 * id, 1 + id % 40, 4 * id);
                     List<@Nullable Long> values = new ArrayList<>(isNew ? convert(old) : old);
                     writes.put(id, new Write(List.copyOf(values), isNew));
@@ -250,7 +250,7 @@ class ClusterJobTest {
         insert();
         cluster.replicate();
         outcomes.get(outcomes.size() - 1L).result();
-        boolean changed = table(cluster.leader()).completedJobId() != 0;
+        boolean changed = table(cluster.leader()).jobs().completedId() != 0;
         Map<Long, List<@Nullable Long>> rows = rows(cluster.leader());
         outcomes.forEach((id, call) -> {
             if (call.isDone() && call.failure() == null) {
@@ -290,7 +290,7 @@ class ClusterJobTest {
             migrate(false);
             cluster.settle();
             cluster.settle();
-            assertEquals(0, table(cluster.leader()).completedJobId(), change::toString);
+            assertEquals(0, table(cluster.leader()).jobs().completedId(), change::toString);
 
             cluster.nodes.forEach(node -> node.db.scheduler.holdFutureActors(name -> false));
             Node slow = cluster.nodes.get(2);
@@ -301,7 +301,7 @@ class ClusterJobTest {
                 round();
             }
             cluster.replicate();
-            assertTrue(table(slow).completedJobId() != 0, change::toString);
+            assertTrue(table(slow).jobs().completedId() != 0, change::toString);
             assertEquals(rows(cluster.leader()), rows(slow), change::toString);
             slowJob.release();
             assertTrue(finish());
@@ -321,7 +321,7 @@ class ClusterJobTest {
         round();
         cutOverWithoutLastNode();
         if (hasLaterJob) {
-            long first = table(cluster.leader()).completedJobId();
+            long first = table(cluster.leader()).jobs().completedId();
             migrate(false);
             for (int i = 0; i < 100; i++) {
                 cluster.append();
@@ -329,7 +329,7 @@ class ClusterJobTest {
                 cluster.nodes.subList(0, 2).forEach(Node::catchUp);
                 cluster.nodes.subList(0, 2).forEach(ClusterJobTest::tick);
             }
-            assertTrue(table(cluster.leader()).completedJobId() > first);
+            assertTrue(table(cluster.leader()).jobs().completedId() > first);
         }
         slow.copyFrom(cluster.leader(), chunk -> chunk);
         cluster.settle();
@@ -351,7 +351,7 @@ class ClusterJobTest {
         Actor slowJob = slow.db.scheduler.background("tarn-job");
         TableDef table = table(slow);
         IndexDef copy = Objects.requireNonNull(
-                table.index(Objects.requireNonNull(table.jobs().get(0).stores().get(table.id()))));
+                table.index(Objects.requireNonNull(table.jobs().last().stores().get(table.id()))));
         cutOverWithoutLastNode();
         List<Call<?>> applying = new ArrayList<>();
         new ManualBuild(slow.db, TestDatabase.T, JobOptions.DEFAULT.withStepRows(2)).step(copy, () -> {
@@ -393,7 +393,7 @@ class ClusterJobTest {
     }
 
     private void cutOverWithoutLastNode() {
-        for (int i = 0; table(cluster.leader()).completedJobId() == 0; i++) {
+        for (int i = 0; table(cluster.leader()).jobs().completedId() == 0; i++) {
             assertTrue(i < 200);
             cluster.append();
             cluster.commit();
@@ -433,7 +433,7 @@ class ClusterJobTest {
             cluster.write((unused, transaction) -> db.update(transaction, a, b));
             round();
         }
-        assertTrue(table(slow).completedJobId() != 0);
+        assertTrue(table(slow).jobs().completedId() != 0);
         cluster.assertRows(rows);
         for (Node node : cluster.nodes) {
             assertEquals(
@@ -462,7 +462,7 @@ class ClusterJobTest {
             for (int i = 0; i < rounds; i++) {
                 round();
             }
-            if (table(cluster.leader()).completedJobId() != 0) {
+            if (table(cluster.leader()).jobs().completedId() != 0) {
                 assertTrue(rounds > 5);
                 finish();
                 return;
@@ -507,7 +507,7 @@ class ClusterJobTest {
         for (int i = 0; i < 20; i++) {
             round();
         }
-        assertTrue(table(leader).completedJobId() != 0, "the validation of another key does not need the index");
+        assertTrue(table(leader).jobs().completedId() != 0, "the validation of another key does not need the index");
         assertEquals(JobPhase.PAUSED, job.status().phase());
 
         leader.stepDown();

@@ -421,7 +421,7 @@ class JobModelTest {
         }
 
         private static boolean isNew(TableDef table) {
-            return table.completedJobId() != 0;
+            return table.jobs().completedId() != 0;
         }
 
         /** Returns the values of a row in the new definition, or null if it is bad. */

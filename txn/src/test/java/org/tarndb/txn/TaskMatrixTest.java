@@ -412,7 +412,7 @@ class TaskMatrixTest {
         }
 
         private static boolean isNew(TableDef table) {
-            return table.completedJobId() != 0;
+            return table.jobs().completedId() != 0;
         }
 
         private Map<Long, List<?>> read() {

@@ -28,6 +28,7 @@ import org.tarndb.storage.catalog.Namespace;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ObjectName;
+import org.tarndb.storage.catalog.RowText;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.check.CheckResult;
 import org.tarndb.storage.check.TableCheck;
@@ -98,7 +99,7 @@ public final class CommandPlanner {
                     context)) {
                 violations++;
                 firstViolation = firstViolation == null
-                        ? "constraint is violated by row " + table.describeKey(rows.key())
+                        ? "constraint is violated by row " + RowText.key(table, rows.key())
                         : firstViolation;
             }
         }

@@ -21,6 +21,7 @@ import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexShape;
 import org.tarndb.storage.catalog.RowExpression;
+import org.tarndb.storage.catalog.RowText;
 import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.codec.RowLayout;
@@ -203,6 +204,6 @@ public final class TableChecks {
                         "new row for relation \"" + table.name().name() + "\" violates check constraint \""
                                 + check.def.name() + "\"")
                 .withSubject(table.name().constraintSubject(check.def.name()))
-                .withDetail(table.describeFailingRow(values));
+                .withDetail(RowText.failingRow(table, values));
     }
 }

@@ -138,7 +138,8 @@ final class DatabaseCommands {
     private void requireNoStatementJob(Catalog template, String name) {
         if (!user().isAdministrator()
                 && template.objects().stream()
-                        .anyMatch(object -> object instanceof TableDef table && table.statementJob() != null)) {
+                        .anyMatch(object ->
+                                object instanceof TableDef table && table.jobs().statement() != null)) {
             throw new TarnException(
                             ErrorCode.OBJECT_IN_USE,
                             "source database \"" + name + "\" has an unfinished online statement")

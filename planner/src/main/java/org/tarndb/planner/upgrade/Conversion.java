@@ -113,7 +113,7 @@ final class Conversion {
                 // A provisional job is dropped, or its transaction journals the changes again.
                 if (ids.contains(table.id()) && !job.isProvisional()) {
                     version = version.withCatalog(
-                            version.catalog().withTable(table.withJob(UnfinishedJobs.bind(job, table, version))));
+                            version.catalog().withTable(table.jobs().with(UnfinishedJobs.bind(job, table, version))));
                 }
             }
         }

@@ -59,6 +59,7 @@ import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TriggerDef;
 import org.tarndb.storage.catalog.ViewDef;
+import org.tarndb.storage.error.ErrorCategory;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.format.RecordCodec;
@@ -131,7 +132,7 @@ final class Rebinder {
 
     /** Returns the error for a definition that this version rejects, or the cause if it is a lack of resources. */
     static TarnException cannotUpgrade(String subject, TarnException cause) {
-        return cause.code().sqlState().matches("(5[378]|XX001).*")
+        return ErrorCategory.of(cause) == ErrorCategory.ENVIRONMENT && cause.code() != ErrorCode.INTERNAL_ERROR
                 ? cause
                 : cause.wrap(
                                 ErrorCode.FILE_FORMAT_UNKNOWN,

@@ -10,7 +10,6 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.format.Stored;
-import org.tarndb.storage.pattern.LazyPattern;
 import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
@@ -35,8 +34,6 @@ public record ColumnDef(
         @Stored(8) List<String> tuning) {
     /** The names of PostgreSQL's system columns. */
     public static final Set<String> SYSTEM_NAMES = Set.of("ctid", "tableoid", "xmin", "xmax", "cmin", "cmax");
-
-    private static final LazyPattern NEXTVAL = new LazyPattern("^nextval\\('(?:public\\.)?([^']*)'\\)$");
 
     private static final int MAX_TYPE_FIELDS = 10_000;
     private static final int MAX_TYPE_DEPTH = 40;
@@ -223,13 +220,6 @@ public record ColumnDef(
     /** Returns whether the default is the next value of a sequence. */
     public boolean isAutoIncrement() {
         return expression != null && expression.text().startsWith("nextval(");
-    }
-
-    /** Returns the DEFAULT clause as PostgreSQL displays it, or null for an identity or generated column. */
-    public @Nullable String displayedDefault() {
-        return expression == null || generation != Generation.NONE
-                ? null
-                : NEXTVAL.matcher(expression.text()).replaceFirst("nextval('$1'::regclass)");
     }
 
     public boolean isIdentity() {

@@ -1,6 +1,5 @@
 package org.tarndb.storage.catalog;
 
-import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
@@ -392,7 +391,7 @@ public sealed class IndexEntries permits TaskEntries {
         try {
             byte[] key = key(row);
             if (key != null) {
-                table().checkKeyLength(key.length + (endsWithRowKey() ? rowKey.length : 0));
+                KeyLengths.check(table(), key.length + (endsWithRowKey() ? rowKey.length : 0));
             }
             return key;
         } catch (TarnException e) {
@@ -411,15 +410,15 @@ public sealed class IndexEntries permits TaskEntries {
 
     /** Returns the error for a writer whose row this index has rejected. See {@link TableDef#rejection}. */
     public TarnException rejection(TarnException violation) {
-        return table().rejection(index.id(), violation);
+        return table().jobs().rejection(index.id(), violation);
     }
 
     TarnException writeError(byte[] rowKey, TarnException cause) {
         return cause.wrap(
                         cause.code(),
                         "could not evaluate expression of index \"" + index.name() + "\": " + cause.primaryMessage())
-                .withDetail("The expression failed for row " + table.describeKey(rowKey) + " of table \"" + table.name()
-                        + "\".");
+                .withDetail("The expression failed for row " + RowText.key(table, rowKey) + " of table \""
+                        + table.name() + "\".");
     }
 
     /**
@@ -662,13 +661,13 @@ public sealed class IndexEntries permits TaskEntries {
         for (int i = 0; i < values.length; i++) {
             int part = index.shape().partAt(i);
             IndexColumn column = index.columns().get(part);
-            append(
+            RowText.append(
                     names,
                     i,
                     column.expression() != null
                             ? StoredSql.withoutIds(column.expression())
                             : table.columns().get(column.ordinal()).name());
-            append(texts, i, describe(codec().part(part).type(), values[part]));
+            RowText.append(texts, i, RowText.value(codec().part(part).type(), values[part]));
         }
         return "(" + names + ")=(" + texts + ")";
     }
@@ -676,31 +675,5 @@ public sealed class IndexEntries permits TaskEntries {
     @Override
     public String toString() {
         return index.name();
-    }
-
-    /** Formats a key of plain columns in the style of {@link #describe(byte[])}. */
-    public static String describe(TableDef table, KeyCodec codec, byte[] key) {
-        return describe(table, codec, key, List.of());
-    }
-
-    /** Formats the parts of a key in the given order, or in key order if the list is empty. */
-    public static String describe(TableDef table, KeyCodec codec, byte[] key, List<Integer> order) {
-        Object[] values = codec.decode(key);
-        StringBuilder names = new StringBuilder();
-        StringBuilder texts = new StringBuilder();
-        for (int i = 0; i < values.length; i++) {
-            int part = order.isEmpty() ? i : order.get(i);
-            append(names, i, table.columns().get(codec.column(part)).name());
-            append(texts, i, describe(codec.part(part).type(), values[part]));
-        }
-        return "(" + names + ")=(" + texts + ")";
-    }
-
-    static String describe(SqlType type, @Nullable Object value) {
-        return value == null ? "null" : type.format(value, ZoneOffset.UTC);
-    }
-
-    private static void append(StringBuilder list, int index, String element) {
-        list.append(index == 0 ? "" : ", ").append(element);
     }
 }

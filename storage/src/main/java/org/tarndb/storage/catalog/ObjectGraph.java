@@ -124,7 +124,8 @@ record ObjectGraph(
                 embedders.replace(
                         id, before == null ? Map.of() : before.embedded, after == null ? Map.of() : after.embedded),
                 referencesWith(id, object),
-                altered.with(id, object instanceof TableDef table && table.hasJob() ? table : null),
+                altered.with(
+                        id, object instanceof TableDef table && table.jobs().hasAny() ? table : null),
                 deferring.with(
                         id,
                         object instanceof TableDef table

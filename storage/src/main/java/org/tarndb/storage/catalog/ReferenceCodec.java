@@ -78,7 +78,7 @@ public final class ReferenceCodec {
 
     /** Formats a key with the names of the referencing columns, in the order of their declaration. */
     public String describe(byte[] key) {
-        return IndexEntries.describe(table, codec, key, declaredOrder);
+        return RowText.key(table, codec, key, declaredOrder);
     }
 
     private SqlType columnType(int part) {

@@ -429,7 +429,7 @@ public final class RowConversion {
 
     /** Returns an error that also names the row that caused it. */
     public static TarnException inRow(TarnException error, TableDef table, byte[] rowKey) {
-        String row = "The failing row is " + table.describeKey(rowKey) + " of " + table.describe() + ".";
+        String row = "The failing row is " + RowText.key(table, rowKey) + " of " + table.describe() + ".";
         return error.withDetail(error.detail() == null ? row : error.detail() + " " + row);
     }
 }

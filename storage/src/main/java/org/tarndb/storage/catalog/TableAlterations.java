@@ -204,7 +204,7 @@ public final class TableAlterations {
      */
     public static TableDef afterRewrite(
             TableDef table, List<ColumnDef> columns, List<Integer> primaryKey, String primaryKeyName) {
-        TableDef.Builder builder = table.toBuilder();
+        TableBuilder builder = table.toBuilder();
         if (!table.hasPrimaryKey() && !primaryKey.isEmpty()) {
             builder.lastIndexBeforeKey(
                     table.indexes().stream().map(IndexDef::id).reduce(0L, Math::max));

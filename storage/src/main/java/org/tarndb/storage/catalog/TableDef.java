@@ -9,27 +9,20 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.codec.KeyPart;
-import org.tarndb.storage.codec.LargeValue;
 import org.tarndb.storage.codec.RowLayout;
 import org.tarndb.storage.codec.RowSchemas;
-import org.tarndb.storage.error.ErrorCode;
-import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.format.Stored;
 import org.tarndb.storage.format.StoredAs;
-import org.tarndb.storage.store.StoreSpace;
 import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.SqlType;
 
@@ -38,15 +31,15 @@ import org.tarndb.storage.type.SqlType;
  * references.
  */
 @Stored(1)
-@StoredAs(TableDef.StoredTable.class)
+@StoredAs(StoredTable.class)
 public final class TableDef implements SchemaObject {
     private final long id;
     private final ObjectName name;
     private final List<ColumnDef> columns;
     private final List<Integer> primaryKey;
     private final String primaryKeyName;
-    private final List<Integer> keyIncluded;
-    private final long lastIndexBeforeKey;
+    final List<Integer> keyIncluded;
+    final long lastIndexBeforeKey;
     private final List<IndexDef> indexes;
     private final SortedMap<String, String> options;
 
@@ -65,11 +58,8 @@ public final class TableDef implements SchemaObject {
     private final boolean hasComputedUniqueIndex;
     private final boolean hasInvertedIndex;
     private final List<Integer> droppedColumnNumbers;
-    private final List<JobDef> jobs;
-    private final long completedJobId;
-    private final @Nullable StatementJobDef statementJob;
-    private final long completedStatementId;
-    private final @Nullable Materialization materialization;
+    private final TableJobs jobs;
+    final @Nullable Materialization materialization;
     private final @Nullable String icuLocale;
     private final @Nullable PartitionKey partitionKey;
     private final @Nullable PartitionBound partitionBound;
@@ -113,7 +103,7 @@ public final class TableDef implements SchemaObject {
                 .indexes(indexes));
     }
 
-    private TableDef(Builder builder) {
+    TableDef(TableBuilder builder) {
         this.id = builder.id;
         this.name = builder.name;
         this.columns = List.copyOf(builder.columns);
@@ -135,10 +125,7 @@ public final class TableDef implements SchemaObject {
         this.declaredColumns = rowChecks.isEmpty() ? columns : List.copyOf(requireValues(rowChecks));
         this.schemas = builder.schemas != null ? builder.schemas : RowSchemas.initial(columnTypes());
         this.keyCodec = primaryKey.isEmpty() ? KeyCodec.ROW_ID : primaryKeyCodec();
-        this.jobs = List.copyOf(builder.jobs);
-        this.completedJobId = builder.completedJobId;
-        this.statementJob = builder.statementJob;
-        this.completedStatementId = builder.completedStatementId;
+        this.jobs = new TableJobs(this, builder);
         this.materialization = builder.materialization;
         this.icuLocale = builder.icuLocale;
         this.partitionKey = builder.partitionKey;
@@ -153,22 +140,12 @@ public final class TableDef implements SchemaObject {
             job.tasks().forEach(task -> mappings.add(new TaskEntries(this, job, task)));
         }
         this.entries = List.copyOf(mappings);
-        List<IndexEntries> deferrable = new ArrayList<>();
-        List<IndexEntries> filled = new ArrayList<>();
-        boolean inverted = false;
-        for (IndexEntries index : entries) {
-            inverted |= index.isInverted();
-            if (index.index().unique() && index.index().deferral().isDeferrable()) {
-                deferrable.add(index);
-            }
-            if (index.fillId() != 0) {
-                filled.add(index);
-            }
-        }
-        this.deferrableKeys = List.copyOf(deferrable);
-        this.filledIndexes = List.copyOf(filled);
+        this.deferrableKeys = without(
+                entries,
+                index -> !(index.index().unique() && index.index().deferral().isDeferrable()));
+        this.filledIndexes = without(entries, index -> index.fillId() == 0);
         this.hasComputedUniqueIndex = computedUnique;
-        this.hasInvertedIndex = inverted;
+        this.hasInvertedIndex = entries.stream().anyMatch(IndexEntries::isInverted);
     }
 
     /**
@@ -199,12 +176,12 @@ public final class TableDef implements SchemaObject {
         return hasComputedUniqueIndex;
     }
 
-    public static Builder builder(long id, ObjectName name) {
-        return new Builder(id, name);
+    public static TableBuilder builder(long id, ObjectName name) {
+        return new TableBuilder(id, name);
     }
 
-    public Builder toBuilder() {
-        Builder builder = new Builder(id, name)
+    public TableBuilder toBuilder() {
+        return new TableBuilder(id, name)
                 .columns(columns)
                 .primaryKey(primaryKey, primaryKeyName)
                 .indexes(indexes)
@@ -216,19 +193,18 @@ public final class TableDef implements SchemaObject {
                 .droppedColumnNumbers(droppedColumnNumbers)
                 .lastIndexBeforeKey(lastIndexBeforeKey)
                 .keyIncluded(keyIncluded)
-                .jobs(jobs, completedJobId)
-                .statementJob(statementJob, completedStatementId)
+                .jobs(jobs.jobs, jobs.completedId())
+                .statementJob(jobs.statement(), jobs.completedStatementId())
                 .materialization(materialization)
                 .icuLocale(icuLocale)
                 .partitionKey(partitionKey)
                 .partitionBound(partitionBound)
                 .schemas(schemas);
-        return builder;
     }
 
     /** Returns a table with another ID that stores rows like this one, but has no indexes, constraints or triggers. */
     public TableDef rowsOnly(long newId) {
-        return new Builder(newId, name)
+        return new TableBuilder(newId, name)
                 .columns(columns)
                 .primaryKey(primaryKey, primaryKeyName)
                 .options(options)
@@ -368,29 +344,8 @@ public final class TableDef implements SchemaObject {
                 : entries.stream().map(IndexEntries::index).toList();
     }
 
-    /** Returns the online changes in progress. There are several only if they are provisional, of one transaction. */
-    public List<JobDef> jobs() {
+    public TableJobs jobs() {
         return jobs;
-    }
-
-    /** Returns whether the table has a job that continues after a restart. */
-    public boolean hasResumableJob() {
-        return statementJob() != null || !jobs.stream().allMatch(JobDef::isProvisional);
-    }
-
-    public @Nullable JobDef job(long jobId) {
-        return jobs.stream().filter(job -> job.id() == jobId).findFirst().orElse(null);
-    }
-
-    /** Returns the job that has a task. */
-    public JobDef jobOfTask(long taskId) {
-        return Objects.requireNonNull(jobOfPart(taskId));
-    }
-
-    /** Returns the conversion whose {@linkplain RowConversion#fill fills} every written row needs, or null. */
-    public @Nullable RowConversion fills() {
-        RowConversion last = jobs.isEmpty() ? null : jobs.get(jobs.size() - 1).conversion();
-        return last != null && last.hasFills() ? last : null;
     }
 
     /** Returns the indexes and tasks that have an {@link IndexFill}, which every written row needs. */
@@ -407,101 +362,6 @@ public final class TableDef implements SchemaObject {
         Map<Long, byte[]> used = new LinkedHashMap<>(fills);
         used.keySet().removeIf(fillId -> !hasIndexFill(fillId));
         return layout().withFills(row, used);
-    }
-
-    /** Returns whether a job, an index or a foreign key exists only for an uncommitted transaction. */
-    public boolean isProvisional(long partId) {
-        JobDef job = jobOfPart(partId);
-        return job != null && job.isProvisional();
-    }
-
-    /** Returns the job with an ID, or the job that owns the index or foreign key with that ID, or null. */
-    public @Nullable JobDef jobOfPart(long partId) {
-        for (JobDef job : jobs) {
-            if (partsOf(job).anyMatch(id -> id == partId)) {
-                return job;
-            }
-        }
-        return null;
-    }
-
-    /** Returns the IDs of a job, its tasks, and the foreign keys and supporting indexes that exist only for it. */
-    private Stream<Long> partsOf(JobDef job) {
-        Stream.Builder<Long> ids = Stream.<Long>builder().add(job.id());
-        job.tasks().forEach(task -> ids.add(task.index().id()));
-        for (ForeignKeyDef key : foreignKeys) {
-            if (!key.isActive() && job.foreignKeyIds().contains(key.id())) {
-                IndexDef index = index(key.supportingIndexId());
-                ids.add(key.id());
-                if (index != null && index.isOwnedByForeignKey()) {
-                    ids.add(index.id());
-                }
-            }
-        }
-        return ids.build();
-    }
-
-    /**
-     * Returns the error for a writer whose row an index, a foreign key or a job has rejected. A provisional one may
-     * never take effect, so its rejection is only a MIGRATION_CONFLICT (invariant M3).
-     */
-    public TarnException rejection(long partId, TarnException violation) {
-        return isProvisional(partId)
-                ? TarnException.migrationConflict(violation)
-                        .withDetail("The row does not fit the uncommitted definition of " + describe() + ".")
-                        .withHint("Retry the transaction after the migration.")
-                : violation;
-    }
-
-    /** Returns the ID of the last job that has taken effect, or 0. */
-    public long completedJobId() {
-        return completedJobId;
-    }
-
-    /** Returns a copy with the job added, replacing any with the same ID. */
-    public TableDef withJob(JobDef job) {
-        List<JobDef> changed = with(without(jobs, old -> old.id() == job.id()), job);
-        changed.sort(Comparator.comparingLong(JobDef::id));
-        return toBuilder().jobs(changed, completedJobId).build();
-    }
-
-    /** Returns a copy without a job, and without the foreign keys and supporting indexes that exist only for it. */
-    public TableDef withoutJob(JobDef job) {
-        TableDef table = toBuilder()
-                .jobs(without(jobs, old -> old.id() == job.id()), completedJobId)
-                .build();
-        for (ForeignKeyDef key : foreignKeys) {
-            if (!key.isActive() && job.foreignKeyIds().contains(key.id())) {
-                IndexDef index = index(key.supportingIndexId());
-                table = table.withoutForeignKey(key.id());
-                table = index != null && index.isOwnedByForeignKey() ? table.withoutIndex(index.id()) : table;
-            }
-        }
-        return table;
-    }
-
-    /** Returns a copy without any job, which records that the specified one has taken effect. */
-    public TableDef afterJobs(long lastJobId) {
-        TableDef table = this;
-        for (JobDef job : jobs) {
-            table = table.withoutJob(job);
-        }
-        return table.toBuilder().jobs(List.of(), lastJobId).build();
-    }
-
-    /** Returns the unfinished {@code UPDATE} or {@code DELETE} that runs as a job, or null. */
-    public @Nullable StatementJobDef statementJob() {
-        return statementJob;
-    }
-
-    /** Returns the ID of the last {@link #statementJob} that has taken effect, or 0. */
-    public long completedStatementId() {
-        return completedStatementId;
-    }
-
-    /** Returns whether the table has {@link #jobs} or a {@link #statementJob}. */
-    public boolean hasJob() {
-        return !jobs.isEmpty() || statementJob != null;
     }
 
     /** Returns the explicitly set options, keyed by {@link TableOption} name. */
@@ -537,46 +397,9 @@ public final class TableDef implements SchemaObject {
         return toBuilder().options(changed).build();
     }
 
-    /** Throws LIMIT_EXCEEDED if a new row key or entry of an ordered index is too long for the table's engine. */
-    public void checkKeyLength(int bytes) {
-        if (bytes > StoreSpace.MAX_KEY_BYTES && engine() == TableEngine.LSM) {
-            throw new TarnException(
-                            ErrorCode.LIMIT_EXCEEDED,
-                            "index row size " + bytes + " exceeds maximum " + StoreSpace.MAX_KEY_BYTES + " for table \""
-                                    + name + "\"")
-                    .withHint("Index a hash of the value, such as md5(value).");
-        }
-    }
-
-    /** Applies {@link #checkKeyLength} to all keys of a row, which has the large values that its indexes read. */
-    public void checkKeyLengths(byte[] row) {
-        int rowKeyBytes =
-                (hasPrimaryKey() ? keyCodec().keyOf(layout(), row) : KeyCodec.ROW_ID.encode(Long.MAX_VALUE)).length;
-        checkKeyLength(rowKeyBytes);
-        for (IndexEntries index : entries) {
-            byte[] key = index.isInverted() ? null : index.keyIfComputable(row);
-            checkKeyLength(key == null ? 0 : key.length + rowKeyBytes);
-        }
-    }
-
     /** Returns whether an index needs the value of a column. */
     public boolean isIndexed(int ordinal) {
         return primaryKey().contains(ordinal) || entries.stream().anyMatch(index -> index.reads(ordinal));
-    }
-
-    /** Returns whether rows that were stored under an earlier definition need {@link #checkKeyLengths}. */
-    public boolean needsKeyLengthCheck(TableDef earlier) {
-        return earlier.engine() == TableEngine.MEMORY
-                && engine() == TableEngine.LSM
-                && !(hasFixedWidth(keyCodec())
-                        && entries.stream()
-                                .allMatch(index -> index.isInverted() || hasFixedWidth(index.codecIfAvailable())));
-    }
-
-    private static boolean hasFixedWidth(@Nullable KeyCodec key) {
-        return key != null
-                && IntStream.range(0, key.parts())
-                        .allMatch(i -> key.part(i).type().keyWidth() > 0);
     }
 
     /** Returns those of the {@link #checks} that the nullability of the columns does not enforce. */
@@ -765,27 +588,6 @@ public final class TableDef implements SchemaObject {
         return entries(index).codec();
     }
 
-    /** Formats a row key for messages: {@code (id)=(7)}, or {@code number 7} for a hidden row ID. */
-    public String describeKey(byte[] rowKey) {
-        return hasPrimaryKey() ? IndexEntries.describe(this, keyCodec, rowKey) : "number " + keyCodec.decode(rowKey)[0];
-    }
-
-    /** Returns the detail of an error for a row that violates a constraint. Long values are abbreviated. */
-    public String describeFailingRow(@Nullable Object[] values) {
-        StringJoiner texts = new StringJoiner(", ", "Failing row contains (", ").");
-        for (int i = 0; i < values.length; i++) {
-            ColumnDef column = columns().get(i);
-            String text = column.generation() == ColumnDef.Generation.VIRTUAL
-                    ? "virtual"
-                    : values[i] instanceof LargeValue ? "..." : IndexEntries.describe(column.type(), values[i]);
-            texts.add(
-                    text.codePointCount(0, text.length()) > 64
-                            ? text.substring(0, text.offsetByCodePoints(0, 64)) + "..."
-                            : text);
-        }
-        return texts.toString();
-    }
-
     /** Returns the unique indexes that a foreign key to these columns can reference, if they are active. */
     public List<IndexDef> uniqueIndexesOn(List<Integer> ordinals) {
         return without(
@@ -889,7 +691,8 @@ public final class TableDef implements SchemaObject {
 
     @Override
     public long highestId() {
-        long highest = Math.max(id, statementJob == null ? completedStatementId : statementJob.id());
+        StatementJobDef statementJob = jobs.statement();
+        long highest = Math.max(id, statementJob == null ? jobs.completedStatementId() : statementJob.id());
         for (IndexDef index : indexes) {
             highest = Math.max(highest, index.id());
         }
@@ -990,7 +793,7 @@ public final class TableDef implements SchemaObject {
                 && checks == earlier.checks
                 && triggers == earlier.triggers
                 && partitionKey == earlier.partitionKey
-                && jobs == earlier.jobs
+                && jobs.jobs == earlier.jobs.jobs
                 && filledIndexes.isEmpty()
                 && indexes.size() >= earlier.indexes.size();
         for (int i = 0; same && i < indexes.size(); i++) {
@@ -1080,14 +883,10 @@ public final class TableDef implements SchemaObject {
     TableDef withIndex(IndexDef index) {
         if (index(index.id()) != null && entries(index).isTask()) {
             return toBuilder()
-                    .jobs(jobs.stream().map(job -> job.withIndex(index)).toList(), completedJobId)
+                    .jobs(jobs.stream().map(job -> job.withIndex(index)).toList(), jobs.completedId())
                     .build();
         }
-        List<IndexDef> changed = new ArrayList<>(indexes);
-        changed.removeIf(old -> old.id() == index.id());
-        changed.add(index);
-        changed.sort((a, b) -> Long.compare(a.id(), b.id()));
-        return toBuilder().indexes(changed).build();
+        return toBuilder().indexes(put(indexes, index, IndexDef::id)).build();
     }
 
     /** Returns a copy in which an index that has a fill gives it another ID and zone rules. It is not pending. */
@@ -1115,10 +914,8 @@ public final class TableDef implements SchemaObject {
 
     /** Returns a copy with the check added, replacing any with the same ID. A valid NOT NULL changes its column. */
     TableDef withCheck(CheckDef check) {
-        List<CheckDef> changed = with(without(checks, old -> old.id() == check.id()), check);
-        changed.sort(Comparator.comparingLong(CheckDef::id));
         return toBuilder()
-                .checks(changed)
+                .checks(put(checks, check, CheckDef::id))
                 .columns(requireValues(check.validated() ? List.of(check) : List.of()))
                 .build();
     }
@@ -1133,9 +930,10 @@ public final class TableDef implements SchemaObject {
     TableDef withForeignKey(ForeignKeyDef key) {
         List<ForeignKeyDef> changed = new ArrayList<>(foreignKeys);
         changed.replaceAll(old -> old.id() == key.id() ? key : old);
-        return toBuilder()
-                .foreignKeys(foreignKey(key.id()) == null ? with(foreignKeys, key) : changed)
-                .build();
+        if (foreignKey(key.id()) == null) {
+            changed.add(key);
+        }
+        return toBuilder().foreignKeys(changed).build();
     }
 
     /** Returns the index that is being built to replace the specified index, or null. */
@@ -1154,13 +952,15 @@ public final class TableDef implements SchemaObject {
                 .build();
     }
 
-    private static <T> List<T> with(List<T> list, T added) {
-        List<T> changed = new ArrayList<>(list);
+    /** Returns a copy of a list in ID order with an element added, replacing any with the same ID. */
+    static <T> List<T> put(List<T> list, T added, ToLongFunction<T> id) {
+        List<T> changed = new ArrayList<>(without(list, old -> id.applyAsLong(old) == id.applyAsLong(added)));
         changed.add(added);
+        changed.sort(Comparator.comparingLong(id));
         return changed;
     }
 
-    private static <T> List<T> without(List<T> list, Predicate<T> removed) {
+    static <T> List<T> without(List<T> list, Predicate<T> removed) {
         List<T> kept = new ArrayList<>(0);
         for (int i = 0; i < list.size(); i++) {
             if (!removed.test(list.get(i))) {
@@ -1173,259 +973,5 @@ public final class TableDef implements SchemaObject {
     @Override
     public String toString() {
         return name.toString();
-    }
-
-    /** @param missingValues the encoded missing values by column ID, except for NULL */
-    record StoredTable(
-            @Stored(1) long id,
-            @Stored(2) ObjectName name,
-            @Stored(3) List<ColumnDef> columns,
-            @Stored(4) List<Integer> primaryKey,
-            @Stored(5) String primaryKeyName,
-            @Stored(6) List<IndexDef> indexes,
-            @Stored(7) SortedMap<String, String> options,
-            @Stored(8) List<CheckDef> checks,
-            @Stored(9) List<ForeignKeyDef> foreignKeys,
-            @Stored(10) List<Integer> droppedColumnNumbers,
-            @Stored(11) int schemaId,
-            @Stored(12) int lastColumnId,
-            @Stored(13) List<Integer> columnIds,
-            @Stored(14) SortedMap<Integer, byte[]> missingValues,
-            @Stored(15) List<RowSchemas.OldSchema> oldSchemas,
-            @Stored(16) List<JobDef> jobs,
-            @Stored(17) long completedJobId,
-            @Stored(20) long lastIndexBeforeKey,
-            @Stored(value = 21, nullable = true) @Nullable Materialization materialization,
-            @Stored(value = 35, nullable = true) @Nullable String icuLocale,
-            @Stored(22) List<TriggerDef> triggers,
-            @Stored(23) List<Long> disabledKeyIds,
-            @Stored(value = 30, nullable = true) @Nullable RowSecurity rowSecurity,
-            @Stored(24) List<Integer> keyIncluded,
-            @Stored(value = 25, nullable = true) @Nullable StatementJobDef statementJob,
-            @Stored(value = 27, nullable = true) @Nullable PartitionKey partitionKey,
-            @Stored(value = 28, nullable = true) @Nullable PartitionBound partitionBound,
-            @Stored(26) long completedStatementId)
-            implements Supplier<TableDef> {
-        StoredTable(TableDef table) {
-            this(
-                    table.id,
-                    table.name,
-                    table.columns,
-                    table.primaryKey,
-                    table.primaryKeyName,
-                    table.indexes,
-                    table.options,
-                    table.checks,
-                    table.foreignKeys,
-                    table.droppedColumnNumbers,
-                    table.schemas.schemaId(),
-                    table.lastColumnId(),
-                    table.schemas.columns().stream().map(RowSchemas.Column::id).toList(),
-                    new TreeMap<>(),
-                    table.schemas.oldSchemas(),
-                    table.jobs,
-                    table.completedJobId,
-                    table.lastIndexBeforeKey,
-                    table.materialization,
-                    table.icuLocale,
-                    table.triggers,
-                    table.disabledKeyIds,
-                    table.rowSecurity,
-                    table.keyIncluded,
-                    table.statementJob,
-                    table.partitionKey,
-                    table.partitionBound,
-                    table.completedStatementId);
-            for (RowSchemas.Column column : table.schemas.columns()) {
-                Object value = column.missingValue();
-                if (value != null) {
-                    missingValues.put(column.id(), RowSchemas.encodeValue(column.type(), value));
-                }
-            }
-        }
-
-        @Override
-        public TableDef get() {
-            List<RowSchemas.Column> current = new ArrayList<>();
-            for (ColumnDef column : columns) {
-                int columnId = columnIds.get(current.size());
-                Object missingValue = RowSchemas.decodeValue(column.type(), missingValues.get(columnId));
-                current.add(new RowSchemas.Column(columnId, column.type(), missingValue));
-            }
-            for (IndexDef index : indexes) {
-                index.shape().withOrdinals(ordinal -> Objects.checkIndex(ordinal, columns.size()));
-            }
-            keyIncluded.forEach(ordinal -> Objects.checkIndex(ordinal, columns.size()));
-            foreignKeys.forEach(key -> key.columns().forEach(ordinal -> Objects.checkIndex(ordinal, columns.size())));
-            return builder(id, name)
-                    .columns(columns)
-                    .primaryKey(primaryKey, primaryKeyName)
-                    .indexes(indexes)
-                    .options(options)
-                    .checks(checks)
-                    .foreignKeys(foreignKeys)
-                    .triggers(triggers, disabledKeyIds)
-                    .rowSecurity(rowSecurity)
-                    .droppedColumnNumbers(droppedColumnNumbers)
-                    .lastIndexBeforeKey(lastIndexBeforeKey)
-                    .keyIncluded(keyIncluded)
-                    .jobs(jobs, completedJobId)
-                    .statementJob(statementJob, completedStatementId)
-                    .materialization(materialization)
-                    .icuLocale(icuLocale)
-                    .partitionKey(partitionKey)
-                    .partitionBound(partitionBound)
-                    .schemas(new RowSchemas(schemaId, lastColumnId, current, oldSchemas))
-                    .build();
-        }
-    }
-
-    /** A builder for {@link TableDef}. Not thread-safe. */
-    public static final class Builder {
-        private final long id;
-        private ObjectName name;
-        private List<ColumnDef> columns = List.of();
-        private List<Integer> primaryKey = List.of();
-        private String primaryKeyName = "";
-        private List<Integer> keyIncluded = List.of();
-        private long lastIndexBeforeKey;
-        private List<IndexDef> indexes = List.of();
-        private SortedMap<String, String> options = Collections.emptySortedMap();
-        private List<CheckDef> checks = List.of();
-        private List<ForeignKeyDef> foreignKeys = List.of();
-        private List<TriggerDef> triggers = List.of();
-        private List<Long> disabledKeyIds = List.of();
-        private @Nullable RowSecurity rowSecurity;
-        private List<Integer> droppedColumnNumbers = List.of();
-        private List<JobDef> jobs = List.of();
-        private long completedJobId;
-        private @Nullable StatementJobDef statementJob;
-        private long completedStatementId;
-        private @Nullable Materialization materialization;
-        private @Nullable String icuLocale;
-        private @Nullable PartitionKey partitionKey;
-        private @Nullable PartitionBound partitionBound;
-        private @Nullable RowSchemas schemas;
-
-        private Builder(long id, ObjectName name) {
-            this.id = id;
-            this.name = name;
-        }
-
-        public Builder name(ObjectName changed) {
-            name = changed;
-            return this;
-        }
-
-        public Builder columns(List<ColumnDef> changed) {
-            columns = changed;
-            return this;
-        }
-
-        /**
-         * Sets the primary key.
-         *
-         * @param ordinals the column ordinals in key order, or an empty list for no primary key
-         */
-        public Builder primaryKey(List<Integer> ordinals, String constraintName) {
-            primaryKey = ordinals;
-            primaryKeyName = constraintName;
-            return this;
-        }
-
-        /** Sets the ordinals of the primary key's INCLUDE list. The key is the table itself, so they need no storage. */
-        public Builder keyIncluded(List<Integer> ordinals) {
-            keyIncluded = ordinals;
-            return this;
-        }
-
-        /** Sets the highest ID of the indexes that existed when the primary key was added. */
-        Builder lastIndexBeforeKey(long indexId) {
-            lastIndexBeforeKey = indexId;
-            return this;
-        }
-
-        public Builder indexes(List<IndexDef> changed) {
-            indexes = changed;
-            return this;
-        }
-
-        public Builder options(SortedMap<String, String> changed) {
-            options = changed;
-            return this;
-        }
-
-        public Builder icuLocale(@Nullable String changed) {
-            icuLocale = changed;
-            return this;
-        }
-
-        public Builder materialization(@Nullable Materialization changed) {
-            materialization = changed;
-            return this;
-        }
-
-        public Builder partitionKey(@Nullable PartitionKey changed) {
-            partitionKey = changed;
-            return this;
-        }
-
-        public Builder partitionBound(@Nullable PartitionBound changed) {
-            partitionBound = changed;
-            return this;
-        }
-
-        public Builder checks(List<CheckDef> changed) {
-            checks = changed;
-            return this;
-        }
-
-        public Builder foreignKeys(List<ForeignKeyDef> changed) {
-            foreignKeys = changed;
-            return this;
-        }
-
-        public Builder triggers(List<TriggerDef> changed, List<Long> disabledKeys) {
-            triggers = changed;
-            disabledKeyIds = disabledKeys;
-            return this;
-        }
-
-        public Builder rowSecurity(@Nullable RowSecurity changed) {
-            rowSecurity = changed;
-            return this;
-        }
-
-        private Builder jobs(List<JobDef> changed, long completedId) {
-            jobs = changed;
-            completedJobId = completedId;
-            return this;
-        }
-
-        public Builder statementJob(@Nullable StatementJobDef changed, long completedId) {
-            statementJob = changed;
-            completedStatementId = completedId;
-            return this;
-        }
-
-        Builder droppedColumnNumbers(List<Integer> changed) {
-            droppedColumnNumbers = changed;
-            return this;
-        }
-
-        /** Sets the schema history, whose current columns must match the table's. By default there is no history. */
-        Builder schemas(RowSchemas changed) {
-            schemas = changed;
-            return this;
-        }
-
-        /**
-         * Creates the definition.
-         *
-         * @throws IllegalArgumentException if the definition is inconsistent
-         */
-        public TableDef build() {
-            return new TableDef(this);
-        }
     }
 }

@@ -116,7 +116,7 @@ final class TaskEntries extends IndexEntries {
             conversion.check(converted);
         }
         if (checksKeyLengths) {
-            conversion.target().checkKeyLengths(converted);
+            KeyLengths.checkRow(conversion.target(), converted);
         }
         byte[] key = kind == Kind.INDEX ? super.key(converted) : kind == Kind.COPY ? NO_KEY : null;
         TableDef target = conversion.target();

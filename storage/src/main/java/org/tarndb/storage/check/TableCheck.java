@@ -16,6 +16,7 @@ import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.Partitions;
 import org.tarndb.storage.catalog.ReferenceCodec;
+import org.tarndb.storage.catalog.RowText;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.codec.LargeValue;
@@ -110,7 +111,7 @@ public final class TableCheck {
             if (table.layout().isWellFormed(row)
                     && !database.catalog()
                             .isInBounds(table, ordinal -> version.largeValues().get(table.layout(), row, ordinal))) {
-                problems.add("row " + table.describeKey(rows.key()) + " belongs in another partition");
+                problems.add("row " + RowText.key(table, rows.key()) + " belongs in another partition");
             }
         }
         return problems.result(table.name().toString(), count, "partition bound");
@@ -136,11 +137,11 @@ public final class TableCheck {
         while (rows.next()) {
             count = countAndCheckCancellation(count);
             if (!table.layout().isWellFormed(rows.value())) {
-                problems.add("row " + table.describeKey(rows.key()) + " does not match the table's row layout");
+                problems.add("row " + RowText.key(table, rows.key()) + " does not match the table's row layout");
             } else if (!checkReferences(rows, references)) {
-                problems.add("a large value of row " + table.describeKey(rows.key()) + " is missing or damaged");
+                problems.add("a large value of row " + RowText.key(table, rows.key()) + " is missing or damaged");
             } else if (table.hasPrimaryKey() && !Arrays.equals(rows.key(), primaryKeyOf(rows.value()))) {
-                problems.add("row stored under key " + table.describeKey(rows.key()) + " has a different primary key");
+                problems.add("row stored under key " + RowText.key(table, rows.key()) + " has a different primary key");
             } else {
                 checkNulls(rows, problems);
             }
@@ -184,13 +185,13 @@ public final class TableCheck {
     private void checkNulls(Cursor<byte[]> rows, Problems problems) {
         for (int i = 0; i < table.columns().size(); i++) {
             if (!table.columns().get(i).nullable() && table.layout().isNull(rows.value(), i)) {
-                problems.add("row " + table.describeKey(rows.key()) + " has NULL in not-null column \""
+                problems.add("row " + RowText.key(table, rows.key()) + " has NULL in not-null column \""
                         + table.columns().get(i).name() + "\"");
             }
         }
         for (IndexEntries index : table.filledIndexes()) {
             if (index.followsFills() && index.lacksFill(rows.value())) {
-                problems.add("row " + table.describeKey(rows.key()) + " lacks the values of index \"" + index + "\"");
+                problems.add("row " + RowText.key(table, rows.key()) + " lacks the values of index \"" + index + "\"");
             }
         }
     }
@@ -310,10 +311,10 @@ public final class TableCheck {
 
     private void compare(IndexEntries index, Cursor<byte[]> row, byte @Nullable [] value, Problems problems) {
         if (value == null) {
-            problems.add("row " + table.describeKey(row.key()) + " has no entry");
+            problems.add("row " + RowText.key(table, row.key()) + " has no entry");
         } else if (!Arrays.equals(value, index.value(version.largeValues().attach(index, row.value()), row.key()))) {
             problems.add(
-                    "included values in the entry of row " + table.describeKey(row.key()) + " do not match the row");
+                    "included values in the entry of row " + RowText.key(table, row.key()) + " do not match the row");
         }
     }
 
@@ -328,7 +329,7 @@ public final class TableCheck {
                     || !table.layout().isWellFormed(row)
                     || !index.keys(version.largeValues().attach(index, row))
                             .contains(Arrays.copyOf(entries.key(), index.keyLength(entries.key())))) {
-                problems.add("entry " + index.describe(entries.key()) + " of row " + table.describeKey(rowKey)
+                problems.add("entry " + index.describe(entries.key()) + " of row " + RowText.key(table, rowKey)
                         + " has no matching row");
             }
         }
@@ -460,7 +461,7 @@ public final class TableCheck {
                     if (referencedKey == null || !exists(referencedKey)) {
                         problems.add((referencedKey == null ? "key" : "key " + codec.describe(referencedKey))
                                 + " of row "
-                                + table.describeKey(cursor.key()) + " is not present in table \"" + referenced.name()
+                                + RowText.key(table, cursor.key()) + " is not present in table \"" + referenced.name()
                                 + "\"");
                     }
                 }

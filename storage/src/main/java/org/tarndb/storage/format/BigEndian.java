@@ -1,9 +1,6 @@
 package org.tarndb.storage.format;
 
-/**
- * Big-endian numbers in byte arrays. With a byte buffer, the interpreter makes six calls for each number, and the JIT
- * compiler needs several times as long for each caller.
- */
+/** Big-endian numbers in byte arrays. */
 public final class BigEndian {
     private BigEndian() {}
 

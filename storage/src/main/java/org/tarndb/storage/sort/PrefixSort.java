@@ -7,8 +7,7 @@ import java.util.Arrays;
  * McIlroy, <i>Engineering Radix Sort</i>, 1993).
  *
  * <p>Each round caches an 8-byte prefix of every entry and sorts by it. Entries with equal prefixes go through another
- * round that starts where they first differ. Small buckets use insertion sort. The loops over entries handle
- * one chunk per call, so the JIT compiler optimizes them early and only once. Not thread-safe.
+ * round that starts where they first differ. Small buckets use insertion sort.  Not thread-safe.
  */
 final class PrefixSort {
     private static final int INSERTION_LIMIT = 24;

@@ -79,7 +79,6 @@ final class SortBuffer {
         if (withValues) {
             needed += Varint.MAX_INT_BYTES + (value == null ? 0 : value.length);
         }
-        // One branch for both limits, or the first full slab would invalidate the optimized code.
         if (((current.length - used - needed) | (addresses.length - count - 1)) < 0 && !reserve(needed)) {
             return false;
         }

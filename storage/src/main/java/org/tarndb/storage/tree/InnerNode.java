@@ -25,9 +25,7 @@ final class InnerNode extends Node {
     InnerNode(@Nullable Owner owner, InnerNode original, boolean sharesCounts) {
         super(owner, original);
         level = original.level;
-        // Arrays.copyOf would use reflection until the last tier of the JIT compiler.
-        children = new Node[keyCount + 1];
-        System.arraycopy(original.children, 0, children, 0, children.length);
+        children = Arrays.copyOf(original.children, keyCount + 1);
         counts = sharesCounts ? original.counts : Arrays.copyOf(original.counts, children.length);
     }
 

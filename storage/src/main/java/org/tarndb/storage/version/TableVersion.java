@@ -96,9 +96,7 @@ public final class TableVersion {
         if (position < indexes.length && indexes[position] == index) {
             return this;
         }
-        // Arrays.copyOf would use reflection until the last tier of the JIT compiler.
-        IndexVersion[] changed = new IndexVersion[Math.max(indexes.length, position + 1)];
-        System.arraycopy(indexes, 0, changed, 0, indexes.length);
+        IndexVersion[] changed = Arrays.copyOf(indexes, Math.max(indexes.length, position + 1));
         changed[position] = index;
         return new TableVersion(rows, largeValues, changed);
     }

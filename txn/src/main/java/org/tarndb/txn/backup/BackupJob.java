@@ -396,13 +396,13 @@ final class BackupJob implements AutoCloseable {
                 catalog = new CatalogChange.PutJob(table.id(), job.withOptions(JobSettings.pause(job.options())))
                         .applyTo(catalog);
             }
-            StatementJobDef job = table.statementJob();
+            StatementJobDef job = table.jobs().statement();
             if (job != null) {
                 catalog = new CatalogChange.SetStatementJob(
                                 table.id(), job.withOptions(JobSettings.pause(job.options())))
                         .applyTo(catalog);
             }
-            if (table.hasResumableJob()) {
+            if (table.jobs().hasResumable()) {
                 warnings.accept(
                         "the unfinished job on " + table.describe() + " is paused; resume or cancel it with ALTER JOB");
             }

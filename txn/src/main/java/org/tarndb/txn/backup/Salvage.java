@@ -19,6 +19,7 @@ import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ObjectName;
+import org.tarndb.storage.catalog.RowText;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.check.CheckResult;
 import org.tarndb.storage.check.TableCheck;
@@ -218,8 +219,8 @@ public final class Salvage {
 
     private static String describe(TableDef table, KeyRange keys) {
         return "rows of table \"" + table.name() + "\" " + (keys.fromInclusive() ? "from " : "after ")
-                + table.describeKey(Objects.requireNonNull(keys.from())) + " through "
-                + table.describeKey(Objects.requireNonNull(keys.to()));
+                + RowText.key(table, Objects.requireNonNull(keys.from())) + " through "
+                + RowText.key(table, Objects.requireNonNull(keys.to()));
     }
 
     private boolean replay(Recovery recovery, long csn, JournalRecord record) {
@@ -313,11 +314,11 @@ public final class Salvage {
     }
 
     private void removeJobs(TableDef table) {
-        if (table.hasResumableJob()) {
+        if (table.jobs().hasResumable()) {
             losses.add("the unfinished online change of " + table.describe());
         }
         table.jobs().forEach(job -> drop(new CatalogChange.DropJob(table.id(), job.id())));
-        if (table.statementJob() != null) {
+        if (table.jobs().statement() != null) {
             drop(new CatalogChange.SetStatementJob(table.id(), null));
         }
     }

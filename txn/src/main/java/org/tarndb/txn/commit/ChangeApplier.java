@@ -359,7 +359,7 @@ public final class ChangeApplier {
         Long copyId = cutOver.lastJobIn(table).stores().get(table.id());
         for (JobDef.Task task : copyId == null
                 ? List.<JobDef.Task>of()
-                : table.jobOfTask(copyId).tasks()) {
+                : table.jobs().ofTask(copyId).tasks()) {
             IndexVersion built = Objects.requireNonNull(data.index(task.index().id()));
             if ((task.kind() == JobDef.Task.Kind.COPY || task.kind() == JobDef.Task.Kind.VALUES)
                     && !built.isComplete()) {

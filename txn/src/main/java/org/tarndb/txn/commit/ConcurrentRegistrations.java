@@ -30,7 +30,8 @@ public final class ConcurrentRegistrations {
             }
             TableDef known = before.table(table.id());
             for (JobDef job : table.jobs()) {
-                if (job.conversion().hasFills() && (known == null || known.job(job.id()) == null)) {
+                if (job.conversion().hasFills()
+                        && (known == null || known.jobs().find(job.id()) == null)) {
                     late.add(job.id());
                 }
             }

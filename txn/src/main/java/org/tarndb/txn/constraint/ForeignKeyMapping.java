@@ -15,6 +15,7 @@ import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.Partitions;
 import org.tarndb.storage.catalog.ReferenceCodec;
 import org.tarndb.storage.catalog.RowConversion;
+import org.tarndb.storage.catalog.RowText;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.codec.RowLayout;
@@ -237,7 +238,7 @@ final class ForeignKeyMapping {
 
     /** Formats a key with the referenced column names, such as {@code (id)=(7)}. */
     private String describe(byte[] referencedKey) {
-        return IndexEntries.describe(referenced, referencedCodec, referencedKey, key.declaredOrder());
+        return RowText.key(referenced, referencedCodec, referencedKey, key.declaredOrder());
     }
 
     /** Formats a key with the referencing column names, such as {@code (customer_id)=(7)}. */
@@ -254,7 +255,7 @@ final class ForeignKeyMapping {
     }
 
     private TarnException rejection(TarnException violation) {
-        return referencing.rejection(key.id(), violation);
+        return referencing.jobs().rejection(key.id(), violation);
     }
 
     TarnException missingKeyError(byte[] referencedKey) {
@@ -289,6 +290,6 @@ final class ForeignKeyMapping {
                         "null value in column \"" + column.name() + "\" of relation \"" + referencing.name()
                                 + "\" violates not-null constraint")
                 .withDetail("Foreign key \"" + key.name() + "\" would set the column to NULL in row "
-                        + referencing.describeKey(rowKey) + ".");
+                        + RowText.key(referencing, rowKey) + ".");
     }
 }

@@ -542,7 +542,7 @@ public sealed interface CatalogChange extends Catalog.Change {
     record PutJob(@Stored(1) long tableId, @Stored(2) JobDef job) implements CatalogChange {
         @Override
         public Catalog applyTo(Catalog catalog) {
-            return catalog.withTable(requireTable(catalog, tableId).withJob(job));
+            return catalog.withTable(requireTable(catalog, tableId).jobs().with(job));
         }
     }
 
@@ -555,7 +555,7 @@ public sealed interface CatalogChange extends Catalog.Change {
         public Catalog applyTo(Catalog catalog) {
             TableDef table = requireTable(catalog, tableId);
             return catalog.withTable(table.toBuilder()
-                    .statementJob(job, table.completedStatementId())
+                    .statementJob(job, table.jobs().completedStatementId())
                     .build());
         }
     }
@@ -567,7 +567,7 @@ public sealed interface CatalogChange extends Catalog.Change {
         @Override
         public Catalog applyTo(Catalog catalog) {
             TableDef table = requireTable(catalog, tableId);
-            StatementJobDef job = table.statementJob();
+            StatementJobDef job = table.jobs().statement();
             if (job == null || job.id() != jobId) {
                 throw new TarnException(ErrorCode.SCHEMA_CHANGED, "the job on " + table.describe() + " has ended");
             }
@@ -636,8 +636,8 @@ public sealed interface CatalogChange extends Catalog.Change {
         @Override
         public Catalog applyTo(Catalog catalog) {
             TableDef table = requireTable(catalog, tableId);
-            JobDef job = table.job(jobId);
-            return job == null ? catalog : catalog.withTable(table.withoutJob(job));
+            JobDef job = table.jobs().find(jobId);
+            return job == null ? catalog : catalog.withTable(table.jobs().without(job));
         }
     }
 
@@ -650,7 +650,7 @@ public sealed interface CatalogChange extends Catalog.Change {
     record CutOver(@Stored(1) long tableId, @Stored(2) List<Long> jobIds) implements CatalogChange {
         @Override
         public Catalog applyTo(Catalog catalog) {
-            return catalog.withTable(requireTable(catalog, tableId).afterJobs(jobIds.get(jobIds.size() - 1)));
+            return catalog.withTable(requireTable(catalog, tableId).jobs().complete(jobIds.get(jobIds.size() - 1)));
         }
 
         public boolean hasJobsIn(@Nullable TableDef table) {
@@ -658,7 +658,7 @@ public sealed interface CatalogChange extends Catalog.Change {
                 return false;
             }
             for (long id : jobIds) {
-                if (table.job(id) == null) {
+                if (table.jobs().find(id) == null) {
                     return false;
                 }
             }
@@ -671,7 +671,7 @@ public sealed interface CatalogChange extends Catalog.Change {
                 throw new TarnException(ErrorCode.SCHEMA_CHANGED, "a job on " + table.describe() + " was canceled")
                         .withHint("Retry the transaction.");
             }
-            return Objects.requireNonNull(table.job(jobIds.get(jobIds.size() - 1)));
+            return Objects.requireNonNull(table.jobs().find(jobIds.get(jobIds.size() - 1)));
         }
 
         /** Returns the stores that the table of a version has after this change. */
@@ -681,7 +681,7 @@ public sealed interface CatalogChange extends Catalog.Change {
 
         /** Returns a table's stores after this change. The job's copy of the rows, if any, must be complete. */
         public TableVersion applyTo(TableDef table, TableVersion before) {
-            TableVersion after = before.retainIndexes(table.afterJobs(0));
+            TableVersion after = before.retainIndexes(table.jobs().complete(0));
             for (Map.Entry<Long, Long> store : lastJobIn(table).stores().entrySet()) {
                 IndexVersion task = Objects.requireNonNull(before.index(store.getValue()));
                 if (store.getKey() == tableId) {
@@ -691,7 +691,7 @@ public sealed interface CatalogChange extends Catalog.Change {
                                 + before.rows().size());
                     }
                     after = after.withRows(task.entries())
-                            .withLargeValues(valuesOfCopy(table.jobOfTask(task.indexId()), before));
+                            .withLargeValues(valuesOfCopy(table.jobs().ofTask(task.indexId()), before));
                 } else if (task.isComplete()
                         || table.entries(Objects.requireNonNull(table.index(task.indexId())))
                                 .endsWithRowKey()) {

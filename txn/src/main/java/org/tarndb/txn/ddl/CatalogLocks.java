@@ -5,6 +5,7 @@ import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectName;
+import org.tarndb.storage.catalog.RowText;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.txn.lock.LockKey;
@@ -97,7 +98,7 @@ public final class CatalogLocks {
             case ROW ->
                 table == null
                         ? key.toString()
-                        : "row " + table.describeKey(key.key()) + " of table \"" + table.name() + "\"";
+                        : "row " + RowText.key(table, key.key()) + " of table \"" + table.name() + "\"";
             case ADVISORY -> key.toString();
             case UNIQUE_KEY -> describeUniqueKey(catalog, key);
             case NAME -> describeName(catalog, key);

@@ -24,7 +24,7 @@ public final class JobConflicts {
 
     /** Throws OBJECT_IN_USE if a table has a job. */
     public static void requireNoJob(TableDef table) {
-        if (table.hasJob()) {
+        if (table.jobs().hasAny()) {
             throw conflict(table);
         }
     }
@@ -33,7 +33,7 @@ public final class JobConflicts {
     public static void check(Catalog before, Catalog after) {
         for (TableDef table : after.tablesWithJobs()) {
             TableDef old = before.table(table.id());
-            if ((old != table && (old == null || old.hasJob()))
+            if ((old != table && (old == null || old.jobs().hasAny()))
                     || hasNewDependent(before, after, ObjectAddress.of(table))
                     || table.jobs().stream().anyMatch(job -> affects(before, after, job))) {
                 throw conflict(table);

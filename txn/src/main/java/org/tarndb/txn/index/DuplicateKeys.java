@@ -3,6 +3,7 @@ package org.tarndb.txn.index;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexEntries;
+import org.tarndb.storage.catalog.RowText;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -40,7 +41,7 @@ public final class DuplicateKeys {
 
     /** Creates the error for a write that duplicates a primary key. */
     public static TarnException primaryKeyViolation(TableDef table, byte[] rowKey) {
-        return violation(table, table.primaryKeyName(), table.describeKey(rowKey));
+        return violation(table, table.primaryKeyName(), RowText.key(table, rowKey));
     }
 
     private static TarnException violation(TableDef table, String constraint, String key) {

@@ -7,6 +7,8 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexEntries;
+import org.tarndb.storage.catalog.KeyLengths;
+import org.tarndb.storage.catalog.RowText;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.codec.KeyWriter;
 import org.tarndb.storage.error.ErrorCode;
@@ -285,7 +287,7 @@ public final class IndexLoader implements AutoCloseable {
             return;
         }
         if (length > StoreSpace.MAX_KEY_BYTES && limitsKeys && changed.get(rowKey) == null) {
-            index.table().checkKeyLength(length);
+            KeyLengths.check(index.table(), length);
         }
         if (presorted != null) {
             presorted.add(entry, 0, length, index.value(row, rowKey));
@@ -489,7 +491,7 @@ public final class IndexLoader implements AutoCloseable {
         }
         return new TarnException(ErrorCode.UNIQUE_VIOLATION, "could not create unique index \"" + index + "\"")
                 .withDetail("Key " + index.describe(entry) + " is duplicated. It occurs in rows "
-                        + table.describeKey(index.rowKey(entry)) + " and " + table.describeKey(index.rowKey(other))
+                        + RowText.key(table, index.rowKey(entry)) + " and " + RowText.key(table, index.rowKey(other))
                         + " of table \"" + table.name() + "\".");
     }
 
@@ -497,7 +499,7 @@ public final class IndexLoader implements AutoCloseable {
     public static TarnException corruptionError(TableDef table, IndexEntries index, byte[] entry, byte[] other) {
         return new TarnException(ErrorCode.INDEX_CORRUPTED, "unique index \"" + index + "\" is corrupted")
                 .withDetail("Key " + index.describe(entry) + " is duplicated in rows "
-                        + table.describeKey(index.rowKey(entry)) + " and " + table.describeKey(index.rowKey(other))
+                        + RowText.key(table, index.rowKey(entry)) + " and " + RowText.key(table, index.rowKey(other))
                         + " of table \"" + table.name() + "\".")
                 .withHint("Delete or update one of the rows and run REINDEX again.");
     }

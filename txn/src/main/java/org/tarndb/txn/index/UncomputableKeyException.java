@@ -3,6 +3,7 @@ package org.tarndb.txn.index;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.RowConversion;
+import org.tarndb.storage.catalog.RowText;
 import org.tarndb.storage.error.TarnException;
 
 /**
@@ -42,9 +43,8 @@ public final class UncomputableKeyException extends RuntimeException {
         }
         return new TarnException(
                         reason.code(), "could not create index \"" + index + "\": " + reason.primaryMessage(), reason)
-                .withDetail(
-                        "An index expression failed for row " + index.table().describeKey(rowKey) + " of table \""
-                                + index.table().name() + "\".")
+                .withDetail("An index expression failed for row " + RowText.key(index.table(), rowKey) + " of table \""
+                        + index.table().name() + "\".")
                 .withHint("Update or delete the row and create the index again.");
     }
 }

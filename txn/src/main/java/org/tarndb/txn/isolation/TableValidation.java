@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
+import org.tarndb.storage.catalog.RowText;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -123,7 +124,7 @@ final class TableValidation {
             IndexEntries index = entries.get(i);
             if (isRead(read, index, from.largeValues().attachIfPresent(index, before), key)
                     || isRead(read, index, to.largeValues().attachIfPresent(index, after), key)) {
-                throw conflict("row " + table.describeKey(key) + " in index \"" + index + "\"");
+                throw conflict("row " + RowText.key(table, key) + " in index \"" + index + "\"");
             }
         }
     }
@@ -196,12 +197,12 @@ final class TableValidation {
                             + "\" changed after this transaction read it.")
                     .withHint("Retry the transaction.");
         }
-        return conflict("row " + table.describeKey(key));
+        return conflict("row " + RowText.key(table, key));
     }
 
     private TarnException conflict(IndexEntries index, byte[] entry) {
         String object = index.isInverted()
-                ? "row " + table.describeKey(index.rowKey(entry))
+                ? "row " + RowText.key(table, index.rowKey(entry))
                 : "key " + index.describe(Arrays.copyOf(entry, index.keyLength(entry)));
         return conflict(object + " in index \"" + index + "\"");
     }

@@ -80,7 +80,7 @@ final class CutOver extends LockOwner implements AutoCloseable {
 
     private void checkConstantKeys(DatabaseVersion before, List<CatalogChange> changes) {
         TableDef table = before.catalog().table(job.target().id());
-        if (table != null && table.job(job.id()) != null) {
+        if (table != null && table.jobs().find(job.id()) != null) {
             DatabaseVersion after = ChangeApplier.apply(before, new Changes(changes, WriteSet.EMPTY, Map.of()));
             ReferenceScan.checkConstantKeys(
                     table,
@@ -95,7 +95,7 @@ final class CutOver extends LockOwner implements AutoCloseable {
         long tableId = job.target().id();
         StepOutcome outcome = CatalogCommit.prepareIf(context.pipeline, tip -> {
             TableDef table = tip.catalog().table(tableId);
-            return table != null && table.job(job.id()) != null && haveSameRows(tip, checked) ? changes : null;
+            return table != null && table.jobs().find(job.id()) != null && haveSameRows(tip, checked) ? changes : null;
         });
         if (outcome instanceof StepOutcome.Prepared prepared) {
             context.exclusiveCommits.add(

@@ -201,7 +201,7 @@ final class Filler {
                     unchanged.put(
                             row.key,
                             stored,
-                            table.fills() == null
+                            table.jobs().fills() == null
                                     ? table.withIndexFills(stored, fills)
                                     : table.layout().withFills(stored, fills));
                 }

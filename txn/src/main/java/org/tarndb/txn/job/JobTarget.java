@@ -231,18 +231,18 @@ sealed interface JobTarget {
 
         @Override
         public boolean existsIn(TableDef table) {
-            StatementJobDef current = table.statementJob();
+            StatementJobDef current = table.jobs().statement();
             return current != null && current.id() == id();
         }
 
         @Override
         public boolean isDoneIn(TableDef table) {
-            return table.completedStatementId() >= id();
+            return table.jobs().completedStatementId() >= id();
         }
 
         @Override
         public boolean isSupersededIn(TableDef table) {
-            return table.completedStatementId() > id();
+            return table.jobs().completedStatementId() > id();
         }
 
         @Override
@@ -252,7 +252,7 @@ sealed interface JobTarget {
 
         @Override
         public SortedMap<String, String> optionsIn(TableDef table) {
-            return Objects.requireNonNull(table.statementJob()).options();
+            return Objects.requireNonNull(table.jobs().statement()).options();
         }
 
         @Override
@@ -294,17 +294,17 @@ sealed interface JobTarget {
 
         @Override
         public boolean existsIn(TableDef table) {
-            return table.job(id()) != null;
+            return table.jobs().find(id()) != null;
         }
 
         @Override
         public boolean isDoneIn(TableDef table) {
-            return table.completedJobId() >= id();
+            return table.jobs().completedId() >= id();
         }
 
         @Override
         public boolean isSupersededIn(TableDef table) {
-            return table.completedJobId() > id();
+            return table.jobs().completedId() > id();
         }
 
         @Override
@@ -323,18 +323,18 @@ sealed interface JobTarget {
 
         @Override
         public SortedMap<String, String> optionsIn(TableDef table) {
-            return Objects.requireNonNull(table.job(id())).options();
+            return Objects.requireNonNull(table.jobs().find(id())).options();
         }
 
         @Override
         public CatalogChange setOptions(TableDef table, SortedMap<String, String> options) {
             return new CatalogChange.PutJob(
-                    table.id(), Objects.requireNonNull(table.job(id())).withOptions(options));
+                    table.id(), Objects.requireNonNull(table.jobs().find(id())).withOptions(options));
         }
 
         @Override
         public @Nullable CatalogChange endOfFill(TableDef table) {
-            JobDef current = table.job(id());
+            JobDef current = table.jobs().find(id());
             return current == null || !current.filling()
                     ? null
                     : new CatalogChange.PutJob(table.id(), current.asFilled());

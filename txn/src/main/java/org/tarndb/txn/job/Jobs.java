@@ -185,7 +185,9 @@ public final class Jobs implements AutoCloseable {
     private static List<JobTarget> unfinished(TableDef table) {
         List<JobTarget> targets = new ArrayList<>();
         table.jobs().forEach(change -> targets.add(new JobTarget.Alteration(change)));
-        Stream.ofNullable(table.statementJob()).map(JobTarget.Statement::new).forEach(targets::add);
+        Stream.ofNullable(table.jobs().statement())
+                .map(JobTarget.Statement::new)
+                .forEach(targets::add);
         for (ForeignKeyDef key : table.foreignKeys()) {
             if (!key.isActive()
                     && targets.stream()

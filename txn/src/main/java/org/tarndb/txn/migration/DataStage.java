@@ -18,6 +18,7 @@ import org.tarndb.storage.catalog.AccessControl;
 import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
+import org.tarndb.storage.catalog.RowText;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.store.SortedStore;
@@ -405,7 +406,7 @@ final class DataStage extends Stage {
                         Round.attach(target, expected, change.before()),
                         Round.attach(target, actual, change.after()))) {
                     throw new AssertionError(
-                            "wrong repair of row " + target.describeKey(change.key()) + ": " + inputs.sql);
+                            "wrong repair of row " + RowText.key(target, change.key()) + ": " + inputs.sql);
                 }
             }));
         }

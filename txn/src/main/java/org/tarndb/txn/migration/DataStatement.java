@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.error.ErrorCategory;
 import org.tarndb.storage.error.TarnException;
 
 /**
@@ -59,7 +60,7 @@ public record DataStatement(
      * conflicts, cancellations and system errors.
      */
     public static boolean dependsOnRow(TarnException error) {
-        return !error.code().sqlState().matches("(40|53|57|58|XX)...");
+        return ErrorCategory.of(error) != ErrorCategory.ENVIRONMENT;
     }
 
     /** The numbers of rows that one run of the statement has affected, and has read beyond those of a small table. */

@@ -122,8 +122,8 @@ public final class MigrationGuard {
         if (!(object instanceof TableDef table)) {
             return object.equals(read);
         }
-        TableDef old = ((TableDef) read).afterJobs(0);
-        TableDef now = table.afterJobs(0);
+        TableDef old = ((TableDef) read).jobs().complete(0);
+        TableDef now = table.jobs().complete(0);
         return now.hasSameDefinition(old)
                 && now.indexes().equals(old.indexes())
                 && now.foreignKeys().equals(old.foreignKeys());

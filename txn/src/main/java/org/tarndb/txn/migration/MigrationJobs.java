@@ -138,7 +138,7 @@ public final class MigrationJobs {
                     .rows()
                     .heapBytes());
         }
-        table.withJob(job).entries().forEach(entries -> entries.compile());
+        table.jobs().with(job).entries().forEach(entries -> entries.compile());
         // If a commit that the statement has read rolled back later, the statement would fail but the job would not.
         statement.awaitConfirmed(statement.tip());
         StatementJob statementJob = migration.job();

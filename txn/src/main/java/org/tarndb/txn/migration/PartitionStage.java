@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.IndexEntries;
+import org.tarndb.storage.catalog.KeyLengths;
 import org.tarndb.storage.catalog.Partitions;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TriggerDef;
@@ -151,7 +152,7 @@ final class PartitionStage extends Stage {
                         : KeyCodec.ROW_ID.encode(
                                 round.statement().transaction().context().nextRowId(table.id()));
                 requireFree(key, rows, old);
-                table.checkKeyLengths(row);
+                KeyLengths.checkRow(table, row);
                 byte[] stamped = round.statement().transaction().stamp(table, row);
                 rows.put(key, round.statement().values().toStored(table, row, table, key, stamped));
                 newKeys.put(change.key(), key);

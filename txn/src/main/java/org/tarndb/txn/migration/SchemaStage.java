@@ -8,6 +8,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.CheckDef;
+import org.tarndb.storage.catalog.KeyLengths;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.RowConversion;
 import org.tarndb.storage.catalog.RowConversion.Step;
@@ -73,7 +74,7 @@ final class SchemaStage extends Stage {
         this.required = IntStream.range(0, after.columns().size())
                 .filter(this::mayHaveNulls)
                 .toArray();
-        this.checksKeyLengths = after.needsKeyLengthCheck(before);
+        this.checksKeyLengths = KeyLengths.needCheck(after, before);
         this.isRekeyed = rewrites.stream().map(DdlRecorder.Rewrite::step).anyMatch(Step::changesRowKey);
         this.changesRows = !rewrites.isEmpty()
                 || after.filledIndexes().stream().anyMatch(index -> !before.hasIndexFill(index.fillId()));
@@ -244,7 +245,7 @@ final class SchemaStage extends Stage {
                 if (pending == null ? oldRows.get(key) != null : pending != WriteSet.DELETED) {
                     throw DuplicateKeys.primaryKeyViolation(after, key);
                 }
-                after.checkKeyLength(key.length);
+                KeyLengths.check(after, key.length);
                 keys.put(oldKey, key);
                 keys = round.spillIfLarge(keys);
             }
@@ -279,7 +280,7 @@ final class SchemaStage extends Stage {
 
         private void check(byte[] key, byte[] row) {
             if (checksKeyLengths) {
-                after.checkKeyLengths(row);
+                KeyLengths.checkRow(after, row);
             }
             if (check != RowCheck.NONE) {
                 evaluator.runAsOwner(altered.catalog().ownerOf(after), () -> check.checkStored(after, key, row));

@@ -28,6 +28,7 @@ import org.tarndb.storage.catalog.IndexShape;
 import org.tarndb.storage.catalog.IndexState;
 import org.tarndb.storage.catalog.JobDef;
 import org.tarndb.storage.catalog.JobDef.Task;
+import org.tarndb.storage.catalog.KeyLengths;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.RangeTypeDef;
@@ -162,7 +163,7 @@ public final class JobPlanner {
             stores.put(target.id(), addTask(rows, Task.Kind.COPY, rekeyed));
             planLargeValues(rows);
         } else if (!checks.isEmpty()
-                || target.needsKeyLengthCheck(indexes.isEmpty() ? known : committed)
+                || KeyLengths.needCheck(target, indexes.isEmpty() ? known : committed)
                 || IntStream.range(0, target.columns().size()).anyMatch(this::mayHaveNulls)) {
             // The keys of a new index need their lengths checked even if an earlier job has checked the rows.
             addTask(rows, Task.Kind.CHECK, false);

@@ -24,6 +24,7 @@ import org.tarndb.storage.catalog.ExtensionDef;
 import org.tarndb.storage.catalog.ForeignKeyReference;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
+import org.tarndb.storage.catalog.KeyLengths;
 import org.tarndb.storage.catalog.Namespace;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
@@ -669,7 +670,7 @@ public final class SchemaEditor {
                 table.id(), transaction.context().stores.withDefaultEngine(options)));
         if (statement.currentTable(table).engine() == TableEngine.MEMORY) {
             requireFitsInMemory(table);
-        } else if (statement.currentTable(table).needsKeyLengthCheck(before)) {
+        } else if (KeyLengths.needCheck(statement.currentTable(table), before)) {
             new TableEditor(statement, this).checkKeyLengths(statement.currentTable(table));
         }
     }

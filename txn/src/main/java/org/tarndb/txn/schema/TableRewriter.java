@@ -3,6 +3,7 @@ package org.tarndb.txn.schema;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.KeyLengths;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.RowConversion;
 import org.tarndb.storage.catalog.TableDef;
@@ -73,7 +74,7 @@ final class TableRewriter {
         RowCursor rows = cursor();
         LargeValues values = view().largeValues();
         for (int i = 1; rows.next(); i++) {
-            table.checkKeyLengths(values.attach(table, rows.row(), table::isIndexed));
+            KeyLengths.checkRow(table, values.attach(table, rows.row(), table::isIndexed));
             pollCancellation(i);
         }
     }
@@ -115,7 +116,7 @@ final class TableRewriter {
             byte[] row = convert(converter, rows.key(), values.attach(table, rows.row(), ordinal -> true));
             byte[] key = newKey(after, row, rows.key());
             check.check(key, row);
-            after.checkKeyLength(key.length);
+            KeyLengths.check(after, key.length);
             if (transaction.ownRow(table.id(), key) != null) {
                 throw DuplicateKeys.primaryKeyViolation(after, key);
             }

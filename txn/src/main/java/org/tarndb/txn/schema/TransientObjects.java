@@ -31,7 +31,7 @@ public final class TransientObjects {
         Catalog catalog = pipeline.tip().catalog();
         List<TableDef> shadows = new ArrayList<>(catalog.shadows());
         for (TableDef table : catalog.tablesWithJobs()) {
-            StatementJobDef statement = table.statementJob();
+            StatementJobDef statement = table.jobs().statement();
             if (statement != null) {
                 shadows.removeAll(
                         SavedProgress.shadowsOf(catalog, statement.id()).toList());

@@ -6,6 +6,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.RoutineDef;
+import org.tarndb.storage.error.ErrorCategory;
+import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.lock.LockKey;
@@ -36,11 +38,12 @@ public final class ReplacedRoutines {
      */
     public static void afterCall(TransactionState transaction, RoutineDef routine, @Nullable TarnException failure) {
         TransactionContext context = transaction.context();
-        String state = failure == null ? null : failure.code().sqlState();
-        if (state != null && state.matches("(08|40|5.|XX)...")) {
+        ErrorCategory category = failure == null ? ErrorCategory.OTHER : ErrorCategory.of(failure);
+        if (category.isOneOf(ErrorCategory.ENVIRONMENT, ErrorCategory.LIMIT, ErrorCategory.OBJECT_STATE)) {
             return; // The routine's definition has not caused the error.
         }
-        boolean lacksObject = state != null && state.matches("(42|3F)...");
+        boolean lacksObject = category == ErrorCategory.STATEMENT
+                || (failure != null && failure.code() == ErrorCode.UNDEFINED_SCHEMA);
         // A transaction with a read snapshot runs the newest body, but lacks the tables that were created for it.
         DatabaseVersion snapshot = lacksObject ? transaction.snapshot() : null;
         Catalog tip = context.pipeline.tip().catalog();

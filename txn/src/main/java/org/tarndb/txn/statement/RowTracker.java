@@ -124,7 +124,7 @@ public final class RowTracker {
         return before != null
                 && after != null
                 && before.jobs().stream()
-                        .filter(job -> after.job(job.id()) == null)
+                        .filter(job -> after.jobs().find(job.id()) == null)
                         .flatMap(job -> job.conversion().steps().stream())
                         .anyMatch(Step::changesRowKey);
     }

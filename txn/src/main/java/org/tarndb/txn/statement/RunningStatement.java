@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ForeignKeyReference;
 import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.RowText;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableEngine;
@@ -937,7 +938,7 @@ public final class RunningStatement {
     /** Returns the error for a row that has changed since the read snapshot. */
     public static TarnException concurrentUpdate(TableDef table, byte[] key) {
         return new TarnException(ErrorCode.SERIALIZATION_FAILURE, "could not serialize access due to concurrent update")
-                .withDetail("Row " + table.describeKey(key) + " of table \"" + table.name()
+                .withDetail("Row " + RowText.key(table, key) + " of table \"" + table.name()
                         + "\" was changed by another transaction.")
                 .withHint("Retry the transaction.");
     }

@@ -41,6 +41,7 @@ import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexState;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.TableAlterations;
+import org.tarndb.storage.catalog.TableBuilder;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.format.ByteReader;
 import org.tarndb.storage.format.ByteWriter;
@@ -158,7 +159,7 @@ class StoredFormatTest {
         List<String> stored = components(TableDef.class).stream()
                 .map(RecordComponent::getName)
                 .toList();
-        for (var field : TableDef.Builder.class.getDeclaredFields()) {
+        for (var field : TableBuilder.class.getDeclaredFields()) {
             assertTrue(stored.contains(field.getName()) || field.getName().equals("schemas"), field::toString);
         }
     }

@@ -12,6 +12,7 @@ import org.tarndb.snapshots.parquet.ParquetTableReader;
 import org.tarndb.snapshots.schema.FileSchema;
 import org.tarndb.snapshots.table.PublishResult.Kind;
 import org.tarndb.snapshots.table.SnapshotFiles.LiveFile;
+import org.tarndb.storage.catalog.RowText;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.tree.Cursor;
@@ -166,7 +167,7 @@ final class FileChanges {
                         throw new TarnException(
                                 ErrorCode.SNAPSHOT_CORRUPTED,
                                 "file \"" + file.location() + "\" contains unexpected row "
-                                        + source.table().describeKey(key));
+                                        + RowText.key(source.table(), key));
                     }
                     output.write(key, row);
                 }

@@ -405,7 +405,11 @@ public final class TableCommands {
                 ddl.schema().lockToTruncate(table);
                 Stream<TableDef> referencing = ddl.catalog().referencesToRowsOf(table).stream()
                         .filter(reference -> cascade
-                                && reference.table().jobOfPart(reference.key().id()) == null)
+                                && reference
+                                                .table()
+                                                .jobs()
+                                                .ofPart(reference.key().id())
+                                        == null)
                         .map(ForeignKeyReference::table);
                 Stream.concat(ddl.catalog().partitionsOf(table).stream(), referencing)
                         .filter(other -> ids.add(other.id()))

@@ -11,6 +11,7 @@ import org.tarndb.planner.expr.ParameterRef;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.function.SessionInfo;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.RowText;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.codec.LargeValue;
 import org.tarndb.storage.codec.RowLayout;
@@ -215,6 +216,6 @@ public final class RowAssembler {
                         "null value in column \"" + name + "\" of relation \""
                                 + table.name().name() + "\" violates not-null constraint")
                 .withSubject(table.name().columnSubject(name))
-                .withDetail(table.describeFailingRow(values));
+                .withDetail(RowText.failingRow(table, values));
     }
 }
