@@ -78,3 +78,6 @@ CREATE TABLE shift (
     EXCLUDE USING gist (timerange(first, last) WITH &&, worker WITH =) WHERE (worker > 0)
 );
 INSERT INTO shift VALUES (1, '08:00', '12:00', '(1,2)');
+
+SELECT lo_create(4711), lo_from_bytea(4712, convert_to(repeat('large ', 9000), 'UTF8'));
+COMMENT ON LARGE OBJECT 4712 IS 'a scan';

@@ -58,6 +58,11 @@ alterOwner
     : ALTER (objectType ifExists? | TABLE ifExists? ONLY) qualifiedName OWNER TO userName
     ;
 
+largeObjectStatement
+    : ALTER LARGE OBJECT EXACT_NUMBER OWNER TO userName
+    | COMMENT ON LARGE OBJECT EXACT_NUMBER IS (STRING | NULL_)
+    ;
+
 reassignOwned
     : REASSIGN OWNED BY userNames TO userName
     ;
@@ -104,6 +109,7 @@ grantTarget
     | (SCHEMA | DATABASE | ALL (TABLES | SEQUENCES | FUNCTIONS | PROCEDURES | ROUTINES) IN SCHEMA)
         identifier (COMMA identifier)*
     | routineKind routineName (COMMA routineName)*
+    | LARGE OBJECT EXACT_NUMBER (COMMA EXACT_NUMBER)*
     ;
 
 // PERMISSIVE and RESTRICTIVE are not keywords.

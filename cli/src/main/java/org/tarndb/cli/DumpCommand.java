@@ -218,6 +218,10 @@ final class DumpCommand extends BaseCommand {
         if (schemaOnly && DATA_STATEMENT.matcher(sql).lookingAt()) {
             return;
         }
+        if (sql.equals(LargeObjectDump.MARKER)) {
+            new LargeObjectDump(out).write(connection);
+            return;
+        }
         if (!sql.startsWith("COPY ")) {
             out.write(sql + "\n\n");
             return;

@@ -27,6 +27,7 @@ class PgDumpTest {
             "SELECT o::text FROM \"Sales\".\"order\" o ORDER BY id",
             "SELECT r::text FROM revenue r ORDER BY id",
             "SELECT r::text FROM ranking r ORDER BY id",
+            "SELECT (oid, md5(lo_get(oid)), obj_description(oid, 'pg_largeobject'))::text FROM pg_largeobject_metadata ORDER BY oid",
             "SELECT a::text FROM article a WHERE title = 'FIRST' AND attributes ? 'b' AND plain(body) % 'hotel'",
             "SELECT indexdef FROM pg_indexes WHERE tablename = 'article' ORDER BY 1",
             "SELECT obj_description('customer'::regclass) || col_description('customer'::regclass, 2)",

@@ -39,6 +39,7 @@ final class Importer {
                 throw new SQLException("could not copy table " + table.name + ": " + Target.reason(e), state, e);
             }
         }
+        source.copyOtherData(target, monitor);
         monitor.report("creating indexes, constraints and views");
         steps.addAll(source.after());
         runSteps(steps).forEach(this::omit);

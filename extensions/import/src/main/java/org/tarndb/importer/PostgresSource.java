@@ -11,6 +11,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import org.tarndb.storage.error.Plurals;
 
 /** A PostgreSQL database. Tarn reads the definitions that PostgreSQL prints, and the text form of its values. */
 final class PostgresSource extends Source {
@@ -117,6 +118,14 @@ final class PostgresSource extends Source {
             column.notNull = row[3].equals("t");
             column.generation = row[4];
             table.columns.add(column);
+        }
+    }
+
+    @Override
+    void copyOtherData(Target target, Monitor monitor) throws SQLException {
+        long count = LargeObjectCopier.copy(connection, target.connection, monitor);
+        if (count > 0) {
+            monitor.report("copied and verified " + Plurals.count(count, "large object"));
         }
     }
 

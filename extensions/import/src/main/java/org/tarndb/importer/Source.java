@@ -24,6 +24,9 @@ abstract class Source {
     /** Returns the steps for all other objects. It is called once the tables have their final column types. */
     abstract List<Step> after() throws SQLException;
 
+    /** Copies the data that is not in tables. */
+    void copyOtherData(Target target, Monitor monitor) throws SQLException {}
+
     /** Returns the rows of a catalog query, with an empty string for null. */
     final List<String[]> query(String sql, String... parameters) throws SQLException {
         List<String[]> result = new ArrayList<>();

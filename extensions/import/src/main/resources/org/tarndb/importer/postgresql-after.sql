@@ -61,7 +61,7 @@ SELECT format('comment on %s %s', o.type, identity),
         ELSE identity END, description)
 FROM pg_description, pg_identify_object(classoid, objoid, objsubid) o
 WHERE objoid >= 16384 AND objoid NOT IN (TABLE member) AND o.type NOT IN ('extension', 'schema')
-    OR o.type = 'schema' AND objoid IN (SELECT oid FROM namespace WHERE nspname <> 'public');
+    OR o.type = 'large object' OR o.type = 'schema' AND objoid IN (SELECT oid FROM namespace WHERE nspname <> 'public');
 
 -- The objects that are not imported.
 SELECT o.type || ' ' || identity, NULL
@@ -93,4 +93,5 @@ UNION ALL SELECT format('privileges on schema %I', nspname), NULL FROM namespace
     WHERE nspname <> 'public' AND EXISTS (SELECT FROM aclexplode(nspacl) WHERE grantee <> nspowner)
 UNION ALL SELECT 'setting ' || split_part(unnest(setconfig), '=', 1), NULL FROM pg_db_role_setting
     WHERE setdatabase = (SELECT oid FROM pg_database WHERE datname = current_database())
-UNION ALL SELECT format('large objects (%s)', count(*)), NULL FROM pg_largeobject_metadata HAVING count(*) > 0;
+UNION ALL SELECT format('privileges on large objects (%s)', count(*)), NULL FROM pg_largeobject_metadata
+    WHERE EXISTS (SELECT FROM aclexplode(lomacl) WHERE grantee <> lomowner) HAVING count(*) > 0;

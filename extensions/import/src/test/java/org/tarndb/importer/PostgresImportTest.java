@@ -54,6 +54,8 @@ class PostgresImportTest extends ImportFixture {
                 CREATE INDEX ON event (who);
                 INSERT INTO event (day, who) SELECT date '2023-12-25' + i, 5 FROM generate_series(1, 30) i;
                 CREATE TABLE nothing (); INSERT INTO nothing DEFAULT VALUES;
+                DO 'BEGIN PERFORM lo_create(7), lo_put(lo_create(4294967295), 1500000, ''end''); END';
+                COMMENT ON LARGE OBJECT 7 IS 'empty';
                 CREATE VIEW v WITH (security_barrier) AS SELECT who, count(*) FROM event GROUP BY who;
                 CREATE MATERIALIZED VIEW mv AS TABLE v; CREATE UNIQUE INDEX ON mv (who);
                 CREATE FUNCTION total() RETURNS SETOF v LANGUAGE sql AS 'TABLE v';
@@ -68,6 +70,7 @@ class PostgresImportTest extends ImportFixture {
                     "INSERT INTO \"App\".\"Person\" DEFAULT VALUES RETURNING *",
                     "INSERT INTO event (day) VALUES ('2025-01-01') RETURNING id",
                     "SELECT id FROM odd ORDER BY id",
+                    "SELECT oid, md5(lo_get(oid)), obj_description(oid, 'pg_largeobject') FROM pg_largeobject_metadata ORDER BY 1",
                     "SELECT * FROM mv, total() WHERE total.who = 5",
                     "SELECT count(*), product(2) FROM nothing",
                     "SELECT enum_range(NULL::\"App\".mood)",

@@ -46,6 +46,7 @@ final class QueryProcessor {
     private final MessageWriter out;
     private final RequestQueue.Permit permit;
     private final Notices notices;
+    private final FastPath fastPath;
     private final NotificationSender notifications;
     private boolean skipUntilSync;
 
@@ -71,6 +72,7 @@ final class QueryProcessor {
         this.out = transport.out();
         this.permit = permit;
         this.notices = notices;
+        this.fastPath = new FastPath(remote, in, out);
     }
 
     /** Processes messages until the client sends Terminate. Any exception from this method ends the connection. */
@@ -133,8 +135,7 @@ final class QueryProcessor {
                 in.requireEnd();
                 remote.sync();
             }
-            case 'F' ->
-                throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "fast-path function calls are not supported");
+            case 'F' -> fastPath.call(this::readFormats);
             default -> {
                 // The client is still sending the data of a COPY that has failed.
             }

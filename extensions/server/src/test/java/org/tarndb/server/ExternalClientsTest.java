@@ -63,6 +63,20 @@ class ExternalClientsTest {
     }
 
     @Test
+    void psqlAndPgDumpTransferLargeObjects() throws IOException {
+        Path file = Files.writeString(directory.resolve("in"), "large ".repeat(5000));
+        Path copy = directory.resolve("out");
+        String oid = psql("\\lo_import '" + file + "' 'a note'").replace("lo_import ", "");
+        assertContains(oid + "|tarn|a note", psql("\\lo_list"));
+        psql("\\lo_export " + oid + " '" + copy + "'");
+        assertEquals(-1, Files.mismatch(file, copy));
+        String dump = String.join("\n", ExternalPrograms.run("pg_dump", address));
+        assertContains("COMMENT ON LARGE OBJECT " + oid + " IS 'a note'", dump);
+        assertContains("lowrite(0, '\\x6c6172676520", dump);
+        assertEquals(-1, dump.indexOf("pg_toast"));
+    }
+
+    @Test
     void psqlShowsNotifications() throws IOException {
         assertContains(
                 "Asynchronous notification \"jobs\" with payload \"new\" received from server process with PID",

@@ -59,6 +59,7 @@ statement
     | commentOnShared
     | dropUser
     | alterOwner
+    | largeObjectStatement
     | reassignOwned
     | dropOwned
     | changePrivileges

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import org.antlr.v4.runtime.ParserRuleContext;
+import org.antlr.v4.runtime.tree.TerminalNode;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Position;
@@ -24,6 +25,7 @@ import org.tarndb.parser.ast.statement.CreateUser;
 import org.tarndb.parser.ast.statement.DatabaseStatement;
 import org.tarndb.parser.ast.statement.DropOwned;
 import org.tarndb.parser.ast.statement.DropUser;
+import org.tarndb.parser.ast.statement.LargeObjectStatement;
 import org.tarndb.parser.ast.statement.ObjectType;
 import org.tarndb.parser.ast.statement.ReassignOwned;
 import org.tarndb.parser.ast.statement.SetVariable;
@@ -229,17 +231,40 @@ final class UserBuilder extends TarnParserBaseVisitor<Statement> {
     @Override
     public Statement visitChangePrivileges(TarnParser.ChangePrivilegesContext context) {
         TarnParser.GrantTargetContext target = context.grantTarget();
-        return new ChangePrivileges(
+        ChangePrivileges change = new ChangePrivileges(
                 context.REVOKE() != null,
                 onObjects(context.privileges()),
                 onColumns(context.privileges()),
-                type(target),
+                target.LARGE() == null ? type(target) : ObjectType.TABLE,
                 target.ALL() != null,
                 names(target),
                 words(context.userNames().userName()),
                 context.OPTION() != null,
                 StatementBuilder.behavior(context.dropBehavior()),
                 source.position(context));
+        return target.LARGE() == null
+                ? change
+                : new LargeObjectStatement.ChangeLargeObjectPrivileges(
+                        target.EXACT_NUMBER().stream().map(this::oid).toList(), change, change.position());
+    }
+
+    @Override
+    public Statement visitLargeObjectStatement(TarnParser.LargeObjectStatementContext context) {
+        long oid = oid(context.EXACT_NUMBER());
+        if (context.ALTER() != null) {
+            return new LargeObjectStatement.AlterLargeObject(oid, word(context.userName()), source.position(context));
+        }
+        String text = context.STRING() == null ? "" : LiteralBuilder.unquote(context.STRING());
+        return new LargeObjectStatement.CommentOnLargeObject(
+                oid, text.isEmpty() ? null : text, source.position(context));
+    }
+
+    private long oid(TerminalNode number) {
+        try {
+            return Integer.toUnsignedLong(Integer.parseUnsignedInt(number.getText()));
+        } catch (NumberFormatException e) {
+            throw source.error(number.getSymbol(), "invalid OID of a large object", null);
+        }
     }
 
     @Override
@@ -250,7 +275,8 @@ final class UserBuilder extends TarnParserBaseVisitor<Statement> {
             case "SEQUENCES" -> ObjectType.SEQUENCE;
             case "FUNCTIONS", "ROUTINES" -> ObjectType.FUNCTION;
             case "SCHEMAS" -> ObjectType.SCHEMA;
-            case "TYPES", "LARGEOBJECTS" -> throw source.unsupported(objects, "a privilege on types or large objects");
+            case "TYPES", "LARGEOBJECTS" ->
+                throw source.unsupported(objects, "a default privilege on types or large objects");
             default -> throw source.error(objects, "syntax error at or near \"" + objects.getText() + "\"", null);
         };
         return new AlterDefaultPrivileges(

@@ -169,12 +169,21 @@ public final class PgObjects {
         private final @Nullable Object key;
 
         private Selection(List<SchemaObject> objects, @Nullable Object key) {
-            this.objects = objects;
+            this.objects = LargeObjectTables.existIn(catalog)
+                    ? objects.stream()
+                            .filter(object -> !LargeObjectTables.includes(object))
+                            .toList()
+                    : objects;
             this.key = key;
         }
 
         public Stream<SchemaObject> objects() {
             return objects.stream();
+        }
+
+        /** Returns the OID that has made this selection, or null. */
+        public @Nullable Long oid() {
+            return key instanceof Long oid ? oid : null;
         }
 
         /** Adds the objects that depend on a selected object or on one of its parts. */
@@ -581,7 +590,10 @@ public final class PgObjects {
      * Returns an object's privileges in the form {@code grantee=letters/grantor}, or null if it has the default ones.
      */
     public @Nullable List<String> aclItems(ObjectAddress address) {
-        Acl acl = catalog.access().acl(address);
+        return aclItems(catalog.access().acl(address));
+    }
+
+    public @Nullable List<String> aclItems(Acl acl) {
         Map<List<Long>, Map<Privilege, String>> items = new LinkedHashMap<>();
         for (Acl.Entry entry : acl.entries()) {
             items.computeIfAbsent(List.of(entry.grantee(), entry.grantor()), unused -> new EnumMap<>(Privilege.class))

@@ -52,6 +52,7 @@ public record SystemRelation(
             "pg_file_settings",
             "pg_hba_file_rules",
             "pg_ident_file_mappings",
+            "pg_largeobject",
             "pg_replication_origin_status",
             "pg_shadow",
             "pg_statistic",

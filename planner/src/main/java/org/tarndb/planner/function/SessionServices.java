@@ -176,6 +176,10 @@ public interface SessionServices {
         throw noSession();
     }
 
+    default LargeObjects largeObjects() {
+        throw noSession();
+    }
+
     /** Advances the sequence with a name, and returns its new value. */
     default long nextValue(String sequence, Cancellation cancellation) {
         return catalog().nextValue(sequence, cancellation);

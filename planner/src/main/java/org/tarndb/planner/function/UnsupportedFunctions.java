@@ -38,8 +38,6 @@ final class UnsupportedFunctions {
                     + "|system_user|amvalidate|currtid2|satisfies_hash_partition|binary_upgrade_\\w+",
             "the comparison of rows by their binary images",
             "\\*(=|<>|<=?|>=?)",
-            "large objects",
-            "lo_\\w+|lo(read|write)",
             "XML",
             "xml\\w*|xpath\\w*|(cursor|database|query|schema|table)_to_xml\\w*");
 

@@ -225,6 +225,14 @@ final class DefaultSessionCatalog implements SessionCatalog {
         return advance(writable(name, "nextval", cancellation), cancellation);
     }
 
+    /** Advances a sequence without an effect on {@code currval} and {@code lastval}. */
+    long drawUnnoticed(SequenceDef sequence, Cancellation cancellation) {
+        Runnable restore = mark(sequence);
+        long value = advance(sequence, cancellation);
+        restore.run();
+        return value;
+    }
+
     private long advance(SequenceDef sequence, Cancellation cancellation) {
         SequenceDef opened = session.transaction().open(sequence, SequenceAccess.DRAW, cancellation);
         SessionMigration migration = session.transaction().migration();

@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.Notice;
 import org.tarndb.planner.function.ClientConnection;
+import org.tarndb.planner.function.LargeObjects;
 import org.tarndb.planner.function.SessionServices;
 import org.tarndb.planner.function.SessionServices.Prepared;
 import org.tarndb.planner.function.SessionServices.SettingInfo;
@@ -157,6 +158,11 @@ class FunctionServices implements SessionServices {
     public Instant startTime() {
         onIdentityRead();
         return session.engine().server().started;
+    }
+
+    @Override
+    public LargeObjects largeObjects() {
+        return new LargeObjectStore(session);
     }
 
     @Override

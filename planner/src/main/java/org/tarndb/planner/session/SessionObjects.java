@@ -47,6 +47,7 @@ final class SessionObjects {
     private final RetainedMemory.Account retained;
     private final IdentityHashMap<Object, Footprint> reservations = new IdentityHashMap<>();
     private final Clock clock;
+    private final LargeObjectDescriptors largeObjects = new LargeObjectDescriptors();
     private final IdentityHashMap<Object, Origin> origins = new IdentityHashMap<>();
     private long namedBytes;
     private long lastPortalNumber;
@@ -227,6 +228,15 @@ final class SessionObjects {
                 || (!loops.isEmpty() && loops.values().stream().anyMatch(query -> query.usesTable(id)));
     }
 
+    LargeObjectDescriptors largeObjects() {
+        return largeObjects;
+    }
+
+    /** Numbers something that closes with the portals that are opened at this point. */
+    long nextPortalNumber() {
+        return ++lastPortalNumber;
+    }
+
     /** Returns an unused name for a cursor that a routine opens. */
     String newPortalName() {
         String name;
@@ -279,6 +289,7 @@ final class SessionObjects {
     }
 
     void closePortalsAfter(long number) {
+        largeObjects.closeAfter(number);
         for (var portal : Map.copyOf(portals).entrySet()) {
             if (isOpenedAfter(portal.getValue(), number)) { // Closing one portal can close another.
                 closePortal(portal.getKey());
@@ -305,6 +316,7 @@ final class SessionObjects {
 
     /** Closes all portals, except for cursors WITH HOLD that a committed transaction declared and completed. */
     void endTransaction(boolean committed) {
+        largeObjects.endTransaction();
         closePortal("");
         if (!loops.isEmpty()) {
             loops.clear(); // A loop that outlasts its transaction has read all its rows.

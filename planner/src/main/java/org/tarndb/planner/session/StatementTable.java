@@ -62,6 +62,7 @@ import org.tarndb.parser.ast.statement.DropUser;
 import org.tarndb.parser.ast.statement.ExpireSnapshots;
 import org.tarndb.parser.ast.statement.Explain;
 import org.tarndb.parser.ast.statement.Insert;
+import org.tarndb.parser.ast.statement.LargeObjectStatement;
 import org.tarndb.parser.ast.statement.LockTables;
 import org.tarndb.parser.ast.statement.Merge;
 import org.tarndb.parser.ast.statement.ObjectType;
@@ -115,6 +116,7 @@ import org.tarndb.planner.command.ddl.DdlPlanner;
 import org.tarndb.planner.command.ddl.DomainHandler;
 import org.tarndb.planner.command.ddl.ExtensionHandler;
 import org.tarndb.planner.command.ddl.GrantExecutor;
+import org.tarndb.planner.command.ddl.LargeObjectCommands;
 import org.tarndb.planner.command.ddl.MembershipExecutor;
 import org.tarndb.planner.command.ddl.ObjectCommands;
 import org.tarndb.planner.command.ddl.OnlineDmlPlan;
@@ -438,6 +440,21 @@ final class StatementTable {
                         "ALTER DEFAULT PRIVILEGES",
                         CHECKED_WHEN_RUN,
                         ddl((ddl, node) -> new GrantExecutor(ddl, node.change()).runForFutureObjects(node.roles()))),
+                define(
+                        LargeObjectStatement.AlterLargeObject.class,
+                        "ALTER LARGE OBJECT",
+                        CHECKED_WHEN_RUN,
+                        plan(LargeObjectCommands::alter)),
+                define(
+                        LargeObjectStatement.CommentOnLargeObject.class,
+                        "COMMENT",
+                        CHECKED_WHEN_RUN,
+                        plan(LargeObjectCommands::comment)),
+                define(
+                        LargeObjectStatement.ChangeLargeObjectPrivileges.class,
+                        node -> node.change().revoke() ? "REVOKE" : "GRANT",
+                        CHECKED_WHEN_RUN,
+                        plan(LargeObjectCommands::changePrivileges)),
                 define(
                         ChangeMembership.class,
                         node -> node.revoke() ? "REVOKE ROLE" : "GRANT ROLE",

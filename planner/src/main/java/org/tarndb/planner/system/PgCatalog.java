@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.algebra.VirtualTable;
+import org.tarndb.planner.catalog.LargeObjectTables;
 import org.tarndb.planner.catalog.PgExpressions;
 import org.tarndb.planner.catalog.PgObjects;
 import org.tarndb.planner.catalog.PgRoutines;
@@ -398,12 +399,22 @@ final class PgCatalog {
     }
 
     private static ViewBuilder<?> descriptions() {
-        return view("pg_description", scan -> scan.selected().descriptions())
+        return view("pg_description", scan -> Stream.concat(scan.selected().descriptions(), largeObjectComments(scan)))
                 .column("objoid", d -> d.location().oid())
                 .column("classoid", d -> d.location().classOid())
                 .column("objsubid", d -> d.location().column())
                 .column("description", PgObjects.Description::text)
                 .key(Key.OID, "objoid");
+    }
+
+    private static Stream<PgObjects.Description> largeObjectComments(ViewBuilder.Scan scan) {
+        return LargeObjectTables.existIn(scan.catalog())
+                ? scan
+                        .services()
+                        .largeObjects()
+                        .comments(scan.context().view(), scan.selected().oid())
+                        .stream()
+                : Stream.empty();
     }
 
     private static ViewBuilder<?> accessMethods() {

@@ -46,6 +46,7 @@ class FunctionReferenceTest {
             Map.entry("ObjectFunctions", "Catalog objects"),
             Map.entry("InformationFunctions", "Types, indexes and transaction numbers"),
             Map.entry("PrivilegeFunctions", "Privileges"),
+            Map.entry("LargeObjectFunctions", "Large objects"),
             Map.entry("AdvisoryLockFunctions", "Advisory locks"));
 
     @Test

@@ -61,7 +61,8 @@ class DdlLocksTest {
             Declare Delete Discard DoBlock DropDatabase DropPublication DropTag Execute ExpireSnapshots Explain Fetch
             Insert Listen LockTables Merge Notify OnlineDml Prepare PublishTables Query ReindexAll ReleaseSavepoint
             Rollback Savepoint SetConstraints SetDatabase SetSchema SetTransaction SetVariable ShowCatalog
-            ShowSnapshots ShowVariable Shutdown StartTransaction Unlisten Update WithStatement""".split("\\s+"));
+            ShowSnapshots ShowVariable Shutdown StartTransaction Unlisten Update WithStatement
+            AlterLargeObject ChangeLargeObjectPrivileges CommentOnLargeObject""".split("\\s+"));
 
     private interface Session {
         List<List<String>> run(String sql) throws SQLException;

@@ -167,6 +167,9 @@ class PrivilegeRulesTest {
             DROP OWNED BY other
             REASSIGN OWNED BY other TO eve
             GRANT ALL ON t TO eve
+            GRANT ALL ON LARGE OBJECT 7 TO eve
+            ALTER LARGE OBJECT 7 OWNER TO eve
+            COMMENT ON LARGE OBJECT 7 IS NULL
             ALTER DEFAULT PRIVILEGES FOR ROLE other GRANT ALL ON TABLES TO eve
             SET DATABASE retention '1 hour'
             CHECKPOINT
@@ -195,6 +198,7 @@ class PrivilegeRulesTest {
     void createObjects() {
         run(admin, """
                 CREATE USER eve; CREATE ROLE other; CREATE SEQUENCE s; CREATE TYPE e AS ENUM ('a');
+                DO 'BEGIN PERFORM lo_create(7); END';
                 CREATE TABLE t (id int PRIMARY KEY, secret text); INSERT INTO t VALUES (1, 'x');
                 CREATE UNIQUE INDEX i ON t (secret); CREATE DOMAIN d AS int; CREATE TYPE pair AS (a int);
                 CREATE PROCEDURE p() BEGIN ATOMIC END; REVOKE ALL ON PROCEDURE p FROM PUBLIC;

@@ -65,6 +65,13 @@ public record Authorizer(Catalog catalog, long userId) {
                 || (PredefinedRole.allows(roles, address.kind(), privilege) && catalog.contains(address));
     }
 
+    /** Tests a privilege in a list that is stored outside the catalog. */
+    public boolean has(Acl acl, Privilege privilege) {
+        return isAdministrator()
+                || ((userId == UserDef.PUBLIC_ID || catalog.access().user(userId) != null)
+                        && acl.allows(inheritedRoles(), privilege));
+    }
+
     public boolean has(SchemaObject object, Privilege privilege) {
         return has(ObjectAddress.of(object), privilege);
     }

@@ -102,7 +102,9 @@ public final class MessageReader {
             return type;
         }
         int length = readLength(
-                type == 'B' || type == 'P' || type == 'Q' ? MAX_LARGE_MESSAGE_BYTES : MAX_SMALL_MESSAGE_BYTES);
+                type == 'B' || type == 'P' || type == 'Q' || type == 'F'
+                        ? MAX_LARGE_MESSAGE_BYTES
+                        : MAX_SMALL_MESSAGE_BYTES);
         if (length > BUFFER_BYTES) {
             unreadBytes = length;
         } else {

@@ -51,6 +51,7 @@ import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.analyzer.SyntaxCache;
 import org.tarndb.planner.analyzer.WriteTarget;
 import org.tarndb.planner.api.ResultColumn;
+import org.tarndb.planner.catalog.LargeObjectTables;
 import org.tarndb.planner.catalog.SystemRelation;
 import org.tarndb.planner.exec.scan.CursorLookup;
 import org.tarndb.planner.exec.scan.ParameterScan;
@@ -186,7 +187,8 @@ record FromAnalyzer(Environment environment, Environment lateral, Environment ou
                         new NameResolver(catalog, path).resolve(node.name()).equals(name));
         if (version != null
                 && SystemRelation.find(name.name()) != null
-                && Objects.requireNonNull(SystemRelation.find(name.name())).query() != null) {
+                && (Objects.requireNonNull(SystemRelation.find(name.name())).query() != null
+                        || LargeObjectTables.VIEWS.containsKey(name.name()))) {
             throw StatementErrors.unsupported("AS OF on this view", node);
         }
         return FromItem.of(
@@ -368,6 +370,17 @@ record FromAnalyzer(Environment environment, Environment lateral, Environment ou
         SystemRelation declared = SystemRelation.find(view.name());
         if (declared != null && declared.query() != null) {
             return derive(declared, SyntaxCache.query(declared.query()), name);
+        }
+        String stored = LargeObjectTables.VIEWS.get(view.name());
+        if (declared != null && stored != null) {
+            PrivilegeCollector privileges = environment.context().privileges();
+            privileges.dependOnCatalog();
+            TableDef table = environment.context().names().catalog().table(LargeObjectTables.OBJECTS);
+            if (table != null) {
+                return privileges.inView(
+                        SystemRelation.isRestricted(view.name()) ? privileges.view() : table,
+                        () -> derive(declared, SyntaxCache.query(stored), name));
+            }
         }
         return AnalyzedQuery.of(
                 environment

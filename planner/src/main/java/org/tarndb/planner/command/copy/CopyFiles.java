@@ -1,5 +1,6 @@
 package org.tarndb.planner.command.copy;
 
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.Reader;
 import java.nio.ByteBuffer;
@@ -17,7 +18,7 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Utf8;
 
 /** Streams over the files that the session's external-access policy allows. */
-final class CopyFiles {
+public final class CopyFiles {
 
     private CopyFiles() {}
 
@@ -25,6 +26,10 @@ final class CopyFiles {
         Path path = context.externalAccess().fileToRead(name);
         requireUsable(path, path, context.files());
         return context.files().open(path, FileSystem.OpenMode.READ);
+    }
+
+    public static InputStream openBytes(String name, StatementContext context) {
+        return Channels.newInputStream(new SequentialChannel(open(name, context)));
     }
 
     static Reader newReader(FileHandle file, CopyFormat format) {
@@ -42,7 +47,7 @@ final class CopyFiles {
     }
 
     /** Creates a file, replacing any existing one. */
-    static OutputStream create(String name, StatementContext context) {
+    public static OutputStream create(String name, StatementContext context) {
         Path path = context.externalAccess().fileToWrite(name);
         FileSystem files = context.files();
         requireUsable(path, Objects.requireNonNullElse(path.getParent(), path), files);

@@ -20,6 +20,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
+import org.tarndb.planner.catalog.LargeObjectTables;
 import org.tarndb.planner.constraint.CheckProofs;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.CheckDef;
@@ -171,7 +172,10 @@ public final class DdlScript {
     public static List<String> ofDatabase(DdlGenerator ddl, Sequences sequences) {
         Catalog catalog = ddl.catalog;
         DdlScript script = new DdlScript(
-                ddl, catalog.objects().stream().filter(object -> !object.name().isTemporary()), sequences);
+                ddl,
+                catalog.objects().stream()
+                        .filter(object -> !object.name().isTemporary() && !LargeObjectTables.includes(object)),
+                sequences);
         if (catalog.collation().isIcu()) {
             script.statements.add("SET DATABASE ICU_LOCALE "
                     + quoteLiteral(catalog.collation().locale()));
@@ -180,7 +184,9 @@ public final class DdlScript {
             script.statements.add("SET check_function_bodies = off"); // A quoted body may use any later object.
         }
         for (String schema : catalog.schemas()) {
-            if (!schema.equals(Catalog.DEFAULT_SCHEMA) && !SearchPath.isTemporary(schema)) {
+            if (!schema.equals(Catalog.DEFAULT_SCHEMA)
+                    && !SearchPath.isTemporary(schema)
+                    && !schema.equals(LargeObjectTables.SCHEMA)) {
                 script.statements.add("CREATE SCHEMA " + quote(schema));
             }
         }
@@ -209,6 +215,9 @@ public final class DdlScript {
         script.addContent(Section.values());
         script.addComments(true);
         script.statements.addAll(AccessScript.of(catalog));
+        if (LargeObjectTables.existIn(catalog)) {
+            script.statements.add("COPY pg_catalog.pg_largeobject FROM stdin");
+        }
         script.statements.addAll(script.policies);
         script.addRefreshes(); // They need the privileges of the owners.
         catalog.publications().values().forEach(script::addPublication);

@@ -11,6 +11,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.LongFunction;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.QualifiedName;
@@ -18,6 +20,7 @@ import org.tarndb.parser.ast.statement.ChangePrivileges;
 import org.tarndb.parser.ast.statement.DropBehavior;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.StatementErrors;
+import org.tarndb.planner.catalog.LargeObjectTables;
 import org.tarndb.planner.expr.Lists;
 import org.tarndb.storage.catalog.Acl;
 import org.tarndb.storage.catalog.Authorizer;
@@ -53,10 +56,35 @@ public record GrantExecutor(DdlContext ddl, ChangePrivileges node) {
                                 .update(
                                         column,
                                         old -> apply(
-                                                old.withOwner(acl.owner()), acl, column, List.copyOf(own), grantees)));
-                return privileges.isEmpty() ? acl : apply(acl, acl, object, privileges, grantees);
+                                                old.withOwner(acl.owner()),
+                                                acl,
+                                                () -> column.describe(ddl.catalog()),
+                                                List.copyOf(own),
+                                                grantees)));
+                return privileges.isEmpty()
+                        ? acl
+                        : apply(acl, acl, () -> object.describe(ddl.catalog()), privileges, grantees);
             });
         }
+    }
+
+    /** Returns the statement's change to the privileges on a large object. */
+    UnaryOperator<Acl> onLargeObject(long oid) {
+        List<Long> grantees = node.grantees().stream().map(this::grantee).toList();
+        if (!node.onColumns().isEmpty()) {
+            throw errorAt(node, ErrorCode.INVALID_GRANT_OPERATION, "column privileges are only valid for relations");
+        }
+        List<Privilege> all = LargeObjectTables.PRIVILEGES;
+        List<Privilege> privileges = node.privileges().isEmpty()
+                ? all
+                : Lists.map(node.privileges(), name -> privilege(name, all, "large object"));
+        return acl -> {
+            Authorizer user = ddl.session().authorizer();
+            if (!user.inherits(acl.owner()) && Lists.noneMatch(all, privilege -> user.has(acl, privilege))) {
+                throw LargeObjectTables.denied(oid);
+            }
+            return apply(acl, acl, () -> "large object " + oid, privileges, grantees);
+        };
     }
 
     /** Returns the privileges by column. Revoking one on a relation also revokes it on the columns. */
@@ -160,7 +188,9 @@ public record GrantExecutor(DdlContext ddl, ChangePrivileges node) {
 
     private String schema(QualifiedName name) {
         String schema = name.last().text();
-        if (Catalog.isSystemSchema(schema) || SearchPath.isTemporary(schema)) {
+        if (Catalog.isSystemSchema(schema)
+                || SearchPath.isTemporary(schema)
+                || schema.equals(LargeObjectTables.SCHEMA)) {
             throw StatementErrors.unsupported("changing the privileges on a system schema", name);
         }
         ddl.names().requireSchema(schema);
@@ -168,15 +198,17 @@ public record GrantExecutor(DdlContext ddl, ChangePrivileges node) {
     }
 
     private static Privilege privilege(Identifier name, ObjectKind kind) {
+        return privilege(name, kind == ObjectKind.COLUMN ? Privilege.ON_COLUMNS : kind.privileges(), kind.label());
+    }
+
+    private static Privilege privilege(Identifier name, List<Privilege> valid, String kind) {
         Privilege privilege = Privilege.find(name.text());
         if (privilege == null) {
             throw errorAt(name, ErrorCode.SYNTAX_ERROR, "unrecognized privilege type \"" + name + "\"");
         }
-        if (!(kind == ObjectKind.COLUMN ? Privilege.ON_COLUMNS : kind.privileges()).contains(privilege)) {
+        if (!valid.contains(privilege)) {
             throw errorAt(
-                    name,
-                    ErrorCode.INVALID_GRANT_OPERATION,
-                    "invalid privilege type " + privilege + " for " + kind.label());
+                    name, ErrorCode.INVALID_GRANT_OPERATION, "invalid privilege type " + privilege + " for " + kind);
         }
         return privilege;
     }
@@ -187,7 +219,7 @@ public record GrantExecutor(DdlContext ddl, ChangePrivileges node) {
      *
      * @param whole the list of a column's relation, whose grant options also count, or else {@code acl}
      */
-    private Acl apply(Acl acl, Acl whole, ObjectAddress object, List<Privilege> privileges, List<Long> grantees) {
+    private Acl apply(Acl acl, Acl whole, Supplier<String> object, List<Privilege> privileges, List<Long> grantees) {
         Authorizer user = ddl.session().authorizer();
         LongFunction<List<Privilege>> grantable = role ->
                 Lists.filter(privileges, privilege -> acl.canGrant(role, privilege) || whole.canGrant(role, privilege));
@@ -203,7 +235,7 @@ public record GrantExecutor(DdlContext ddl, ChangePrivileges node) {
                     .services()
                     .warn((allowed.isEmpty() ? "no" : "not all") + " privileges "
                             + (node.revoke() ? "could be revoked" : "were granted") + " for "
-                            + object.describe(ddl.catalog()));
+                            + object.get());
         }
         Acl changed = change(acl, allowed, grantor, grantees);
         Acl supported = changed.withoutAbandoned(acl);

@@ -70,13 +70,16 @@ public final class OwnerCommands {
 
     public static void reassign(DdlContext ddl, ReassignOwned node) {
         long owner = UserCommands.inherited(ddl, node.owner());
-        for (ObjectAddress address : lockOwnedBy(ddl, resolve(ddl, node.users()))) {
+        List<Long> users = resolve(ddl, node.users());
+        LargeObjectCommands.reassign(ddl, users, owner);
+        for (ObjectAddress address : lockOwnedBy(ddl, users)) {
             setOwner(ddl, address, owner);
         }
     }
 
     public static void drop(DdlContext ddl, DropOwned node) {
         List<Long> users = resolve(ddl, node.users());
+        users.forEach(user -> LargeObjectCommands.dropOwned(ddl, user));
         ddl.drop(
                 lockOwnedBy(ddl, users).stream()
                         .filter(address -> address.kind() != ObjectKind.DATABASE)

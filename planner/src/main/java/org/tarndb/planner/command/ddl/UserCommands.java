@@ -203,7 +203,8 @@ public final class UserCommands {
                     throw new TarnException(ErrorCode.OBJECT_IN_USE, "current user cannot be dropped");
                 }
                 requireManaged(ddl, id);
-                ddl.schema().access().dropUser(requireNotBuiltIn(id));
+                LargeObjectCommands.requireUnused(ddl, requireNotBuiltIn(id), name.text());
+                ddl.schema().access().dropUser(id);
             } else {
                 ddl.skipMissing("role \"" + name.text() + "\"");
             }

@@ -13,6 +13,7 @@ import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.api.ListRows;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.Rows;
+import org.tarndb.planner.catalog.LargeObjectTables;
 import org.tarndb.planner.command.ddl.DdlGenerator;
 import org.tarndb.planner.command.ddl.DdlScript;
 import org.tarndb.planner.exec.Explainer;
@@ -88,7 +89,7 @@ public record ShowCatalogPlan(ShowCatalog node, SearchPath path, Database databa
     /** Sorts objects by name and omits the temporary objects of other sessions. */
     private <T extends SchemaObject> List<T> visible(Collection<T> objects) {
         return objects.stream()
-                .filter(object -> path.canAccess(object.name().schema()))
+                .filter(object -> path.canAccess(object.name().schema()) && !LargeObjectTables.includes(object))
                 .sorted(Comparator.comparing(
                         SchemaObject::name,
                         Comparator.comparing(ObjectName::schema).thenComparing(ObjectName::name)))

@@ -720,6 +720,11 @@ final class ObjectFunctions implements FunctionLibrary {
     }
 
     private static Optional<String> comment(Arguments a, long column) {
+        if (a.count() > 1 && "pg_largeobject".equals(a.get(1))) {
+            return SystemFunctions.services(a).largeObjects().comments(null, a.integer(0)).stream()
+                    .findAny()
+                    .map(PgObjects.Description::text);
+        }
         return Optional.ofNullable(objects(a).description(a.integer(0), column)).map(PgObjects.Description::text);
     }
 

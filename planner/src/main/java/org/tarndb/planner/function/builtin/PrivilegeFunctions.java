@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.catalog.LargeObjectTables;
 import org.tarndb.planner.catalog.PgNames;
 import org.tarndb.planner.catalog.PgObjects;
 import org.tarndb.planner.catalog.PgRelation;
@@ -106,6 +107,11 @@ final class PrivilegeFunctions implements FunctionLibrary {
                 signatures("has_column_privilege", "text, smallint").replace("T, ", "relation regclass, T, "),
                 "The same for a column, which also has the privileges of its table.",
                 PrivilegeFunctions::onColumn);
+        lookup(
+                d,
+                signatures("has_largeobject_privilege", "oid"),
+                "The same for a large object.",
+                PrivilegeFunctions::onLargeObject);
         d.scalar(
                         "acldefault(kind \"char\", owner oid) -> aclitem[]",
                         "The privileges of a new object.",
@@ -309,6 +315,19 @@ final class PrivilegeFunctions implements FunctionLibrary {
             throw OidCasts.undefined(ErrorCode.UNDEFINED_SCHEMA, "schema", name);
         }
         return Optional.of(name);
+    }
+
+    private static Optional<Boolean> onLargeObject(Arguments a) {
+        Authorizer user = user(a);
+        return Optional.ofNullable(SystemFunctions.services(a).largeObjects().acl((Long) object(a)))
+                .map(acl -> hasAny(
+                        a,
+                        LargeObjectTables.PRIVILEGES,
+                        (privilege, grantOption) -> grantOption
+                                ? user.isAdministrator()
+                                        || user.inheritedRoles().stream()
+                                                .anyMatch(role -> acl.canGrant(role, privilege))
+                                : user.has(acl, privilege)));
     }
 
     private static Optional<Boolean> onRoutine(Arguments a) {
