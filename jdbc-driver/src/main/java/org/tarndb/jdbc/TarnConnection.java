@@ -303,7 +303,6 @@ final class TarnConnection
 
     @Override
     public void commit() throws SQLException {
-        // Not through callLocked, into which the JIT compiler would inline the whole commit for all of its callers.
         lockSession();
         try {
             requireOpen();

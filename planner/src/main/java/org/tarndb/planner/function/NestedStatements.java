@@ -10,6 +10,7 @@ import org.tarndb.planner.api.PreparedSql;
 import org.tarndb.planner.api.Result;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.Rows;
+import org.tarndb.planner.catalog.ConcurrentDdl;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.TarnException;

@@ -3,7 +3,7 @@ package org.tarndb.planner.command.plpgsql;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.analyzer.NameResolver;
-import org.tarndb.planner.function.ConcurrentDdl;
+import org.tarndb.planner.catalog.ConcurrentDdl;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.SearchPath;

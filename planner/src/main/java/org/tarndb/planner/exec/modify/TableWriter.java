@@ -227,6 +227,29 @@ public final class TableWriter {
 
     /** Performs actions for one source row. */
     void process(@Nullable Object[] source, List<Action> actions) {
+        startRow(source);
+        Reservation outer = context.swapValueMemory(valueMemory);
+        try {
+            if (insertsWithEffects) {
+                insertConstantsFirst(actions);
+                return;
+            }
+            for (int i = 0; i < actions.size(); i++) {
+                Action action = actions.get(i);
+                context.cancellation().throwIfCancelled();
+                if (action.condition().test(current, context)) {
+                    perform(action);
+                    if (plan.operation() == Operation.MERGE) {
+                        return;
+                    }
+                }
+            }
+        } finally {
+            endRow(outer);
+        }
+    }
+
+    private void startRow(@Nullable Object[] source) {
         current.source = source;
         current.oldRow = plan.operation() == Operation.INSERT ? null : (byte[]) source[ROW];
         if (partitions != null && current.oldRow != null) {
@@ -238,40 +261,21 @@ public final class TableWriter {
             current.viewRow =
                     Arrays.copyOfRange(source, source.length - table.columns().size(), source.length);
         }
-        Reservation outer = context.swapValueMemory(valueMemory);
-        try {
-            if (insertsWithEffects) {
-                insertConstantsFirst(actions);
-                return;
-            }
-            for (int i = 0; i < actions.size(); i++) {
-                Action action = actions.get(i);
-                context.cancellation().throwIfCancelled();
-                if (action.condition().test(current, context)) {
-                    current.kind = action.kind();
-                    current.newValues = null;
-                    if (action.kind() == Action.Kind.INSERT) {
-                        insertRow(assign(
-                                action, new @Nullable Object[table.columns().size()]));
-                    } else if (action.kind() != Action.Kind.NOTHING && view != null) {
-                        @Nullable Object[] old = Objects.requireNonNull(current.viewRow);
-                        fireInstead(
-                                action.kind(),
-                                old,
-                                action.kind() == Action.Kind.DELETE ? null : assign(action, old.clone()));
-                    } else if (action.kind() != Action.Kind.NOTHING) {
-                        change(
-                                action,
-                                (byte[]) Objects.requireNonNull(current.source[KEY]),
-                                Objects.requireNonNull(current.oldRow));
-                    }
-                    if (plan.operation() == Operation.MERGE) {
-                        return;
-                    }
-                }
-            }
-        } finally {
-            endRow(outer);
+    }
+
+    private void perform(Action action) {
+        current.kind = action.kind();
+        current.newValues = null;
+        if (action.kind() == Action.Kind.INSERT) {
+            insertRow(assign(action, new @Nullable Object[table.columns().size()]));
+        } else if (action.kind() != Action.Kind.NOTHING && view != null) {
+            @Nullable Object[] old = Objects.requireNonNull(current.viewRow);
+            fireInstead(action.kind(), old, action.kind() == Action.Kind.DELETE ? null : assign(action, old.clone()));
+        } else if (action.kind() != Action.Kind.NOTHING) {
+            change(
+                    action,
+                    (byte[]) Objects.requireNonNull(current.source[KEY]),
+                    Objects.requireNonNull(current.oldRow));
         }
     }
 

@@ -1,4 +1,4 @@
-package org.tarndb.planner.function;
+package org.tarndb.planner.catalog;
 
 import java.util.List;
 import java.util.Objects;
