@@ -364,6 +364,22 @@ const scenarios = {
     await screenshots();
   },
 
+  async statements() {
+    await start();
+    await open('Statements');
+    await see('#statements-page code', 'CREATE EXTENSION pg_stat_statements');
+    await sql('CREATE SCHEMA "<i>"; CREATE EXTENSION pg_stat_statements SCHEMA "<i>"');
+    const slow = id => `SELECT pg_sleep(0.05) AS "<b>", now() - interval '1 day' FROM t WHERE id = ${id}`;
+    for (const id of [1, 2, 3]) await sql(slow(id));
+    const text = 'SELECT pg_sleep($1) AS "<b>", now() - interval $2 FROM t WHERE id = $3';
+    const row = page.locator('[aria-label=Statements] tr', { hasText: text });
+    await row.getByRole('cell', { name: '3', exact: true }).first().waitFor();
+    await row.getByRole('link', { name: 'Plan' }).press('Enter');
+    await see('#statements-page h2 code', text);
+    assert.match(await page.textContent('#statements-page .card'), /Key ?Lookup/i);
+    await screenshots();
+  },
+
   async readOnly() {
     await start();
     await see('#read-only');

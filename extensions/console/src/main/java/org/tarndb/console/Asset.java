@@ -21,7 +21,8 @@ record Asset(String type, byte[] content) {
             "query.js",
             "schema.js",
             "migrations.js",
-            "activity.js");
+            "activity.js",
+            "statements.js");
 
     /** The files from WebJars. Each path starts with the name of its artifact. */
     private static final List<String> LIBRARY_FILES = List.of(

@@ -4,9 +4,10 @@ import { select, takeToken } from './api.js';
 import * as migrations from './migrations.js';
 import * as query from './query.js';
 import * as schema from './schema.js';
+import * as statements from './statements.js';
 import { byId, errorBox } from './widgets.js';
 
-const PAGES = new Map(Object.entries({ query, schema, migrations, activity }));
+const PAGES = new Map(Object.entries({ query, schema, migrations, activity, statements }));
 let page;
 let polling = false;
 

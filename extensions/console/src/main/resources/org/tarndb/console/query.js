@@ -122,7 +122,7 @@ function download({ columns, rows }) {
   setTimeout(() => URL.revokeObjectURL(href), 60_000);
 }
 
-function planTree(plan) {
+export function planTree(plan) {
   const millis = node => node['Actual Total Time'] * node['Actual Loops'];
   const operator = node => element('li',
     element('div.operator',

@@ -9,7 +9,9 @@ import org.tarndb.storage.testkit.ExternalPrograms;
 @Tag("interop")
 class BrowserTest extends ConsoleFixture {
     @ParameterizedTest
-    @ValueSource(strings = {"query", "schema", "migrations", "jobs", "hostileNames", "hostileSite", "readOnly"})
+    @ValueSource(
+            strings = {"query", "schema", "migrations", "jobs", "statements", "hostileNames", "hostileSite", "readOnly"
+            })
     void passes(String scenario) throws Exception {
         restart("", scenario.equals("readOnly"));
         String chromium = ExternalPrograms.command("chromium").get(0);

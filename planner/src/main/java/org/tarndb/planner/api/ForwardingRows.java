@@ -22,6 +22,11 @@ public abstract class ForwardingRows implements Rows {
     }
 
     @Override
+    public long bufferedCount() {
+        return source.bufferedCount();
+    }
+
+    @Override
     public boolean isNull(int column) {
         return source.isNull(column);
     }

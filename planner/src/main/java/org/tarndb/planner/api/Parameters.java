@@ -48,6 +48,11 @@ public final class Parameters {
         return !batch.isEmpty();
     }
 
+    /** Returns the size of the batch, or 1 if this is none. */
+    public int entryCount() {
+        return Math.max(1, batch.size());
+    }
+
     /** Runs an action once for each entry of the batch, while this object holds that entry's values. */
     public void forEachEntry(Runnable action) {
         for (Parameters entry : batch) {

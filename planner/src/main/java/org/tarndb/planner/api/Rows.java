@@ -24,6 +24,11 @@ public interface Rows extends AutoCloseable {
         return true;
     }
 
+    /** Returns the number of rows if all have been computed, and otherwise 0. Valid before the first {@link #next}. */
+    default long bufferedCount() {
+        return 0;
+    }
+
     boolean isNull(int column);
 
     boolean getBoolean(int column);

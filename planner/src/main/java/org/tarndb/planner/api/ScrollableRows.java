@@ -10,6 +10,11 @@ public interface ScrollableRows extends Rows {
     }
 
     long size();
+
+    @Override
+    default long bufferedCount() {
+        return size();
+    }
     /**
      * Moves to a 0-based row index and returns whether that row exists. If not, the cursor stops before the first row
      * or after the last.

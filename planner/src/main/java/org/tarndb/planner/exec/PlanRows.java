@@ -1,6 +1,7 @@
 package org.tarndb.planner.exec;
 
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.Rows;
@@ -85,6 +86,11 @@ public final class PlanRows implements Rows {
             }
         };
         return new PlanRows(deferred, columns, context.cancellation());
+    }
+
+    /** Puts an operator above the root, unless the result is closed. */
+    public void wrap(UnaryOperator<Operator> wrapper) {
+        operator = operator == null ? null : wrapper.apply(operator);
     }
 
     @Override

@@ -176,6 +176,10 @@ public interface SessionServices {
         throw noSession();
     }
 
+    default StatementStatistics statementStatistics() {
+        throw noSession();
+    }
+
     default LargeObjects largeObjects() {
         throw noSession();
     }

@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.NormalizedStatement;
 import org.tarndb.parser.ast.Node;
 import org.tarndb.parser.ast.expression.FunctionCall;
 import org.tarndb.parser.ast.query.ModifyingQuery;
@@ -46,6 +47,12 @@ public final class ParsedStatement {
     private volatile @Nullable ParsedStatement shared;
 
     private volatile @Nullable Boolean readsReplicatedData;
+
+    /** The result of {@link #normalized}, once computed. */
+    private volatile @Nullable NormalizedStatement normalized;
+
+    /** The statement from which {@link #withSql} has made this one, or null. */
+    private @Nullable ParsedStatement shape;
 
     /** Creates an entry whose unqualified names resolve in {@code path}. */
     public ParsedStatement(String sql, SearchPath path, ParsedSql syntax) {
@@ -113,7 +120,20 @@ public final class ParsedStatement {
 
     /** Returns a copy that reports another text to monitoring views. The copy must not be cached. */
     public ParsedStatement withSql(String text) {
-        return new ParsedStatement(text, path, syntax, parameterTypes, variables, false, literals);
+        ParsedStatement copy = new ParsedStatement(text, path, syntax, parameterTypes, variables, false, literals);
+        copy.shape = this;
+        return copy;
+    }
+
+    /** Returns the text without its constants, which is the same for all statements that share a generic plan. */
+    public NormalizedStatement normalized() {
+        ParsedStatement owner = shape == null ? this : shape;
+        NormalizedStatement result = owner.normalized;
+        if (result == null) {
+            result = NormalizedStatement.of(sql);
+            owner.normalized = result;
+        }
+        return result;
     }
 
     /** Returns false for a query whose result does not depend on the other nodes of a cluster. */

@@ -13,6 +13,7 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Function;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.planner.function.ClientConnection;
+import org.tarndb.planner.function.StatementStatistics;
 import org.tarndb.planner.prepare.RetainedMemory;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.DatabaseDef;
@@ -33,6 +34,7 @@ public final class DatabaseServer {
     final AtomicInteger lastProcessId = new AtomicInteger();
     final Runnable shutdown;
     final Instant started;
+    final StatementStatistics statementStatistics;
 
     /** The read-only configuration parameters that describe the network server, if there is one. */
     volatile Map<String, String> parameters = Map.of();
@@ -47,6 +49,7 @@ public final class DatabaseServer {
         this.databases = new Databases(database);
         this.shutdown = shutdown;
         this.started = database.env().clock().now();
+        this.statementStatistics = new StatementStatistics(started);
     }
 
     private SharedCatalog shared() {

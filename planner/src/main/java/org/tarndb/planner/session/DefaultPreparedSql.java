@@ -33,6 +33,7 @@ import org.tarndb.planner.exec.statement.ExportPlan;
 import org.tarndb.planner.exec.statement.LockingPlan;
 import org.tarndb.planner.exec.statement.QueryPlan;
 import org.tarndb.planner.expr.Lists;
+import org.tarndb.planner.function.StatementStatistics;
 import org.tarndb.planner.migration.HostStatement;
 import org.tarndb.planner.prepare.ParameterTyping;
 import org.tarndb.planner.prepare.ParsedStatement;
@@ -88,6 +89,9 @@ final class DefaultPreparedSql implements PreparedSql, HostStatement {
     private @Nullable DefaultPreparedSql cursorTemplate;
 
     private @Nullable RowTracker tracker;
+
+    /** The counters of the latest execution, if {@link StatementTracker} has found any. */
+    StatementStatistics.@Nullable Entry statistics;
 
     DefaultPreparedSql(DefaultSession session, ParsedStatement parsed, PlannedStatement planned) {
         this.session = session;
@@ -534,6 +538,7 @@ final class DefaultPreparedSql implements PreparedSql, HostStatement {
         if (fixed != null && !resultTypeMayChange && !resultType(newer).equals(resultType(planned))) {
             throw new TarnException(ErrorCode.RESULT_TYPE_CHANGED, "cached plan must not change result type");
         }
+        statistics = source.path().equals(parsed.path()) ? statistics : null;
         parsed = source;
         planned = newer;
         literals = null;

@@ -14,6 +14,7 @@ import org.tarndb.planner.function.LargeObjects;
 import org.tarndb.planner.function.SessionServices;
 import org.tarndb.planner.function.SessionServices.Prepared;
 import org.tarndb.planner.function.SessionServices.SettingInfo;
+import org.tarndb.planner.function.StatementStatistics;
 import org.tarndb.planner.migration.SessionMigration;
 import org.tarndb.planner.settings.SessionSettings;
 import org.tarndb.planner.settings.SettingDefinitions;
@@ -158,6 +159,11 @@ class FunctionServices implements SessionServices {
     public Instant startTime() {
         onIdentityRead();
         return session.engine().server().started;
+    }
+
+    @Override
+    public StatementStatistics statementStatistics() {
+        return session.engine().server().statementStatistics;
     }
 
     @Override

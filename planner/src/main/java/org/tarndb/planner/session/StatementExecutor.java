@@ -45,6 +45,7 @@ final class StatementExecutor {
     private final StatementStack stack;
     private final RoutineStatements nested;
     private final PlanRunner runner;
+    private final StatementTracker statistics;
 
     /** Null unless the connection has named a user. */
     @Nullable
@@ -64,6 +65,7 @@ final class StatementExecutor {
         this.stack = session.stack();
         this.nested = session.nested();
         this.runner = session.runner();
+        this.statistics = new StatementTracker(session);
     }
 
     /**
@@ -108,6 +110,8 @@ final class StatementExecutor {
                 statement.useCustomPlan(cancellation);
             }
             DefaultPreparedSql prepared = statement.forValues(parameters, cancellation);
+            long start =
+                    routine == null && !stack.isReplaying() ? statistics.start(statement) : StatementTracker.UNTRACKED;
 
             // 2. Push the statement.
             StatementContext context = stack.newContext(prepared.planArguments(parameters), cancellation);
@@ -137,6 +141,9 @@ final class StatementExecutor {
                 // 4. Commit, if nested statements have postponed the auto-commit.
                 if (caller == null && transaction.commitsAfterNested()) {
                     session.commitUnit(cancellation);
+                }
+                if (start != StatementTracker.UNTRACKED) {
+                    statistics.finish(statement, parameters, outcome, start);
                 }
                 Rows unread = outcome.rows();
                 streamsToClient = caller == null && unread != null && unread.isStreaming();

@@ -33,6 +33,7 @@ import org.tarndb.storage.catalog.ReferentialAction;
 import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.ViewDef;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeOids;
 
@@ -325,6 +326,10 @@ final class PgConstraintViews {
         for (Dependency dependency : dependencies) {
             ObjectAddress source = dependency.dependent();
             ObjectAddress target = dependency.referenced();
+            if (object instanceof ViewDef view && view.extension() != null && target.kind() == ObjectKind.EXTENSION) {
+                edges.add(new Edge(own, Objects.requireNonNull(objects.locate(target)), Dependency.Type.EXTENSION));
+                continue;
+            }
             if (dependency.type() == Dependency.Type.PARTITION) {
                 addInherited(source, target, own, objects, edges);
                 continue;

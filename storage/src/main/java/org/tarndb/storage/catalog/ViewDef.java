@@ -35,6 +35,9 @@ public record ViewDef(
     public static final String SECURITY_BARRIER = "security_barrier";
     public static final String SECURITY_INVOKER = "security_invoker";
 
+    /** The option that names the extension to which a view belongs. Users cannot set it. */
+    public static final String EXTENSION = "extension";
+
     /**
      * The only table or view in the FROM clause.
      *
@@ -72,7 +75,15 @@ public record ViewDef(
 
     @Override
     public void outline(Outline outline, ObjectGraph others) {
-        outline.depend(ObjectAddress.of(this), Dependency.Type.NORMAL, query.uses());
+        outline.depend(
+                ObjectAddress.of(this),
+                extension() == null ? Dependency.Type.NORMAL : Dependency.Type.INTERNAL,
+                query.uses());
+    }
+
+    /** Returns the name of the extension that creates and drops the view, or null. */
+    public @Nullable String extension() {
+        return options.get(EXTENSION);
     }
 
     @Override

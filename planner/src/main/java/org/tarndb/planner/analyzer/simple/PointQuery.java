@@ -264,6 +264,11 @@ public final class PointQuery implements QueryPlan {
             return false;
         }
 
+        @Override
+        public long bufferedCount() {
+            return row == null ? 0 : 1;
+        }
+
         private byte[] current() {
             byte[] bytes = row;
             if (bytes == null || !started) {

@@ -5,6 +5,7 @@ import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.QualifiedName;
@@ -13,9 +14,13 @@ import org.tarndb.parser.ast.statement.ObjectType;
 import org.tarndb.parser.ast.statement.UpdateExtension;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.StatementErrors;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.function.AvailableExtension;
 import org.tarndb.planner.function.Extension;
+import org.tarndb.planner.function.ViewProvider;
+import org.tarndb.storage.catalog.Acl;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ExtensionDef;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
@@ -23,6 +28,10 @@ import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
+import org.tarndb.storage.catalog.SqlReference;
+import org.tarndb.storage.catalog.StoredSql;
+import org.tarndb.storage.catalog.UserDef;
+import org.tarndb.storage.catalog.ViewDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.DataType;
@@ -91,6 +100,37 @@ public final class ExtensionHandler extends ObjectHandler<ExtensionDef> {
         ObjectAddress address = put(ddl, provider, schema);
         ddl.schema().access().setOwner(address, ddl.session().authorizer().userId());
         ddl.schema().setComment(address, provider.description());
+        if (provider instanceof ViewProvider views) {
+            ExtensionDef extension = Objects.requireNonNull(ddl.catalog().extension(name));
+            views.views().forEach((view, arguments) -> createView(ddl, extension, view, arguments));
+        }
+    }
+
+    private static void createView(DdlContext ddl, ExtensionDef extension, String name, String arguments) {
+        List<ColumnDef> columns = AvailableExtension.describe(extension).stream()
+                .filter(function -> function.name().equals(name))
+                .flatMap(function -> function.results().stream())
+                .map(result -> new ColumnDef(
+                        Objects.requireNonNull(result.name()), Objects.requireNonNull(result.type()), true, null))
+                .toList();
+        ObjectAddress owner = ObjectAddress.of(extension);
+        String schema = extension.name().schema();
+        StoredSql query = new StoredSql(
+                "SELECT " + String.join(", ", Lists.map(columns, column -> quote(column.name()))) + " FROM "
+                        + StoredSql.PLACEHOLDER + "." + name + "(" + arguments + ")",
+                List.of(owner),
+                List.of(new SqlReference.Name(owner, true, false, schema)));
+        Map<String, String> options = Map.of(ViewDef.EXTENSION, extension.name().name());
+        ViewDef view = ddl.schema()
+                .createObject(
+                        id -> new ViewDef(id, new ObjectName(schema, name), columns, query, options, null, List.of()));
+        long user = ddl.session().authorizer().userId();
+        ddl.schema()
+                .access()
+                .update(
+                        ObjectAddress.of(view),
+                        acl -> acl.withOwner(user)
+                                .grant(new Acl.Entry(UserDef.PUBLIC_ID, user, Privilege.SELECT, false)));
     }
 
     private static ObjectAddress put(DdlContext ddl, Extension provider, String schema) {
@@ -168,6 +208,16 @@ public final class ExtensionHandler extends ObjectHandler<ExtensionDef> {
     @Override
     void rename(DdlContext ddl, ExtensionDef extension, ObjectName name) {
         ddl.schema().putExtension(extension.withName(name));
+        for (ViewDef view : ddl.catalog().objects(ViewDef.class)) {
+            if (name.name().equals(view.extension())) {
+                ddl.schema().lock(view);
+                ObjectHandler.of(view)
+                        .rename(
+                                ddl,
+                                ddl.current(view),
+                                new ObjectName(name.schema(), view.name().name()));
+            }
+        }
     }
 
     @Override

@@ -56,6 +56,9 @@ final class ViewHandler extends ObjectHandler<ViewDef> {
 
     @Override
     void dump(ViewDef view, DdlScript script) {
+        if (view.extension() != null) {
+            return;
+        }
         String name = DdlGenerator.name(view);
         script.create(
                 view,

@@ -14,6 +14,8 @@ public enum Engine {
     TARN_BLOCKING("Tarn (blocking)"),
     TARN_ENCRYPTED("Tarn (encrypted)"),
     TARN_ONLINE_DDL("Tarn (online_ddl=prefer)"),
+    /** Only a column of the suite STAT_STATEMENTS. */
+    TARN_STAT_STATEMENTS("Tarn (pg_stat_statements)"),
     H2("H2"),
     HSQLDB("HSQLDB"),
     DERBY("Derby"),
@@ -44,7 +46,11 @@ public enum Engine {
     }
 
     public boolean isTarn() {
-        return this == TARN || this == TARN_BLOCKING || this == TARN_ENCRYPTED || this == TARN_ONLINE_DDL;
+        return this == TARN
+                || this == TARN_BLOCKING
+                || this == TARN_ENCRYPTED
+                || this == TARN_ONLINE_DDL
+                || this == TARN_STAT_STATEMENTS;
     }
 
     /**
@@ -66,7 +72,7 @@ public enum Engine {
         boolean memory = storage == Storage.MEMORY;
         boolean sync = storage == Storage.SYNCED_FILE;
         return switch (this) {
-            case TARN, TARN_BLOCKING, TARN_ENCRYPTED, TARN_ONLINE_DDL ->
+            case TARN, TARN_BLOCKING, TARN_ENCRYPTED, TARN_ONLINE_DDL, TARN_STAT_STATEMENTS ->
                 "jdbc:tarn:" + (memory ? "mem:" + name : file + (sync ? "" : ";sync=interval"))
                         + ";lock_timeout=600s;allowed_locations=*"
                         + (this == TARN_ENCRYPTED ? ";encryption_key=" + "5a".repeat(32) : "")
@@ -97,7 +103,8 @@ public enum Engine {
 
     private String cacheOption(int megabytes) {
         return switch (this) {
-            case TARN, TARN_BLOCKING, TARN_ENCRYPTED, TARN_ONLINE_DDL -> ";cache_size=" + megabytes + "MB";
+            case TARN, TARN_BLOCKING, TARN_ENCRYPTED, TARN_ONLINE_DDL, TARN_STAT_STATEMENTS ->
+                ";cache_size=" + megabytes + "MB";
             case H2 -> ";CACHE_SIZE=" + megabytes * 1024;
             case SQLITE -> "&cache_size=-" + megabytes * 1024;
             case HSQLDB, DERBY, DUCKDB, POSTGRESQL -> "";

@@ -42,11 +42,13 @@ enum Suite {
     /** Loads, scans, reads and commits on synced files with a small cache, to compare TARN with TARN_ENCRYPTED. */
     ENCRYPTION,
     /** Short transactions in memory, to compare TARN with TARN_ONLINE_DDL in one JVM. */
-    ONLINE_DDL;
+    ONLINE_DDL,
+    /** Short statements in memory, without and with the extension pg_stat_statements. */
+    STAT_STATEMENTS;
 
     Engine.Storage storage() {
         return switch (this) {
-            case MEMORY, PLANNING, TEST_RUN, ONLINE_DDL -> Engine.Storage.MEMORY;
+            case MEMORY, PLANNING, TEST_RUN, ONLINE_DDL, STAT_STATEMENTS -> Engine.Storage.MEMORY;
             case FILE, UNCACHED, STARTUP, PATTERNS, TPCH, TPCC, ROUTINES, SEARCH, SHORT -> Engine.Storage.FILE;
             case SYNC, TPCC_SYNC, BULK, MIGRATIONS, ENCRYPTION -> Engine.Storage.SYNCED_FILE;
         };
@@ -58,7 +60,8 @@ enum Suite {
                 || this == MIGRATIONS
                 || this == SHORT
                 || this == TEST_RUN
-                || this == ONLINE_DDL) {
+                || this == ONLINE_DDL
+                || this == STAT_STATEMENTS) {
             return 0;
         }
         return Math.max(
@@ -76,7 +79,7 @@ enum Suite {
             case UNCACHED, PATTERNS, SHORT, TEST_RUN ->
                 engine.isTarn() || engine == Engine.H2 || engine == Engine.SQLITE;
             case ENCRYPTION -> engine.isTarn();
-            case ONLINE_DDL -> engine == Engine.TARN;
+            case ONLINE_DDL, STAT_STATEMENTS -> engine == Engine.TARN;
             default -> engine != Engine.POSTGRESQL;
         };
     }
@@ -96,7 +99,8 @@ enum Suite {
                     ColdStart.measure(trial);
                     TestRun.measureWarm(trial);
                 }
-                case ONLINE_DDL -> OnlineDdlCost.run(trial, connection);
+                case ONLINE_DDL -> FeatureCost.ofOnlineDdl(trial, connection);
+                case STAT_STATEMENTS -> FeatureCost.ofStatStatements(trial, connection);
                 case ROUTINES -> workloads.routines();
                 case SEARCH -> new Search(trial, connection).run();
                 case BULK -> new LargeStatements(trial, connection).run();

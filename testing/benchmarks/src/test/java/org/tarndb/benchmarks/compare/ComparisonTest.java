@@ -16,6 +16,8 @@ import javax.imageio.ImageIO;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.tarndb.cli.support.Commands;
 
 class ComparisonTest {
@@ -105,15 +107,16 @@ class ComparisonTest {
         assertTrue(Files.readString(output.resolve("comparison.md")).contains("| Table copy, slowest write | ms |"));
     }
 
-    @Test
+    @ParameterizedTest
+    @CsvSource({"online_ddl, online_ddl=prefer", "stat_statements, pg_stat_statements"})
     @Tag("slow")
-    void measuresCostOfOnlineDdl(@TempDir Path output) throws IOException {
+    void measuresCostOfFeature(String suite, String label, @TempDir Path output) throws IOException {
         StringWriter console = new StringWriter();
         int exitCode = Commands.create(new CompareCommand())
                 .setOut(new PrintWriter(console))
-                .execute("--suite=online_ddl", "--rows=1000", "--seconds=0.001", "--output=" + output);
+                .execute("--suite=" + suite, "--rows=1000", "--seconds=0.001", "--output=" + output);
         assertEquals(0, exitCode, console::toString);
-        assertTrue(Files.readString(output.resolve("comparison.md")).contains("| Tarn (online_ddl=prefer) | Tarn |"));
+        assertTrue(Files.readString(output.resolve("comparison.md")).contains("| Tarn (" + label + ") | Tarn |"));
     }
 
     @Test

@@ -10,20 +10,22 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Short transactions with and without {@code online_ddl=prefer}. The difference is smaller than that between two JVMs,
- * so two connections to one database take turns every few milliseconds.
+ * Short transactions with and without a feature. The difference is smaller than that between two JVMs, so two
+ * connections take turns every few milliseconds.
  */
-final class OnlineDdlCost {
+final class FeatureCost {
     private static final double TURN_MILLIS = 5;
     private static final int MAX_PERIODS = 10;
     private static final int BATCH_ROWS = 100;
 
     private interface Work {
-        void run(OnlineDdlCost client) throws SQLException;
+        void run(FeatureCost client) throws SQLException;
     }
 
+    private final Engine engine;
     private final Connection connection;
     private final int rows;
     private final SplittableRandom random;
@@ -33,11 +35,16 @@ final class OnlineDdlCost {
     private final PreparedStatement insert;
     private final PreparedStatement delete;
 
-    private OnlineDdlCost(Connection connection, int rows, String setting) throws SQLException {
+    /** The statement that starts each turn, or null. */
+    private @Nullable String beforeTurn;
+
+    private FeatureCost(Engine engine, Connection connection, int rows) throws SQLException {
+        String setting = engine == Engine.TARN_ONLINE_DDL ? "prefer" : "off";
+        this.engine = engine;
         this.connection = connection;
         this.rows = rows;
         // With the same keys, the second client would find its rows in the processor's cache.
-        random = new SplittableRandom(setting.hashCode());
+        random = new SplittableRandom(engine.ordinal());
         try (Statement statement = connection.createStatement();
                 ResultSet shown = statement.executeQuery("SHOW online_ddl")) {
             if (!shown.next() || !shown.getString(1).equals(setting)) {
@@ -51,22 +58,38 @@ final class OnlineDdlCost {
         delete = connection.prepareStatement("DELETE FROM item WHERE id = ?");
     }
 
-    static void run(Trial trial, Connection plain) throws SQLException {
+    /**
+     * Creates and drops the extension between the turns of one connection, because two databases would differ more in
+     * the layout of their memory.
+     */
+    static void ofStatStatements(Trial trial, Connection connection) throws SQLException {
+        int rows = Math.max(1_000, trial.rows / 20);
+        Items.load(trial.target, rows);
+        List<FeatureCost> clients = List.of(
+                new FeatureCost(Engine.TARN_STAT_STATEMENTS, connection, rows),
+                new FeatureCost(Engine.TARN, connection, rows));
+        clients.get(0).beforeTurn = "CREATE EXTENSION IF NOT EXISTS pg_stat_statements";
+        clients.get(1).beforeTurn = "DROP EXTENSION IF EXISTS pg_stat_statements";
+        measure(trial, clients, "Read by key", FeatureCost::read);
+        measure(trial, clients, "Update by key", FeatureCost::update);
+    }
+
+    static void ofOnlineDdl(Trial trial, Connection plain) throws SQLException {
         int rows = Math.max(1_000, trial.rows / 20);
         Items.load(trial.target, rows);
         try (Connection online = Engine.TARN_ONLINE_DDL
                 .createTarget(trial.directory, Engine.Storage.MEMORY, 0)
                 .connect()) {
-            List<OnlineDdlCost> clients =
-                    List.of(new OnlineDdlCost(online, rows, "prefer"), new OnlineDdlCost(plain, rows, "off"));
-            measure(trial, clients, "Read, auto-commit", OnlineDdlCost::read);
-            measure(trial, clients, "Update, auto-commit", OnlineDdlCost::update);
+            List<FeatureCost> clients = List.of(
+                    new FeatureCost(Engine.TARN_ONLINE_DDL, online, rows), new FeatureCost(Engine.TARN, plain, rows));
+            measure(trial, clients, "Read, auto-commit", FeatureCost::read);
+            measure(trial, clients, "Update, auto-commit", FeatureCost::update);
             online.setAutoCommit(false);
             plain.setAutoCommit(false);
-            measure(trial, clients, "Read, insert, update and delete", OnlineDdlCost::useEachStatement);
-            measure(trial, clients, "10 reads and 10 updates", OnlineDdlCost::readAndUpdateTenRows);
-            measure(trial, clients, "Read 100 rows, and update", OnlineDdlCost::readRangeAndUpdate);
-            measure(trial, clients, "Batch of 100 updates", OnlineDdlCost::updateBatch);
+            measure(trial, clients, "Read, insert, update and delete", FeatureCost::useEachStatement);
+            measure(trial, clients, "10 reads and 10 updates", FeatureCost::readAndUpdateTenRows);
+            measure(trial, clients, "Read 100 rows, and update", FeatureCost::readRangeAndUpdate);
+            measure(trial, clients, "Batch of 100 updates", FeatureCost::updateBatch);
         }
     }
 
@@ -74,7 +97,7 @@ final class OnlineDdlCost {
      * Reports the first period in which the JIT compiler is nearly idle. The time of the first client is that of the
      * second, multiplied by the median ratio of adjacent turns, so that changes of the machine's speed cancel out.
      */
-    private static void measure(Trial trial, List<OnlineDdlCost> clients, String workload, Work work)
+    private static void measure(Trial trial, List<FeatureCost> clients, String workload, Work work)
             throws SQLException {
         CompilationMXBean jit = ManagementFactory.getCompilationMXBean();
         List<Double> plainMicros = new ArrayList<>();
@@ -96,12 +119,18 @@ final class OnlineDdlCost {
             compiling = jit.getTotalCompilationTime() - compiled > trial.millis / 20;
         }
         double plain = Trial.median(plainMicros);
-        trial.report(Engine.TARN_ONLINE_DDL, new Measurement(workload, "microseconds", plain * Trial.median(ratios)));
+        trial.report(clients.get(0).engine, new Measurement(workload, "microseconds", plain * Trial.median(ratios)));
         trial.report(Engine.TARN, new Measurement(workload, "microseconds", plain));
     }
 
     /** Returns the mean time of the work in microseconds. */
     private double takeTurn(Work work) throws SQLException {
+        if (beforeTurn != null) {
+            try (Statement statement = connection.createStatement()) {
+                statement.execute(beforeTurn);
+            }
+            work.run(this); // Plans the statement again.
+        }
         long start = System.nanoTime();
         int count = 0;
         do {
