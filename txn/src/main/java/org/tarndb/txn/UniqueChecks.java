@@ -81,7 +81,7 @@ final class UniqueChecks {
 
     /** Returns the lock that excludes the writers of all keys that conflict with a key. */
     static LockKey lockOf(IndexEntries index, byte[] key) {
-        if (!index.excludesOverlaps()) {
+        if (!index.hasUnequalConflicts()) {
             return LockKey.uniqueKey(index.index().id(), key);
         }
         IndexEntries.Span span = index.span(key);
@@ -132,7 +132,7 @@ final class UniqueChecks {
                 IndexDef def = index.index();
                 SortedStore built = changes.builtIndexes().get(def.id());
                 if (built != null
-                        && (def.deferral().isDeferrable() || def.shape().excludesOverlaps())
+                        && (def.deferral().isDeferrable() || def.shape().hasUnequalConflicts())
                         && selected.test(index)
                         && IndexLoader.findDuplicate(index, built, statement::throwIfCancelled) != null) {
                     checkAllEntries(index);

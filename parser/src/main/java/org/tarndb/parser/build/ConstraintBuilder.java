@@ -69,7 +69,7 @@ final class ConstraintBuilder {
 
     /** Returns the symbol of an operator, even if it is written as {@code OPERATOR(schema.symbol)}. */
     private static String operator(ExclusionKeyContext key) {
-        return key.getChild(2).getText().replaceAll("^.*[(.]|\\)$", "");
+        return key.getChild(2).getText().replaceAll("^.*[(.]|\\)$", "").replace("!=", "<>");
     }
 
     TableConstraint ofColumn(

@@ -381,7 +381,7 @@ final class BackfillPlanner {
         }
         for (IndexDef index : target.indexes()) {
             if (index.unique() && (arbiters == null || arbiters.indexIds().contains(index.id()))) {
-                if (conflict != null && index.shape().excludesOverlaps()) {
+                if (conflict != null && index.shape().hasUnequalConflicts()) {
                     throw new BlockingRequiredException("Its ON CONFLICT clause depends on overlapping ranges.");
                 }
                 keys.add(index.columns().stream().map(target::orderedColumn).toList());

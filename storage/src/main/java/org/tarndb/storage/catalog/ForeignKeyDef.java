@@ -32,7 +32,8 @@ public record ForeignKeyDef(
         @Stored(11) ForeignKeyState state,
         @Stored(12) boolean matchFull,
         @Stored(13) List<Integer> declaredOrder,
-        @Stored(14) List<Integer> onDeleteParts)
+        @Stored(14) List<Integer> onDeleteParts,
+        @Stored(15) boolean rejectsMixedNulls)
         implements Deferral.Constraint {
     /** The index ID that denotes the primary key. */
     public static final long PRIMARY_KEY = 0;
@@ -41,6 +42,40 @@ public record ForeignKeyDef(
         columns = List.copyOf(columns);
         declaredOrder = List.copyOf(declaredOrder);
         onDeleteParts = List.copyOf(onDeleteParts);
+        rejectsMixedNulls = matchFull && columns.size() > 1; // A release that would not enforce it rejects the field.
+    }
+
+    public ForeignKeyDef(
+            long id,
+            String name,
+            List<Integer> columns,
+            long referencedTableId,
+            long referencedIndexId,
+            ReferentialAction onDelete,
+            ReferentialAction onUpdate,
+            boolean deferrable,
+            boolean initiallyDeferred,
+            long supportingIndexId,
+            ForeignKeyState state,
+            boolean matchFull,
+            List<Integer> declaredOrder,
+            List<Integer> onDeleteParts) {
+        this(
+                id,
+                name,
+                columns,
+                referencedTableId,
+                referencedIndexId,
+                onDelete,
+                onUpdate,
+                deferrable,
+                initiallyDeferred,
+                supportingIndexId,
+                state,
+                matchFull,
+                declaredOrder,
+                onDeleteParts,
+                false);
     }
 
     /** Creates a foreign key in state {@link ForeignKeyState#ACTIVE}. */

@@ -49,6 +49,7 @@ public sealed class IndexEntries permits TaskEntries {
     private final boolean isComputed;
     private final boolean isInverted;
     private final boolean excludesOverlaps;
+    private final boolean excludesDifferences;
     private final long fillId;
 
     /** The columns that the index {@link #reads}, once an update has needed them. */
@@ -64,6 +65,7 @@ public sealed class IndexEntries permits TaskEntries {
         this.isComputed = index.shape().isComputed();
         this.isInverted = index.shape().isInverted();
         this.excludesOverlaps = index.shape().excludesOverlaps();
+        this.excludesDifferences = index.shape().excludesDifferences();
         IndexFill fill = index.shape().fill();
         this.fillId = fill == null ? 0 : fill.id();
         this.fillLayout = fill == null ? null : ComputedKey.layoutOf(fill);
@@ -560,8 +562,8 @@ public sealed class IndexEntries permits TaskEntries {
                 && !(excludesOverlaps && range(keyOrEntry).isEmpty());
     }
 
-    public boolean excludesOverlaps() {
-        return excludesOverlaps;
+    public boolean hasUnequalConflicts() {
+        return excludesOverlaps || excludesDifferences;
     }
 
     /**
@@ -576,6 +578,9 @@ public sealed class IndexEntries permits TaskEntries {
                     && Keys.compare(b, span(a).to()) < 0;
         }
         int mismatch = Arrays.mismatch(a, b);
+        if (excludesDifferences) {
+            return mismatch >= leadingParts(a).length && mismatch < keyLength(a) && mustBeUnique(a) && mustBeUnique(b);
+        }
         return (mismatch < 0 || mismatch >= keyLength(a)) && mustBeUnique(a);
     }
 
@@ -595,12 +600,15 @@ public sealed class IndexEntries permits TaskEntries {
      * @param isIgnored whether to continue past an entry that starts before the key
      */
     public Cursor<byte[]> conflicting(SortedStore entries, byte[] key, Predicate<byte[]> isIgnored) {
+        if (excludesDifferences) {
+            return differing(entries, key);
+        }
         if (!excludesOverlaps) {
             return entries.lookup(key);
         }
         Span span = span(key);
         byte[] from = span.from;
-        KeyRange before = new KeyRange(codec().prefix(key, codec().parts() - 1), true, from, false);
+        KeyRange before = new KeyRange(leadingParts(key), true, from, false);
         for (Cursor<byte[]> earlier = entries.cursor(before, true); earlier.next(); ) {
             byte[] entry = earlier.key();
             if (!isIgnored.test(entry)) {
@@ -611,12 +619,35 @@ public sealed class IndexEntries permits TaskEntries {
         return entries.cursor(new KeyRange(from, true, span.to, false));
     }
 
+    /** Returns the entries with the key of a conflicting neighbor. Accepted entries have only one key for each prefix. */
+    private Cursor<byte[]> differing(SortedStore entries, byte[] key) {
+        KeyRange group = KeyRange.prefix(leadingParts(key));
+        Cursor<byte[]> neighbor = entries.cursor(new KeyRange(group.from(), true, key, false), true);
+        if (!neighbor.next() || !conflict(neighbor.key(), key)) {
+            byte[] after = KeyRange.successorOfPrefix(key);
+            neighbor = (after == null ? SortedStore.empty() : entries)
+                    .cursor(new KeyRange(after, true, group.to(), false));
+            if (!neighbor.next() || !conflict(neighbor.key(), key)) {
+                return SortedStore.empty().cursor(KeyRange.all());
+            }
+        }
+        return entries.lookup(Arrays.copyOf(neighbor.key(), keyLength(neighbor.key())));
+    }
+
+    private byte[] leadingParts(byte[] key) {
+        return codec().prefix(key, codec().parts() - 1);
+    }
+
     /** The positions in index order at which a range starts and ends. Ranges overlap if and only if their spans do. */
     @SuppressWarnings("ArrayRecordComponent")
     public record Span(byte[] from, byte[] to) {}
 
-    /** Returns the span of a key that must be unique, in an index that {@link #excludesOverlaps}. */
+    /** Returns the span of a key that must be unique, in an index that {@link #hasUnequalConflicts}. */
     public Span span(byte[] key) {
+        if (excludesDifferences) { // All keys with the same leading parts share one span.
+            byte[] prefix = leadingParts(key);
+            return new Span(prefix, Arrays.copyOf(prefix, prefix.length + 1));
+        }
         Multirange range = range(key);
         return new Span(position(key, range, range.lower()), position(key, range, range.upper()));
     }
@@ -625,7 +656,7 @@ public sealed class IndexEntries permits TaskEntries {
     private byte[] position(byte[] key, Multirange range, Multirange.Cut bound) {
         int last = codec().parts() - 1;
         KeyWriter writer = new KeyWriter();
-        writer.putRaw(codec().prefix(key, last));
+        writer.putRaw(leadingParts(key));
         writer.putValue(codec().part(last), new Multirange(range.subtype(), List.of(bound)));
         return writer.toBytes();
     }

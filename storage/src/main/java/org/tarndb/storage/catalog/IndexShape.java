@@ -45,6 +45,7 @@ public record IndexShape(
         @Stored(value = 10, nullable = true) @Nullable Using using) {
 
     public static final String OVERLAPS = "&&";
+    public static final String DIFFERS = "<>";
 
     /** A quoted or unquoted name before a parenthesis. */
     private static final LazyPattern CALL =
@@ -67,17 +68,24 @@ public record IndexShape(
      * @param inverted whether the index has an entry for each key that its operator classes derive from a row.
      *     Otherwise it is ordered by its columns, whatever the method.
      * @param parameters the storage parameters as {@code name=value}, which have no effect
-     * @param operators the operators of an exclusion constraint as declared, or none. The operand of {@link #OVERLAPS}
-     *     is always the last key part.
+     * @param operators the operators of an exclusion constraint as declared, or none. The operand of an operator other
+     *     than equality is always the last key part.
      * @param centroids a result of {@link DistanceClass#train}, or empty. Only a REINDEX changes it.
+     * @param excludesDifferences derived; it keeps a release without {@link #DIFFERS} from opening the database
      */
     public record Using(
             @Stored(1) IndexMethod method,
             @Stored(2) boolean inverted,
             @Stored(3) List<String> parameters,
             @Stored(40) List<String> operators,
-            @Stored(41) String centroids) {
+            @Stored(41) String centroids,
+            @Stored(42) boolean excludesDifferences) {
+        Using(IndexMethod method, boolean inverted, List<String> parameters, List<String> operators, String centroids) {
+            this(method, inverted, parameters, operators, centroids, false);
+        }
+
         public Using {
+            excludesDifferences = operators.contains(DIFFERS);
             parameters = List.copyOf(parameters);
             operators = List.copyOf(operators);
         }
@@ -183,15 +191,30 @@ public record IndexShape(
         return isExclusion() && operators().contains(OVERLAPS);
     }
 
+    /** Returns whether keys conflict if they differ only in the last key part. */
+    public boolean excludesDifferences() {
+        return isExclusion() && operators().contains(DIFFERS);
+    }
+
+    /** Returns whether unequal keys can conflict, because the last key part has another operator than equality. */
+    public boolean hasUnequalConflicts() {
+        return excludesOverlaps() || excludesDifferences();
+    }
+
+    /** Returns the position of the operator whose operand becomes the last key part, or -1 if there is none. */
+    public static int inequalityIn(List<String> operators) {
+        return Math.max(operators.indexOf(OVERLAPS), operators.indexOf(DIFFERS));
+    }
+
     /** Returns the key part that was declared at a zero-based position. */
     public int partAt(int position) {
-        int range = operators().indexOf(OVERLAPS);
-        return range < 0 || position < range ? position : position == range ? columns.size() - 1 : position - 1;
+        int moved = inequalityIn(operators());
+        return moved < 0 || position < moved ? position : position == moved ? columns.size() - 1 : position - 1;
     }
 
     /** Returns the key parts in the order of their declaration. */
     public List<IndexColumn> declaredColumns() {
-        return excludesOverlaps()
+        return hasUnequalConflicts()
                 ? IntStream.range(0, columns.size())
                         .mapToObj(i -> columns.get(partAt(i)))
                         .toList()

@@ -342,7 +342,10 @@ public final class TableCheck {
             cancellation.throwIfCancelled();
             byte[] key = Arrays.copyOf(cursor.key(), index.keyLength(cursor.key()));
             if (last != null && index.conflict(last, key)) {
-                problems.add((index.excludesOverlaps() ? "overlapping key " : "duplicate key ") + index.describe(key));
+                problems.add((index.index().shape().excludesOverlaps()
+                                ? "overlapping key "
+                                : index.hasUnequalConflicts() ? "conflicting key " : "duplicate key ")
+                        + index.describe(key));
             }
             last = key;
         }

@@ -41,7 +41,7 @@ final class PrefetchedRows {
         }
         for (int i = 0; i < table.entries().size(); i++) {
             IndexEntries index = table.entries().get(i);
-            if (index.index().unique() && !index.excludesOverlaps() && areNewKeysUnused(index, changes)) {
+            if (index.index().unique() && !index.hasUnequalConflicts() && areNewKeysUnused(index, changes)) {
                 indexesWithUnusedKeys = indexesWithUnusedKeys.isEmpty() ? new HashSet<>() : indexesWithUnusedKeys;
                 indexesWithUnusedKeys.add(index.index().id());
             }

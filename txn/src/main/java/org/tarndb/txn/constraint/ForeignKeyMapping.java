@@ -113,7 +113,7 @@ final class ForeignKeyMapping {
 
     /** Returns whether a row violates MATCH FULL, because only some of its columns are NULL. */
     boolean mixesNulls(byte[] referencingRow) {
-        return key.matchFull()
+        return key.rejectsMixedNulls()
                 && referencingCodec.hasNull(referencingRow)
                 && !key.columns().stream()
                         .allMatch(column -> referencing.layout().isNull(referencingRow, column));

@@ -366,7 +366,7 @@ public final class IndexLoader implements AutoCloseable {
                 sequence.add(old.keyBytes(), old.keyStart(), old.keyEnd(), 0);
                 if (copy) {
                     output.add(old.keyBytes(), old.keyStart(), old.keyEnd(), old.value());
-                } else if (++gap == MAX_SCANNED_GAP && !index.excludesOverlaps()) {
+                } else if (++gap == MAX_SCANNED_GAP && !index.hasUnequalConflicts()) {
                     skipToKeyOf(sorted, old);
                 }
                 hasOld = old.next();
@@ -464,7 +464,7 @@ public final class IndexLoader implements AutoCloseable {
 
         private boolean conflictsWithLast(byte[] bytes, int start, int end, int minKeyLength) {
             int mismatch = Arrays.mismatch(last, 0, lastLength, bytes, start, end);
-            if (!index.excludesOverlaps()
+            if (!index.hasUnequalConflicts()
                     && mismatch >= 0
                     && (mismatch < minKeyLength || mismatch < index.keyLength(last))) {
                 return false;

@@ -36,7 +36,7 @@ final class JobHints implements AutoCloseable {
         List<IndexDef> unique = indexes.stream()
                 .filter(index -> index.unique()
                         && !index.isReplacement()
-                        && !index.shape().excludesOverlaps())
+                        && !index.shape().hasUnequalConflicts())
                 .toList();
         for (IndexDef index : unique) {
             try (Pin pin = space.stores().pin()) {

@@ -130,8 +130,9 @@ final class IndexShapeBuilder {
     IndexShape shape(TableConstraint.Exclusion node) {
         restrictsRows = true;
         List<CreateIndex.Key> keys = new ArrayList<>(node.keys());
-        if (node.operators().contains(IndexShape.OVERLAPS)) {
-            keys.add(keys.remove(node.operators().indexOf(IndexShape.OVERLAPS)));
+        int inequality = IndexShape.inequalityIn(node.operators());
+        if (inequality >= 0) {
+            keys.add(keys.remove(inequality));
         }
         CreateIndex index = node.indexOn(Identifiers.of(table.name().name()), keys);
         if (node.method() != null) {
@@ -148,8 +149,8 @@ final class IndexShapeBuilder {
         for (int i = 0; i < types.size(); i++) {
             requireOperator(shape, node.operators().get(i), types.get(shape.partAt(i)));
         }
-        if (Collections.frequency(node.operators(), IndexShape.OVERLAPS) > 1) {
-            throw StatementErrors.unsupported("an exclusion constraint with several && operators", node);
+        if (Collections.frequency(node.operators(), "=") < keys.size() - 1) {
+            throw StatementErrors.unsupported("an exclusion constraint with several operators other than =", node);
         }
         return shape.withDeferral(ConstraintSpecs.deferral(node.deferrability()), false);
     }
@@ -158,12 +159,19 @@ final class IndexShapeBuilder {
     static void requireOperator(IndexShape shape, String operator, SqlType type) {
         boolean overlaps =
                 operator.equals(IndexShape.OVERLAPS) && type instanceof RangeType range && !range.isMultirange();
-        if (shape.isInverted() || !(overlaps || operator.equals("="))) {
+        boolean differs = operator.equals(IndexShape.DIFFERS);
+        if (shape.isInverted() || !(overlaps || differs || operator.equals("="))) {
             throw new TarnException(
                             ErrorCode.FEATURE_NOT_SUPPORTED,
                             "operator " + operator + " for type " + type.unconstrained()
                                     + " is not supported in an exclusion constraint")
-                    .withHint("Use = on types with an order, and && on one range.");
+                    .withHint("Use = or <> on types with an order, and && on a range.");
+        }
+        if (differs && (shape.method() != IndexMethod.GIST || type instanceof RangeType)) {
+            throw new TarnException(
+                            ErrorCode.WRONG_OBJECT_TYPE,
+                            "operator <> is not a member of the operator family of type " + type.unconstrained())
+                    .withHint("Specify USING gist, and a type that the extension btree_gist supports.");
         }
         if (overlaps && shape.method() != IndexMethod.GIST && shape.method() != IndexMethod.SPGIST) {
             throw new TarnException(

@@ -83,7 +83,7 @@ final class PartitionParts {
         IndexShape shape = index.shape();
         String kind = shape.isExclusion() ? "EXCLUDE" : isPrimary(index) ? "PRIMARY KEY" : "UNIQUE";
         List<IndexColumn> compared =
-                shape.columns().subList(0, shape.columns().size() - (shape.excludesOverlaps() ? 1 : 0));
+                shape.columns().subList(0, shape.columns().size() - (shape.hasUnequalConflicts() ? 1 : 0));
         for (IndexColumn part :
                 Objects.requireNonNull(table.partitionKey()).shape().columns()) {
             if (part.isExpression()) {

@@ -1,0 +1,85 @@
+-- Exclusion constraints with <>, after not_equal.sql of the regression tests of btree_gist.
+CREATE EXTENSION btree_gist;
+CREATE TABLE zoo (id serial, animal text, cage int, EXCLUDE USING gist (animal WITH <>, cage WITH =));
+INSERT INTO zoo (cage, animal) VALUES (123, 'zebra'), (123, 'zebra'), (123, NULL), (NULL, 'ant'), (NULL, 'bee');
+--> COUNT 5
+INSERT INTO zoo (cage, animal) VALUES (123, 'lion');
+--> ERROR 23P01
+INSERT INTO zoo (cage, animal) VALUES (123, 'zebras');
+--> ERROR 23P01
+INSERT INTO zoo (cage, animal) VALUES (124, 'lion'), (122, 'lion'), (123, 'zebra');
+--> COUNT 3
+INSERT INTO zoo (cage, animal) VALUES (1, 'b'), (1, NULL), (1, 'b'), (1, 'a');
+--> ERROR 23P01
+INSERT INTO zoo (cage, animal) VALUES (124, 'lion'), (124, 'cat'), (5, 'a'), (5, 'b') ON CONFLICT DO NOTHING;
+--> COUNT 2
+UPDATE zoo SET animal = 'tiger' WHERE id = 1;
+--> ERROR 23P01
+UPDATE zoo SET animal = 'tiger' WHERE cage = 122;
+--> COUNT 1
+UPDATE zoo SET cage = 124 WHERE cage = 122;
+--> ERROR 23P01
+BEGIN;
+DELETE FROM zoo WHERE cage = 123;
+--> COUNT 4
+INSERT INTO zoo (cage, animal) VALUES (123, 'yak'), (123, 'yak');
+--> COUNT 2
+COMMIT;
+-- @reopen
+INSERT INTO zoo (cage, animal) VALUES (123, 'zebra');
+--> ERROR 23P01
+INSERT INTO zoo (cage, animal) SELECT i % 50 + 1000, i % 10 FROM generate_series(1, 500) i;
+--> COUNT 500
+SELECT cage, animal, count(*) FROM zoo WHERE cage < 1002 GROUP BY 1, 2;
+--> 1000|0|10
+--> 1001|1|10
+--> 122|tiger|1
+--> 123|yak|2
+--> 124|lion|2
+--> 5|a|1
+SELECT pg_get_constraintdef(oid), pg_get_indexdef(conindid) FROM pg_constraint WHERE contype = 'x';
+--> EXCLUDE USING gist (animal WITH <>, cage WITH =)|CREATE INDEX zoo_animal_cage_excl ON public.zoo USING gist (animal, cage)
+
+-- Existing rows, a single key, a predicate and deferral
+CREATE TABLE t (k int, v numeric);
+INSERT INTO t VALUES (1, 1.0), (1, 1.00), (1, NULL), (2, 5), (2, 6);
+--> COUNT 5
+ALTER TABLE t ADD EXCLUDE USING gist (k WITH =, v WITH <>);
+--> ERROR 23P01
+ALTER TABLE t ADD CONSTRAINT single EXCLUDE USING gist (v WITH !=) WHERE (k <> 2);
+INSERT INTO t VALUES (3, 1);
+--> COUNT 1
+INSERT INTO t VALUES (3, 0);
+--> ERROR 23P01
+INSERT INTO t VALUES (3, 2);
+--> ERROR 23P01
+ALTER TABLE t DROP CONSTRAINT single;
+DELETE FROM t WHERE v = 6;
+--> COUNT 1
+ALTER TABLE t ADD EXCLUDE USING gist (k WITH =, v WITH <>) DEFERRABLE INITIALLY DEFERRED;
+UPDATE t SET v = 7 WHERE k = 1;
+--> COUNT 3
+BEGIN;
+INSERT INTO t VALUES (2, 6);
+--> COUNT 1
+DELETE FROM t WHERE v = 5;
+--> COUNT 1
+COMMIT;
+BEGIN;
+INSERT INTO t VALUES (2, 4);
+--> COUNT 1
+COMMIT;
+--> ERROR 23P01
+ALTER TABLE t ALTER k TYPE bigint USING 1;
+--> ERROR 23P01
+ALTER TABLE t ALTER k TYPE bigint;
+SELECT * FROM t;
+--> 1|7
+--> 1|7
+--> 1|7
+--> 2|6
+--> 3|1
+CREATE TABLE bad (a int, EXCLUDE (a WITH <>));
+--> ERROR 42809
+CREATE TABLE bad (a int4range, EXCLUDE USING gist (a WITH <>));
+--> ERROR 42809
