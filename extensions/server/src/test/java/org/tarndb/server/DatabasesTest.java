@@ -235,6 +235,36 @@ class DatabasesTest {
 
     @Test
     @Tag("slow")
+    void convertsOnlyAsciiLettersInLocaleC() throws Exception {
+        Connector server = inProcess(directory);
+        server.in("postgres", "CREATE DATABASE c_locale ENCODING 'UTF8' TEMPLATE template0 LOCALE 'C'");
+        server.in(
+                "c_locale",
+                "CREATE TABLE t (a text PRIMARY KEY, b varchar(9) CHECK (upper(b) <> 'É'))",
+                "CREATE UNIQUE INDEX ON t (lower(a))",
+                "INSERT INTO t VALUES ('Éa', 'é'), ('éa', 'b')");
+        server.in("postgres", "CREATE DATABASE c_copy TEMPLATE c_locale");
+        for (String name : List.of("c_locale", "c_copy")) {
+            assertEquals(
+                    "C,C",
+                    server.in(name, "SELECT datcollate, datctype FROM pg_database WHERE datname = current_database()"));
+            assertEquals(
+                    "éA,éA,É,false,false",
+                    server.in(
+                            name,
+                            "SELECT upper('éa'), upper(a), upper('é' COLLATE pg_c_utf8), (a ILIKE 'ÉA')::text, ('é' ~ '[[:alpha:]]')::text FROM t WHERE lower(a) = 'éa' AND a = 'éa'"));
+            assertEquals(
+                    "2",
+                    server.in(
+                            name,
+                            "WITH RECURSIVE r (s) AS (SELECT 'x' UNION SELECT a FROM r, t WHERE b = 'b') SELECT count(*) FROM r"));
+            assertState("23505", () -> server.in(name, "INSERT INTO t VALUES ('ÉA')"));
+        }
+        server.in("postgres", "DROP DATABASE c_copy", "DROP DATABASE c_locale");
+    }
+
+    @Test
+    @Tag("slow")
     void rejectsDatabaseInUseAndOtherLocales() throws SQLException {
         try (TestServer server = new TestServer()) {
             server.run("CREATE DATABASE app LC_COLLATE 'C' LC_CTYPE 'en_US.UTF-8'");
@@ -247,7 +277,7 @@ class DatabasesTest {
                 for (String sql : List.of(
                         "CREATE DATABASE x ENCODING 'LATIN1'",
                         "CREATE DATABASE x LC_COLLATE 'en_US.UTF-8'",
-                        "CREATE DATABASE x LOCALE 'C'",
+                        "CREATE DATABASE x LOCALE 'de_DE.UTF-8'",
                         "DROP DATABASE tarn")) {
                     assertState("0A000", () -> run(client, sql));
                 }

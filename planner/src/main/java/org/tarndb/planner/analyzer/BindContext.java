@@ -746,7 +746,7 @@ public final class BindContext {
             stateful |= call.function().hasSideEffects();
         }
         Collation fallback = names.catalog().collation();
-        if (!fallback.isIcu() || call.function() instanceof Intrinsic) {
+        if (!fallback.hasLocale() || call.function() instanceof Intrinsic) {
             return call;
         }
         if (call.definition().ordersArguments()) {

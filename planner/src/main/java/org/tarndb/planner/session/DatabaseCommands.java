@@ -39,6 +39,7 @@ import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.Signal;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.Collation;
 import org.tarndb.txn.StatementScope;
 import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.schema.AccessEditor;
@@ -54,15 +55,23 @@ final class DatabaseCommands {
 
     /** The options of CREATE DATABASE that are the same for all databases, with patterns of their accepted values. */
     private static final Map<String, String> FIXED_OPTIONS = Map.of(
-            "encoding", "utf.?8|unicode|6",
-            "locale_provider", "builtin",
-            "builtin_locale", UNICODE_LOCALE,
-            "locale", UNICODE_LOCALE,
-            "lc_collate", "C|POSIX|" + UNICODE_LOCALE,
+            "encoding",
+            "utf.?8|unicode|6",
+            "locale_provider",
+            "builtin",
+            "builtin_locale",
+            "C|" + UNICODE_LOCALE,
+            "locale",
+            "C|POSIX|" + UNICODE_LOCALE,
+            "lc_collate",
+            "C|POSIX|" + UNICODE_LOCALE,
             // Only Turkish and Azerbaijani have their own case conversion.
-            "lc_ctype", "C|POSIX|(C|(?!tr|az)[a-z]{2,3}_[a-z]{2})\\.utf-?8",
-            "tablespace", "pg_default",
-            "strategy", "wal_log|file_copy");
+            "lc_ctype",
+            "C|POSIX|(C|(?!tr|az)[a-z]{2,3}_[a-z]{2})\\.utf-?8",
+            "tablespace",
+            "pg_default",
+            "strategy",
+            "wal_log|file_copy");
 
     private final CommandSession control;
     private final DefaultSession session;
@@ -79,23 +88,18 @@ final class DatabaseCommands {
         Map<String, String> options = new HashMap<>(node.options());
         String owner = options.remove("owner");
         String templateName = Objects.requireNonNullElse(options.remove("template"), "template1");
-        if (options.containsKey("builtin_locale")) {
-            // LOCALE then stands only for LC_COLLATE and LC_CTYPE.
-            options.computeIfPresent(
-                    "locale", (key, value) -> Set.of("C", "POSIX").contains(value) ? null : value);
-        }
         Map<String, String> locales = new HashMap<>();
         for (String category : List.of("lc_collate", "lc_ctype")) {
-            String locale = node.options().getOrDefault(category, node.options().get("locale"));
-            if (locale != null) {
-                locales.put(category, locale);
+            String value = node.options().getOrDefault(category, node.options().get("locale"));
+            if (value != null) {
+                locales.put(category, value);
             }
         }
         boolean icu = "icu".equalsIgnoreCase(options.get("locale_provider"));
-        String icuLocale = icu ? icuLocale(options) : null;
-        if (icuLocale != null) {
-            CollationHandler.validateLanguage(icuLocale, control.services());
-        }
+        String builtInLocale = options.getOrDefault("builtin_locale", options.get("locale"));
+        String locale = icu
+                ? icuLocale(options, control)
+                : builtInLocale != null && builtInLocale.matches("(?i)C|POSIX") ? Collation.C.locale() : null;
         options.entrySet().removeIf(option -> isFixed(option.getKey(), option.getValue()));
         changeFiles("CREATE DATABASE", (scope, pending) -> {
             requireCreateDb("create database");
@@ -123,12 +127,13 @@ final class DatabaseCommands {
             pending.accept(created.oid());
             UnaryOperator<Catalog> localize = catalog -> {
                 requireNoStatementJob(catalog, templateName);
-                if (!node.options().containsKey("locale_provider")
-                        || Objects.equals(icuLocale, catalog.property(DatabaseProperty.ICU_LOCALE))) {
+                boolean inherits = !node.options().containsKey("locale_provider")
+                        && (builtInLocale == null || catalog.collation().isIcu());
+                if (inherits || Objects.equals(locale, catalog.property(DatabaseProperty.ICU_LOCALE))) {
                     return catalog;
                 }
                 catalog.requireEmpty(ErrorCode.INVALID_PARAMETER_VALUE);
-                return catalog.withProperty(DatabaseProperty.ICU_LOCALE.name(), icuLocale);
+                return catalog.withProperty(DatabaseProperty.ICU_LOCALE.name(), locale);
             };
             server.databases.copy(template, created.oid(), localize, control.cancellation());
         });
@@ -148,7 +153,7 @@ final class DatabaseCommands {
     }
 
     /** Removes the options that the provider ICU accepts, and returns the locale. It ignores those of the C library. */
-    private static String icuLocale(Map<String, String> options) {
+    private static String icuLocale(Map<String, String> options, SessionControl control) {
         String locale = options.getOrDefault("icu_locale", options.get("locale"));
         if (locale == null) {
             throw new TarnException(ErrorCode.INVALID_PARAMETER_VALUE, "LOCALE or ICU_LOCALE must be specified");
@@ -156,7 +161,9 @@ final class DatabaseCommands {
         options.keySet()
                 .removeIf(option -> Set.of("locale_provider", "icu_locale", "locale", "lc_collate", "lc_ctype")
                         .contains(option));
-        return DatabaseProperty.ICU_LOCALE.validate(locale);
+        String tag = DatabaseProperty.ICU_LOCALE.validate(Collation.icu().canonicalize(locale));
+        CollationHandler.validateLanguage(tag, control.services());
+        return tag;
     }
 
     private static boolean isFixed(String option, String value) {
@@ -168,7 +175,7 @@ final class DatabaseCommands {
                             ErrorCode.FEATURE_NOT_SUPPORTED,
                             option.toUpperCase(Locale.ROOT) + " \"" + value + "\" is not supported")
                     .withDetail(
-                            "All databases have the encoding UTF8, the default tablespace, and the built-in locale C.UTF-8 or one of ICU.")
+                            "All databases have the encoding UTF8, the default tablespace, and the locale C, C.UTF-8 or one of ICU.")
                     .withHint(
                             option.matches("lc_.*|.*locale.*")
                                     ? "Use LOCALE 'C.UTF-8' to sort by code point, or LOCALE_PROVIDER icu to sort by the rules of a language."

@@ -6,11 +6,13 @@ import org.tarndb.storage.type.Collation;
 /** A persistent setting that is changed with {@code SET DATABASE} and stored in the {@link Catalog}. */
 public enum DatabaseProperty {
 
-    /** The language tag of the default collation. Without it, strings sort by code point. */
+    /** The language tag of the default collation, or C for that of {@link Collation#C}. Without it, strings sort by code point. */
     ICU_LOCALE {
         @Override
         public String validate(String text) {
-            return Collation.ofDatabase(Collation.icu().canonicalize(text)).locale();
+            return text.equals(Collation.C.locale())
+                    ? text
+                    : Collation.ofDatabase(Collation.icu().canonicalize(text)).locale();
         }
     },
     /** How long a superseded version remains readable, as a day-time interval. */

@@ -102,11 +102,12 @@ public record Collation(
                 : null;
     }
 
-    /** Returns the default collation of a database with an ICU locale, or without one if it is null. */
+    /** Returns the default collation of a database with an ICU locale, the locale C, or none if it is null. */
     public static Collation ofDatabase(@Nullable String locale) {
         return locale == null
                 ? DEFAULT
-                : builtIn(DEFAULT.oid, DEFAULT.name, ICU, locale).current();
+                : builtIn(DEFAULT.oid, DEFAULT.name, locale.equals(C.locale) ? "b" : ICU, locale)
+                        .current();
     }
 
     /** Returns the provider of ICU collations. Throws FEATURE_NOT_SUPPORTED if the class path lacks it. */
@@ -167,6 +168,10 @@ public record Collation(
 
     public boolean isIcu() {
         return provider.equals(ICU);
+    }
+
+    public boolean hasLocale() {
+        return !locale.isEmpty();
     }
 
     public boolean isAscii() {
@@ -247,7 +252,7 @@ public record Collation(
     }
 
     private int strength() {
-        return explicit ? 4 : isIndeterminate() ? 3 : !isDefault() ? 2 : isIcu() ? 1 : 0;
+        return explicit ? 4 : isIndeterminate() ? 3 : !isDefault() ? 2 : hasLocale() ? 1 : 0;
     }
 
     /** Converts to lower case one code point at a time. {@link String#toLowerCase} also considers the context. */

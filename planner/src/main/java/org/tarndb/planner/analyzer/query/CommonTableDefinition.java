@@ -361,7 +361,7 @@ final class CommonTableDefinition {
                 columns);
         AnalyzedQuery step = new QueryAnalyzer(inner.withRecursionBarrier(null)).analyze(union.right());
         List<OutputColumn> first = new ArrayList<>(seed.columns());
-        for (int i = 0; recursive && fallback.isIcu() && i < first.size(); i++) {
+        for (int i = 0; recursive && fallback.hasLocale() && i < first.size(); i++) {
             if (Collation.of(types.get(i)).equals(fallback)) {
                 Expr value = environment.context().coercer().coerce(first.get(i).expr(), types.get(i));
                 first.set(

@@ -176,7 +176,7 @@ public final class DdlScript {
                 catalog.objects().stream()
                         .filter(object -> !object.name().isTemporary() && !LargeObjectTables.includes(object)),
                 sequences);
-        if (catalog.collation().isIcu()) {
+        if (catalog.collation().hasLocale()) {
             script.statements.add("SET DATABASE ICU_LOCALE "
                     + quoteLiteral(catalog.collation().locale()));
         }
