@@ -106,3 +106,14 @@ INSERT INTO region VALUES ('north');
 INSERT INTO sale (day, region, amount) VALUES ('2019-05-05', 'north', 2), ('2024-05-05', NULL, 0);
 INSERT INTO refund VALUES (1, '2019-05-05');
 ALTER TABLE sale ADD CONSTRAINT large CHECK (amount > 1) NOT VALID;
+
+CREATE TABLE surveyed (a int, b text);
+CREATE STATISTICS surveyed_keys (mcv) ON a, lower(b), (a IS NULL) FROM surveyed;
+COMMENT ON STATISTICS surveyed_keys IS 'keys';
+CREATE VIEW counted AS WITH RECURSIVE r (n) AS (SELECT 1 UNION ALL SELECT n % 3 + 1 FROM r)
+    SEARCH DEPTH FIRST BY n SET o CYCLE n SET seen USING path SELECT n, seen FROM r;
+CREATE TABLE priced (m money DEFAULT 1.5);
+INSERT INTO priced VALUES ('-$1,234.56');
+CREATE FUNCTION likes(anynonarray, text) RETURNS bool LANGUAGE plpgsql AS 'BEGIN RETURN $1::text LIKE $2; END';
+CREATE OPERATOR ~~ (LEFTARG = anynonarray, RIGHTARG = text, PROCEDURE = likes);
+COMMENT ON OPERATOR ~~ (anynonarray, text) IS 'any type';

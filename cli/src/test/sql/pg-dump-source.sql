@@ -81,3 +81,13 @@ INSERT INTO shift VALUES (1, '08:00', '12:00', '(1,2)');
 
 SELECT lo_create(4711), lo_from_bytea(4712, convert_to(repeat('large ', 9000), 'UTF8'));
 COMMENT ON LARGE OBJECT 4712 IS 'a scan';
+CREATE TABLE surveyed (a int, b text);
+CREATE STATISTICS surveyed_keys (mcv) ON a, lower(b), (a IS NULL) FROM surveyed;
+COMMENT ON STATISTICS surveyed_keys IS 'keys';
+CREATE VIEW counted AS WITH RECURSIVE r (n) AS (SELECT 1 UNION ALL SELECT n % 3 + 1 FROM r)
+    SEARCH DEPTH FIRST BY n SET o CYCLE n SET seen USING path SELECT n, seen FROM r;
+CREATE TABLE priced (m money DEFAULT 1.5);
+INSERT INTO priced VALUES ('-$1,234.56');
+CREATE FUNCTION likes(anynonarray, text) RETURNS bool LANGUAGE plpgsql AS 'BEGIN RETURN $1::text LIKE $2; END';
+CREATE OPERATOR ~~ (LEFTARG = anynonarray, RIGHTARG = text, PROCEDURE = likes);
+COMMENT ON OPERATOR ~~ (anynonarray, text) IS 'any type';

@@ -68,3 +68,22 @@ SELECT crypt('a', gen_salt('bf', 31));
 --> ERROR 54000
 SELECT crypt('a', '$6$rounds=999999999$salt');
 --> ERROR 54000
+
+-- The limits of user-defined operators
+CREATE FUNCTION near(int, int) RETURNS bool IMMUTABLE RETURN abs($1 - $2) < 2;
+CREATE OPERATOR <~> (FUNCTION = near, LEFTARG = int, RIGHTARG = int);
+CREATE OPERATOR = (FUNCTION = near, LEFTARG = int, RIGHTARG = int);
+--> ERROR 0A000
+CREATE OPERATOR <~~> (FUNCTION = near, LEFTARG = int, RIGHTARG = int, COMMUTATOR = <~~>);
+--> ERROR 0A000
+CREATE VIEW nearby AS SELECT 1 <~> 2;
+--> ERROR 0A000
+CREATE TABLE nearby (a int CHECK (a <~> 2));
+--> ERROR 0A000
+CREATE TABLE nearby (a int);
+CREATE INDEX ON nearby (a) WHERE a <~> 2;
+--> ERROR 0A000
+ALTER TABLE nearby ADD b bool DEFAULT (1 <~> 2);
+--> ERROR 0A000
+CREATE FUNCTION nearby() RETURNS bool RETURN 1 <~> 2;
+--> ERROR 0A000

@@ -265,7 +265,7 @@ comment
     ;
 
 objectType
-    : SCHEMA | TABLE | MATERIALIZED? VIEW | SEQUENCE | TYPE | DOMAIN | INDEX | EXTENSION | COLLATION
+    : SCHEMA | TABLE | MATERIALIZED? VIEW | SEQUENCE | TYPE | DOMAIN | INDEX | EXTENSION | COLLATION | STATISTICS
     ;
 
 dropBehavior
@@ -429,6 +429,11 @@ createCollation
 
 collationParameter
     : label (EQUAL (label | STRING | EXACT_NUMBER))?
+    ;
+
+createStatistics
+    : CREATE STATISTICS (ifNotExists? name=qualifiedName)? identifierList? ON expression (COMMA expression)*
+        FROM table=qualifiedName
     ;
 
 refreshCollation

@@ -11,6 +11,18 @@ routineStatement
     | DROP routineKind ifExists? routineName (COMMA routineName)* dropBehavior?       # dropRoutine
     | COMMENT ON routineKind routineName IS (STRING | NULL_)                          # commentOnRoutine
     | CALL functionCall                                                               # callProcedure
+    | CREATE OPERATOR operatorName LPAREN aggregateOption (COMMA aggregateOption)* RPAREN # createOperator
+    | ALTER OPERATOR operatorSignature (SET SCHEMA identifier | OWNER TO userName)    # alterOperator
+    | DROP OPERATOR ifExists? operatorSignature (COMMA operatorSignature)* dropBehavior? # dropOperator
+    | COMMENT ON OPERATOR operatorSignature IS (STRING | NULL_)                       # commentOnOperator
+    ;
+
+operatorName
+    : (identifier DOT)? operatorSymbol
+    ;
+
+operatorSignature
+    : operatorName LPAREN typeName COMMA typeName RPAREN
     ;
 
 routineKind

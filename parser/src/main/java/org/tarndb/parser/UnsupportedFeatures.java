@@ -19,7 +19,7 @@ final class UnsupportedFeatures {
 
     private static final String OBJECTS = "(ACCESS METHOD|CAST|CONVERSION|EVENT TRIGGER"
             + "|FOREIGN DATA WRAPPER|FOREIGN TABLE|GROUP|LANGUAGE"
-            + "|OPERATOR|RULE|SERVER|STATISTICS"
+            + "|OPERATOR|RULE|SERVER"
             + "|SUBSCRIPTION|SYSTEM|TABLESPACE|TEXT SEARCH|TRANSFORM|USER MAPPING)";
 
     /** Patterns for the start of a statement. */
@@ -28,6 +28,7 @@ final class UnsupportedFeatures {
                     "(CREATE|ALTER|DROP|COMMENT ON) (?:OR REPLACE )?(?:TRUSTED |PROCEDURAL |DEFAULT )*" + OBJECTS,
                     "$1 $2"),
             new Feature("(CLUSTER|LOAD)", "$1"),
+            new Feature("ALTER STATISTICS .* SET STATISTICS", "ALTER STATISTICS ... SET STATISTICS"),
             new Feature("ALTER EXTENSION \\S+ (ADD|DROP)", "ALTER EXTENSION ... $1"),
             new Feature("DECLARE \\S+ (?:\\w+SENSITIVE )?(SCROLL|BINARY)", "a $1 cursor"),
             new Feature("(FETCH|MOVE) (PRIOR|FIRST|LAST|ABSOLUTE|RELATIVE|BACKWARD|-)", "$1 $2"),

@@ -49,6 +49,7 @@ import org.tarndb.storage.type.DateTimes;
 import org.tarndb.storage.type.ExtensionType;
 import org.tarndb.storage.type.Inet;
 import org.tarndb.storage.type.Interval;
+import org.tarndb.storage.type.MoneyType;
 import org.tarndb.storage.type.NonFinite;
 import org.tarndb.storage.type.Numbers;
 import org.tarndb.storage.type.SqlType;
@@ -177,7 +178,7 @@ public final class ColumnReader {
             case SMALLINT, INTEGER, BIGINT -> rows.getLong(column);
             case BOOLEAN -> rows.getBoolean(column) ? 1 : 0;
             case REAL, DOUBLE_PRECISION -> toLong(rows.getDouble(column));
-            case DECIMAL, CHAR, VARCHAR, TEXT -> toLong(readDecimal(rows, column));
+            case DECIMAL, MONEY, CHAR, VARCHAR, TEXT -> toLong(readDecimal(rows, column));
             default -> throw cannotConvert("integer");
         };
     }
@@ -187,6 +188,7 @@ public final class ColumnReader {
             case REAL, DOUBLE_PRECISION -> rows.getDouble(column);
             case BOOLEAN, SMALLINT, INTEGER, BIGINT -> (double) readLong(rows, column);
             case DECIMAL -> Numbers.toDouble(rows.getObject(column));
+            case MONEY -> readDecimal(rows, column).doubleValue();
             case CHAR, VARCHAR, TEXT -> parse(rows, column, "double precision", Double::valueOf);
             default -> throw cannotConvert("double precision");
         };
@@ -202,6 +204,7 @@ public final class ColumnReader {
                 yield (BigDecimal) value;
             }
             case BOOLEAN, SMALLINT, INTEGER, BIGINT -> BigDecimal.valueOf(readLong(rows, column));
+            case MONEY -> MoneyType.toDecimal(rows.getLong(column));
             case REAL, DOUBLE_PRECISION -> {
                 double value = rows.getDouble(column);
                 if (!Double.isFinite(value)) {

@@ -68,6 +68,7 @@ statement
     | databaseStatement
     | setRole
     | createCollation
+    | createStatistics
     | refreshCollation
     | createExtension
     | updateExtension

@@ -40,6 +40,7 @@ import org.tarndb.parser.ast.statement.CreateIndex;
 import org.tarndb.parser.ast.statement.CreateMaterializedView;
 import org.tarndb.parser.ast.statement.CreateRange;
 import org.tarndb.parser.ast.statement.CreateSequence;
+import org.tarndb.parser.ast.statement.CreateStatistics;
 import org.tarndb.parser.ast.statement.CreateTable;
 import org.tarndb.parser.ast.statement.CreateTableAs;
 import org.tarndb.parser.ast.statement.CreateTrigger;
@@ -586,6 +587,17 @@ final class DdlBuilder extends TarnParserBaseVisitor<Statement> {
                 context.ifNotExists() != null,
                 context.FROM() == null ? null : name(context.qualifiedName(1)),
                 options,
+                source.position(context));
+    }
+
+    @Override
+    public Statement visitCreateStatistics(TarnParser.CreateStatisticsContext context) {
+        return new CreateStatistics(
+                context.name == null ? null : name(context.name),
+                context.ifNotExists() != null,
+                builders.names.list(context.identifierList()),
+                AstBuilder.each(context.expression(), builders.expressions::expression),
+                name(context.table),
                 source.position(context));
     }
 

@@ -217,8 +217,13 @@ final class OperatorChain {
         }
         Expression right = operand(context.operand(), level);
         ComparisonOperator comparison = ComparisonOperator.of(symbol);
+        Position systemSchema = context.infixOperator().getChild(0) instanceof QualifiedOperatorContext qualified
+                        && qualified.identifier() != null
+                        && !symbol.contains(".")
+                ? builders.source.position(qualified)
+                : null;
         return comparison == null
-                ? new BinaryExpression(symbol, left, right, left.position())
+                ? new BinaryExpression(symbol, left, right, systemSchema, left.position())
                 : new Comparison(comparison, left, right, left.position());
     }
 

@@ -22,6 +22,7 @@ import org.tarndb.parser.ast.statement.AlterOwner;
 import org.tarndb.parser.ast.statement.AlterRoutine;
 import org.tarndb.parser.ast.statement.CallProcedure;
 import org.tarndb.parser.ast.statement.Comment;
+import org.tarndb.parser.ast.statement.CreateOperator;
 import org.tarndb.parser.ast.statement.CreateRoutine;
 import org.tarndb.parser.ast.statement.Drop;
 import org.tarndb.parser.ast.statement.ObjectType;
@@ -291,6 +292,92 @@ final class RoutineBuilder extends TarnParserBaseVisitor<Statement> {
                 context.ifExists() != null,
                 StatementBuilder.behavior(context.dropBehavior()),
                 source.position(context));
+    }
+
+    @Override
+    public Statement visitCreateOperator(TarnParser.CreateOperatorContext context) {
+        Map<String, TypeName> options = new HashMap<>();
+        for (TarnParser.AggregateOptionContext option : context.aggregateOption()) {
+            String key = builders.names.identifier(option.identifier()).text();
+            if (!Set.of("function", "procedure", "leftarg", "rightarg").contains(key) || option.typeName() == null) {
+                throw source.unsupported(option, "this form of operator option " + key);
+            }
+            options.put(key.replace("procedure", "function"), builders.types.type(option.typeName()));
+        }
+        TypeName function = options.get("function");
+        TypeName left = options.get("leftarg");
+        TypeName right = options.get("rightarg");
+        if (function == null || right == null) {
+            throw ParseException.of(
+                    "42P13", source.position(context), "operator function and right argument type must be specified");
+        } else if (left == null) {
+            throw source.unsupported(context, "creating a prefix operator");
+        }
+        return new CreateOperator(
+                name(context.operatorName()),
+                withOperands(function.name(), List.of(left, right)),
+                source.position(context));
+    }
+
+    @Override
+    public Statement visitAlterOperator(TarnParser.AlterOperatorContext context) {
+        QualifiedName name = name(context.operatorSignature());
+        return context.OWNER() == null
+                ? new Rename(
+                        ObjectType.OPERATOR,
+                        name,
+                        false,
+                        true,
+                        builders.names.identifier(context.identifier()),
+                        source.position(context))
+                : new AlterOwner(
+                        ObjectType.OPERATOR,
+                        name,
+                        false,
+                        builders.names.identifier(context.userName().getStart()),
+                        source.position(context));
+    }
+
+    @Override
+    public Statement visitDropOperator(TarnParser.DropOperatorContext context) {
+        return new Drop(
+                ObjectType.OPERATOR,
+                AstBuilder.each(context.operatorSignature(), this::name),
+                context.ifExists() != null,
+                StatementBuilder.behavior(context.dropBehavior()),
+                source.position(context));
+    }
+
+    @Override
+    public Statement visitCommentOnOperator(TarnParser.CommentOnOperatorContext context) {
+        return new Comment(
+                ObjectType.OPERATOR,
+                name(context.operatorSignature()),
+                null,
+                context.STRING() == null ? null : LiteralBuilder.unquote(context.STRING()),
+                source.position(context));
+    }
+
+    private QualifiedName name(TarnParser.OperatorSignatureContext context) {
+        return withOperands(name(context.operatorName()), AstBuilder.each(context.typeName(), builders.types::type));
+    }
+
+    private QualifiedName name(TarnParser.OperatorNameContext context) {
+        Position position = source.position(context);
+        Identifier symbol = new Identifier(context.operatorSymbol().getText(), true, position);
+        return new QualifiedName(
+                context.identifier() == null
+                        ? List.of(symbol)
+                        : List.of(builders.names.identifier(context.identifier()), symbol),
+                position);
+    }
+
+    private static QualifiedName withOperands(QualifiedName name, List<TypeName> types) {
+        List<RoutineParameter> operands = types.stream()
+                .map(type -> new RoutineParameter(RoutineParameter.Mode.IN, null, type, false, null, type.position()))
+                .toList();
+        return new QualifiedName(
+                name.parts(), new RoutineParameter.Signature(operands, true, name.position()), name.position());
     }
 
     @Override

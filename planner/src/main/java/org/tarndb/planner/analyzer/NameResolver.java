@@ -177,17 +177,17 @@ public record NameResolver(Catalog catalog, SearchPath path) {
         if (builtIn != null) {
             return builtIn.isDefault() ? catalog.collation() : builtIn;
         }
+        return find(Namespace.COLLATION, name) instanceof CollationDef found
+                ? found.definition().current()
+                : null;
+    }
+
+    /** Looks up an object in a namespace whose names are unique in each schema. */
+    public @Nullable SchemaObject find(Namespace namespace, QualifiedName name) {
         List<ObjectAddress> found = catalog.find(
-                Namespace.COLLATION,
-                resolve(
-                        name,
-                        candidate ->
-                                !catalog.find(Namespace.COLLATION, candidate).isEmpty()));
-        return found.isEmpty()
-                ? null
-                : ((CollationDef) catalog.containerOf(found.get(0)))
-                        .definition()
-                        .current();
+                namespace,
+                resolve(name, candidate -> !catalog.find(namespace, candidate).isEmpty()));
+        return found.isEmpty() ? null : catalog.containerOf(found.get(0));
     }
 
     public Collation requireCollation(QualifiedName name) {

@@ -210,11 +210,17 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
 
     @Override
     public Expr visitBinaryExpression(BinaryExpression node) {
-        return withDomain(
-                node,
-                node.operator(),
-                List.of(node.left(), node.right()),
-                call(node, node.operator(), node.left(), node.right()));
+        List<Expression> operands = List.of(node.left(), node.right());
+        List<Expr> bound = binder.bindOperands(operands);
+        Expr stored = node.systemSchema() == null
+                ? RoutineBinder.operator(context, node, node.operator(), operands, bound)
+                : null;
+        if (stored != null) {
+            return stored;
+        }
+        ResolvedCall overload = context.resolve(node.operator(), bound);
+        tree.record(node).call = overload;
+        return withDomain(node, node.operator(), operands, call(overload, operands, bound));
     }
 
     @Override
@@ -698,7 +704,17 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
                 ? binder.bindOperand(node.pattern())
                 : call(node, "like_escape", node.pattern(), node.escape());
         List<Expr> operands = List.of(operand, pattern);
-        ResolvedCall overload = context.resolve(node.ignoreCase() ? "~~*" : "~~", operands);
+        String symbol = node.ignoreCase() ? "~~*" : "~~";
+        Expr stored = RoutineBinder.operator(
+                context,
+                node,
+                node.negated() ? "!" + symbol : symbol,
+                List.of(node.operand(), node.pattern()),
+                operands);
+        if (stored != null) {
+            return stored;
+        }
+        ResolvedCall overload = context.resolve(symbol, operands);
         tree.addOperator(
                 node,
                 overload,

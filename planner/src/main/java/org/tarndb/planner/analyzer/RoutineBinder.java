@@ -51,7 +51,9 @@ import org.tarndb.planner.function.builtin.BuiltinFunctions;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.DomainDef;
+import org.tarndb.storage.catalog.Namespace;
 import org.tarndb.storage.catalog.ObjectName;
+import org.tarndb.storage.catalog.OperatorDef;
 import org.tarndb.storage.catalog.PseudoType;
 import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.SearchPath;
@@ -161,6 +163,56 @@ public final class RoutineBinder {
             path.remove(null); // The functions of an extension take the position of its schema.
         }
         return new RoutineBinder(context, node, path);
+    }
+
+    /**
+     * Binds an infix operation as a call if a user-defined operator is the best match, and otherwise returns null.
+     *
+     * @param operator a symbol, or {@code schema.symbol}
+     */
+    static @Nullable Expr operator(
+            BindContext context, Expression node, String operator, List<Expression> operands, List<Expr> values) {
+        if (context.isStoredSql()) {
+            return null;
+        }
+        int dot = operator.lastIndexOf('.');
+        String symbol = operator.substring(dot + 1);
+        List<String> parts = dot < 0 ? List.of(symbol) : List.of(operator.substring(0, dot), symbol);
+        SearchPath searched = context.names().path();
+        Catalog catalog = context.names().catalog();
+        if (!hasOperator(parts, searched, catalog)) {
+            context.privileges().addBuiltIn(later -> !hasOperator(parts, searched, later));
+            return null;
+        }
+        context.privileges().dependOnCatalog();
+        List<@Nullable List<RoutineDef>> path = new ArrayList<>();
+        for (String schema : PgRoutines.schemasFor(parts, searched, catalog)) {
+            if (!schema.equals(Catalog.PG_CATALOG) && !searched.hasUsage(schema, catalog)) {
+                throw errorAt(node, ErrorCode.INSUFFICIENT_PRIVILEGE, "permission denied for schema " + schema);
+            }
+            path.add(
+                    schema.equals(Catalog.PG_CATALOG)
+                            ? null
+                            : Lists.map(
+                                    OperatorDef.named(catalog, new ObjectName(schema, symbol)),
+                                    found -> found.function(catalog)));
+        }
+        FunctionCall call = FunctionCall.of(new Identifier(symbol, true, node.position()), operands);
+        RoutineBinder binder = new RoutineBinder(context, call, path);
+        Bound bound = binder.bind(values, false);
+        if (bound == null) {
+            return null;
+        }
+        context.tree().setUnprintable(Unprintable.USER_OPERATOR);
+        return context.tree().setDomain(node, context.tree().domainOf(call), binder.toExpr(bound));
+    }
+
+    private static boolean hasOperator(List<String> name, SearchPath path, Catalog catalog) {
+        String symbol = name.get(name.size() - 1);
+        return Lists.anyMatch(
+                PgRoutines.schemasFor(name, path, catalog),
+                schema -> !catalog.find(Namespace.OPERATOR, new ObjectName(schema, symbol))
+                        .isEmpty());
     }
 
     /** Returns whether a call stands for syntax such as TRIM or SIMILAR TO, which always denotes a built-in function. */

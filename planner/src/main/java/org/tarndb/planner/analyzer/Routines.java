@@ -15,10 +15,13 @@ import org.tarndb.parser.ast.statement.RoutineParameter;
 import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.catalog.PgRoutines;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.function.Coercions;
 import org.tarndb.planner.function.Routine;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.ObjectName;
+import org.tarndb.storage.catalog.OperatorDef;
 import org.tarndb.storage.catalog.PseudoType;
 import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.RoutineDef.Parameter;
@@ -37,6 +40,30 @@ public final class Routines {
 
     static List<RoutineDef> visible(NameResolver names, QualifiedName name) {
         return PgRoutines.visible(name.texts(), names.path(), names.catalog());
+    }
+
+    /** Returns the user-defined operator that a DDL statement names, or null if it or one of its types does not exist. */
+    public static @Nullable OperatorDef findOperator(NameResolver names, QualifiedName name) {
+        List<Long> oids;
+        try {
+            oids = Lists.map(
+                    ((RoutineParameter.Signature) Objects.requireNonNull(name.signature())).parameters(),
+                    operand -> declare(operand, names).typeOid());
+        } catch (TarnException e) {
+            if (e.code() != ErrorCode.UNDEFINED_OBJECT) {
+                throw e;
+            }
+            return null;
+        }
+        return PgRoutines.schemasFor(name.texts(), names.path(), names.catalog()).stream()
+                .flatMap(schema ->
+                        OperatorDef.named(
+                                names.catalog(),
+                                new ObjectName(schema, name.last().text()))
+                                .stream())
+                .filter(operator -> operator.operandOids().equals(oids))
+                .findFirst()
+                .orElse(null);
     }
 
     /** Returns the routine with exactly the given input types, or null. */

@@ -28,7 +28,7 @@ public final class IndexKeyTypes {
             new GistKey("btree_gist", "gbtreekey2", 2, "bool"),
             new GistKey("btree_gist", "gbtreekey4", 4, "int2"),
             new GistKey("btree_gist", "gbtreekey8", 8, "int4|float4|oid|date|enum"),
-            new GistKey("btree_gist", "gbtreekey16", 16, "int8|float8|time.*|inet|macaddr8?"),
+            new GistKey("btree_gist", "gbtreekey16", 16, "int8|float8|time.*|inet|macaddr8?|money"),
             new GistKey("btree_gist", "gbtreekey32", 32, "interval|uuid"),
             new GistKey("btree_gist", "gbtreekey_var", -1, "numeric|text|bpchar|name|bytea|(var)?bit"),
             new GistKey("ltree", "ltree_gist", -1, "_?ltree"));

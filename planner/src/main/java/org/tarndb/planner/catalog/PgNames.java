@@ -342,6 +342,9 @@ public record PgNames(PgObjects objects, SearchPath path, boolean quotesAll) {
         if (address != null && address.kind() == ObjectKind.COLLATION) {
             return "collation " + print(objects.catalog().containerOf(address));
         }
+        if (address != null && address.kind() == ObjectKind.STATISTICS) {
+            return "statistics object " + print(objects.catalog().containerOf(address));
+        }
         if (address == null || address.kind() != ObjectKind.DEFAULT) {
             throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "describing this object is not supported");
         }

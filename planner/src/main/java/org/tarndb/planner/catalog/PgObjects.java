@@ -77,6 +77,8 @@ public final class PgObjects {
     public static final long PG_PROC_OID = 1255;
     private static final long PG_EXTENSION_OID = 3079;
     private static final long PG_COLLATION_OID = 3456;
+    private static final long PG_OPERATOR_OID = 2617;
+    private static final long PG_STATISTIC_EXT_OID = 3381;
     private static final long PG_ATTRDEF_OID = 2604;
     private static final long PG_NAMESPACE_OID = 2615;
     public static final long PG_REWRITE_OID = 2618;
@@ -484,6 +486,8 @@ public final class PgObjects {
                                 : oid,
                         0);
             case COLLATION -> new Location(PG_COLLATION_OID, oid, 0);
+            case OPERATOR -> new Location(PG_OPERATOR_OID, oid, 0);
+            case STATISTICS -> new Location(PG_STATISTIC_EXT_OID, oid, 0);
             case FUNCTION, PROCEDURE -> new Location(PG_PROC_OID, oid, 0);
             case DEFAULT ->
                 catalog.object(address.id()) instanceof DomainDef

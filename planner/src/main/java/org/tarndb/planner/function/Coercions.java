@@ -145,6 +145,8 @@ public final class Coercions {
             case TIME -> from == TypeKind.TIMESTAMP || from == TypeKind.TIMESTAMP_WITH_TIME_ZONE;
             case TIME_WITH_TIME_ZONE -> from == TypeKind.TIMESTAMP_WITH_TIME_ZONE;
             case JSON, JSONB -> from == TypeKind.JSON || from == TypeKind.JSONB;
+            case MONEY -> from == TypeKind.INTEGER || from == TypeKind.BIGINT || from == TypeKind.DECIMAL;
+            case DECIMAL -> from == TypeKind.MONEY;
             default -> false;
         };
         return assignable ? Context.ASSIGNMENT : Context.EXPLICIT;

@@ -29,8 +29,8 @@ final class UnsupportedFunctions {
                     + "|d(cbrt|exp|log10?|pow|round|sqrt|trunc)|float8_(corr|(covar|regr|stddev|var)_\\w+)|ts_match_\\w+|in_range"
                     + "|tsq_mcontain(s|ed)|mul_d_interval|char|[tcx]id|(int2|oid)vector|acl(item|insert|remove)"
                     + "|(any[a-z]*|int2vector|jsonpath|shell|unknown|void)_?(out|send)|(any_value|(multi)?range_intersect_agg)_transfn",
-            "the type money",
-            "money|cash_words",
+            "the named functions on money",
+            "money|cash_\\w+|cash(larger|smaller)",
             "this PostgreSQL function",
             "pg_\\w+|txid_\\w+|has_\\w+_privilege|to_reg\\w+"
                     + "|erfc?|l?gamma|array_(sample|shuffle)|to_ascii|current_query|(icu_)?unicode_(version|assigned)"

@@ -27,6 +27,7 @@ import org.tarndb.planner.expr.Lists;
 import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.CollationDef;
 import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.Namespace;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.PredefinedRole;
@@ -62,6 +63,12 @@ public record StatementRules(Authorizer user, NameResolver names, Database datab
             return Stream.ofNullable(names.findCollation(name))
                     .filter(Collation::isUserDefined)
                     .map(CollationDef::new);
+        }
+        if (type == ObjectType.STATISTICS) {
+            return Stream.ofNullable(names.find(Namespace.STATISTICS, name));
+        }
+        if (type == ObjectType.OPERATOR) {
+            return Stream.ofNullable(Routines.findOperator(names, name));
         }
         if (type == ObjectType.EXTENSION) {
             return Stream.ofNullable(names.catalog().extension(name.last().text()));

@@ -39,11 +39,13 @@ import org.tarndb.parser.ast.statement.CreateEnum;
 import org.tarndb.parser.ast.statement.CreateExtension;
 import org.tarndb.parser.ast.statement.CreateIndex;
 import org.tarndb.parser.ast.statement.CreateMaterializedView;
+import org.tarndb.parser.ast.statement.CreateOperator;
 import org.tarndb.parser.ast.statement.CreatePublication;
 import org.tarndb.parser.ast.statement.CreateRange;
 import org.tarndb.parser.ast.statement.CreateRoutine;
 import org.tarndb.parser.ast.statement.CreateSchema;
 import org.tarndb.parser.ast.statement.CreateSequence;
+import org.tarndb.parser.ast.statement.CreateStatistics;
 import org.tarndb.parser.ast.statement.CreateTable;
 import org.tarndb.parser.ast.statement.CreateTableAs;
 import org.tarndb.parser.ast.statement.CreateTag;
@@ -120,12 +122,14 @@ import org.tarndb.planner.command.ddl.LargeObjectCommands;
 import org.tarndb.planner.command.ddl.MembershipExecutor;
 import org.tarndb.planner.command.ddl.ObjectCommands;
 import org.tarndb.planner.command.ddl.OnlineDmlPlan;
+import org.tarndb.planner.command.ddl.OperatorHandler;
 import org.tarndb.planner.command.ddl.OwnerCommands;
 import org.tarndb.planner.command.ddl.PolicyCommands;
 import org.tarndb.planner.command.ddl.RangeTypeHandler;
 import org.tarndb.planner.command.ddl.ReindexPlan;
 import org.tarndb.planner.command.ddl.RoutineHandler;
 import org.tarndb.planner.command.ddl.SequenceCommands;
+import org.tarndb.planner.command.ddl.StatisticsHandler;
 import org.tarndb.planner.command.ddl.TableCommands;
 import org.tarndb.planner.command.ddl.TriggerCommands;
 import org.tarndb.planner.command.ddl.TypeHandler;
@@ -364,6 +368,12 @@ final class StatementTable {
                         owner(ObjectType.TYPE, RenameEnumValue::name),
                         ddl(TypeHandler::renameValue)),
                 define(CreateCollation.class, "CREATE COLLATION", CHECKED_WHEN_RUN, ddl(CollationHandler::create)),
+                define(CreateOperator.class, "CREATE OPERATOR", CHECKED_WHEN_RUN, ddl(OperatorHandler::create)),
+                define(
+                        CreateStatistics.class,
+                        "CREATE STATISTICS",
+                        owner(ObjectType.TABLE, CreateStatistics::table),
+                        ddl(StatisticsHandler::create)),
                 define(
                         RefreshCollation.class,
                         "ALTER COLLATION",

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.catalog.IndexKeyTypes;
@@ -19,11 +20,13 @@ import org.tarndb.planner.function.builtin.PgOperators;
 import org.tarndb.planner.function.builtin.PgOperators.Operator;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ExtensionDef;
+import org.tarndb.storage.catalog.OperatorDef;
 import org.tarndb.storage.catalog.PseudoType;
 import org.tarndb.storage.index.IndexMethod;
 import org.tarndb.storage.index.OperatorClass;
 import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.ExtensionType;
+import org.tarndb.storage.type.NamedOid;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 import org.tarndb.storage.type.TypeOids;
@@ -127,15 +130,49 @@ final class OperatorViews {
     }
 
     private static ViewBuilder<?> operators() {
-        return view("pg_operator", scan -> PgOperators.ALL.stream())
+        return view(
+                        "pg_operator",
+                        scan -> Stream.concat(
+                                PgOperators.ALL.stream(),
+                                scan.catalog().objects(OperatorDef.class).stream()
+                                        .map(operator -> new Operator(
+                                                TypeOids.ofObject(operator.id()),
+                                                operator.name().name(),
+                                                operator.operandOids().get(0),
+                                                operator.operandOids().get(1),
+                                                operator.function(scan.catalog())
+                                                        .result()
+                                                        .typeOid()))))
                 .column("oid", Operator::oid)
+                .column(
+                        "oprnamespace",
+                        (o, scan) -> definition(o, scan)
+                                .map(found -> scan.schemaOid(found.name()))
+                                .orElse(scan.objects().schemas().get(Catalog.PG_CATALOG)))
+                .column(
+                        "oprowner",
+                        (o, scan) -> scan.ownerOid(definition(o, scan).orElse(null)))
+                .column(
+                        "oprcode",
+                        (o, scan) -> definition(o, scan)
+                                .map(found -> found.function(scan.catalog()))
+                                .map(function -> new NamedOid(
+                                        TypeOids.ofObject(function.id()),
+                                        scan.names().print(function)))
+                                .orElse(NamedOid.NONE))
                 .column("oprname", Operator::name)
                 .column("oprkind", o -> o.left() == 0 ? 'l' : 'b')
                 .column("oprleft", Operator::left)
                 .column("oprright", Operator::right)
                 .column("oprresult", Operator::result)
-                .column("oprcom", PgOperators::commutator)
+                .column("oprcom", (o, scan) -> definition(o, scan).isPresent() ? 0 : PgOperators.commutator(o))
                 .column("oprnegate", PgOperators::negator);
+    }
+
+    private static Optional<OperatorDef> definition(Operator operator, ViewBuilder.Scan scan) {
+        return scan.catalog().object(TypeOids.objectIdOf(operator.oid())) instanceof OperatorDef found
+                ? Optional.of(found)
+                : Optional.empty();
     }
 
     /** As in PostgreSQL, the casts through the text form are not listed. */

@@ -18,6 +18,7 @@ import org.tarndb.planner.catalog.LargeObjectTables;
 import org.tarndb.planner.catalog.PgExpressions;
 import org.tarndb.planner.catalog.PgObjects;
 import org.tarndb.planner.catalog.PgRoutines;
+import org.tarndb.planner.catalog.PgStatistics;
 import org.tarndb.planner.catalog.SystemRelation;
 import org.tarndb.planner.function.SessionServices.SettingInfo;
 import org.tarndb.planner.function.builtin.OperatorClasses;
@@ -37,6 +38,7 @@ import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.PolicyDef;
 import org.tarndb.storage.catalog.PredefinedRole;
 import org.tarndb.storage.catalog.RowSecurity;
+import org.tarndb.storage.catalog.StatisticsDef;
 import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.UserDef;
@@ -61,6 +63,7 @@ final class PgCatalog {
                                 namespaces(),
                                 database(),
                                 collations(),
+                                extendedStatistics(),
                                 databaseSettings(),
                                 memberships(),
                                 roles("pg_roles"),
@@ -177,7 +180,7 @@ final class PgCatalog {
                         (database, scan) -> collationOf(database, scan).isIcu() ? 'i' : 'b')
                 .column(
                         "datlocale",
-                        (database, scan) -> collationOf(database, scan).isIcu()
+                        (database, scan) -> collationOf(database, scan).hasLocale()
                                 ? collationOf(database, scan).locale()
                                 : "C.UTF-8")
                 .column(
@@ -221,6 +224,22 @@ final class PgCatalog {
                 .column("colllocale", c -> c.isIcu() || c.provider().equals("b") ? c.locale() : null)
                 .column("collicurules", c -> c.rules().isEmpty() ? null : c.rules())
                 .column("collversion", Collation::reportedVersion);
+    }
+
+    private static ViewBuilder<?> extendedStatistics() {
+        return view("pg_statistic_ext", scan -> scan.catalog().objects(StatisticsDef.class).stream())
+                .column("oid", s -> TypeOids.ofObject(s.id()))
+                .column("stxrelid", s -> TypeOids.ofObject(s.tableId()))
+                .column("stxname", s -> s.name().name())
+                .column("stxnamespace", (s, scan) -> scan.schemaOid(s.name()))
+                .column("stxowner", (s, scan) -> scan.ownerOid(s))
+                .column(
+                        "stxkeys",
+                        s -> s.columnNumbers().stream().map(Integer::longValue).toList())
+                .column("stxkind", (s, scan) -> new PgStatistics(s, scan.catalog()).kindCodes())
+                .column(
+                        "stxexprs",
+                        (s, scan) -> PgExpressions.tree(s.table(scan.catalog()), s.expressionTexts(scan.catalog())));
     }
 
     static Stream<DatabaseDef> databases(ViewBuilder.Scan scan) {

@@ -194,6 +194,7 @@ final class PgTypeViews {
                     "anyelement",
                     "aclitem",
                     "point",
+                    "money",
                     "pg_lsn" -> 'd';
             default -> 'i';
         };

@@ -22,6 +22,7 @@ class FunctionReferenceTest {
     private static final Map<String, String> HEADINGS = Map.ofEntries(
             Map.entry("BitStringFunctions", "Bit strings"),
             Map.entry("NetworkFunctions", "Network addresses"),
+            Map.entry("MoneyFunctions", "Money"),
             Map.entry("PointFunctions", "Points"),
             Map.entry("RangeFunctions", "Ranges and multiranges"),
             Map.entry("CoreOperators", "Comparison and arithmetic"),

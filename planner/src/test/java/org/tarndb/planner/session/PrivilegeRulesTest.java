@@ -118,6 +118,8 @@ class PrivilegeRulesTest {
             ALTER EXTENSION citext UPDATE
             DROP EXTENSION citext
             CREATE COLLATION mine FROM "C"
+            CREATE OPERATOR === (FUNCTION = f, LEFTARG = int, RIGHTARG = int)
+            CREATE STATISTICS mine ON id, (id + 1) FROM t
             ALTER COLLATION bytes REFRESH VERSION
             DROP COLLATION bytes
             CREATE FUNCTION n() RETURNS int RETURN 1

@@ -15,6 +15,10 @@ public enum Namespace {
     EXTENSION,
     /** Collations. A name is unique in its schema. */
     COLLATION,
+    /** Statistics objects. A name is unique in its schema. */
+    STATISTICS,
+    /** Operators. A symbol and its operand types are unique in their schema. */
+    OPERATOR,
     /** Triggers. A name is unique in its table or view. */
     TRIGGER,
     /** Constraints. A name is unique in the object that contains it. */

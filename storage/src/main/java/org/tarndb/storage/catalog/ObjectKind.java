@@ -35,7 +35,9 @@ public enum ObjectKind {
     /** The membership of a table in a publication. */
     PUBLISHED_TABLE(Level.DATABASE, List.of()),
     /** The privileges for future objects; see {@link DefaultPrivileges}. */
-    DEFAULT_PRIVILEGES(Level.DATABASE, List.of());
+    DEFAULT_PRIVILEGES(Level.DATABASE, List.of()),
+    STATISTICS(Level.SCHEMA, List.of()),
+    OPERATOR(Level.SCHEMA, List.of());
 
     /** The container of an object: the database, a schema, or the definition of a {@link SchemaObject}. */
     private enum Level {

@@ -17,6 +17,8 @@ public sealed interface SchemaObject
                 DomainDef,
                 CompositeTypeDef,
                 CollationDef,
+                StatisticsDef,
+                OperatorDef,
                 RangeTypeDef,
                 ExtensionDef {
     /** Returns the object ID, which survives renames and is never reused. */

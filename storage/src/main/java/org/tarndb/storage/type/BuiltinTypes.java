@@ -59,7 +59,6 @@ public final class BuiltinTypes {
             Map.entry("polygon", List.of(604, 1027)),
             Map.entry("line", List.of(628, 629)),
             Map.entry("circle", List.of(718, 719)),
-            Map.entry("money", List.of(790, 791)),
             Map.entry("xml", List.of(142, 143)),
             Map.entry("xid8", List.of(5069, 271)),
             Map.entry("txid_snapshot", List.of(2970, 2949)),

@@ -35,13 +35,13 @@ final class NumericType extends SqlType {
 
     @Override
     boolean canConvert(SqlType from) {
-        return from.kind().isNumeric();
+        return from.kind().isNumeric() || from.kind() == TypeKind.MONEY;
     }
 
     @Override
     Object convert(Object value, SqlType from, ZoneId zone) {
         if (value instanceof Long number) {
-            return BigDecimal.valueOf(number);
+            return from.kind() == TypeKind.MONEY ? MoneyType.toDecimal(number) : BigDecimal.valueOf(number);
         }
         if (value instanceof Double number) {
             return Double.isFinite(number) ? Numbers.toExact(number, from) : NonFinite.of(number);

@@ -182,6 +182,7 @@ public abstract class SqlType {
             case BIT, VARBIT -> new BitType(kind, precision);
             case INET, CIDR -> new InetType(kind);
             case MACADDR, MACADDR8 -> new MacAddressType(kind);
+            case MONEY -> new MoneyType();
             case INT4RANGE, INT4MULTIRANGE ->
                 new RangeType(kind, TypeKind.INTEGER, TypeKind.INT4RANGE, TypeKind.INT4MULTIRANGE);
             case INT8RANGE, INT8MULTIRANGE ->

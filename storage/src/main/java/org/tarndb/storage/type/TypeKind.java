@@ -54,6 +54,8 @@ public enum TypeKind {
     MACADDR("macaddr", "macaddr", OBJECT, 'U', 829, 1040, 6),
     /** {@code String}: the text form. */
     MACADDR8("macaddr8", "macaddr8", OBJECT, 'U', 774, 775, 8),
+    /** {@code Long}: cents. */
+    MONEY("money", "money", LONG, 'N', 790, 791, 8),
     /** {@link PointType.Point}. */
     POINT("point", "point", OBJECT, 'G', 600, 1017, 16),
     /** {@link Multirange}, as for the following range and multirange types. */

@@ -29,6 +29,7 @@ import org.tarndb.storage.catalog.Namespace;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ObjectName;
+import org.tarndb.storage.catalog.OperatorDef;
 import org.tarndb.storage.catalog.PartitionBound;
 import org.tarndb.storage.catalog.PartitionKey;
 import org.tarndb.storage.catalog.RoutineDef;
@@ -338,18 +339,26 @@ public final class SchemaEditor {
                 .orElse(null);
     }
 
-    /** Locks the name of a collation, and returns whether it is free. */
-    public boolean tryReserveCollation(ObjectName name) {
+    /** Locks the name of a collation or statistics object, and returns whether it is free. */
+    public boolean tryReserveName(Namespace namespace, ObjectName name) {
         tryReserveName(name);
-        Predicate<Catalog> isFree =
-                catalog -> catalog.find(Namespace.COLLATION, name).isEmpty();
+        Predicate<Catalog> isFree = catalog -> catalog.find(namespace, name).isEmpty();
         return isFree.test(statement.catalog(isFree));
     }
 
     private void reserveName(SchemaObject object) {
-        if (object.kind() == ObjectKind.COLLATION) {
-            if (!tryReserveCollation(object.name())) {
+        if (object.kind() == ObjectKind.COLLATION || object.kind() == ObjectKind.STATISTICS) {
+            if (!tryReserveName(object.namespace(), object.name())) {
                 throw new TarnException(ErrorCode.DUPLICATE_OBJECT, object.describe() + " already exists");
+            }
+        } else if (object instanceof OperatorDef operator) {
+            tryReserveName(operator.name());
+            Predicate<Catalog> isFree = catalog -> OperatorDef.named(catalog, operator.name()).stream()
+                    .noneMatch(other -> other.operandOids().equals(operator.operandOids()));
+            if (!isFree.test(statement.catalog(isFree))) {
+                throw new TarnException(
+                        ErrorCode.DUPLICATE_FUNCTION,
+                        "operator " + operator.name().name() + " already exists");
             }
         } else if (!(object instanceof RoutineDef routine)) {
             reserveName(object.name());

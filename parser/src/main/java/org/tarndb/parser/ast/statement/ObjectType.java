@@ -16,6 +16,8 @@ public enum ObjectType {
     ROUTINE,
     EXTENSION,
     COLLATION,
+    STATISTICS,
+    OPERATOR,
     INDEX,
     COLUMN,
     TRIGGER,

@@ -754,6 +754,7 @@ final class AlterTableExecutor {
             using = column.generation() == Generation.VIRTUAL ? source : using;
         }
         StoredExpressions.validateIndexes(current, ordinal, column.type());
+        StatisticsHandler.validate(ddl, current, ordinal, column);
         if (column.generation() == Generation.VIRTUAL) {
             Expression generated = using;
             ddl.schema().runAsOwner(table, () -> convert(column, generated, ddl.forStoredSql()));

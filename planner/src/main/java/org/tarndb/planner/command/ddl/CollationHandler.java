@@ -16,6 +16,7 @@ import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.api.Notice;
 import org.tarndb.planner.function.SessionServices;
 import org.tarndb.storage.catalog.CollationDef;
+import org.tarndb.storage.catalog.Namespace;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.SchemaObject;
@@ -47,7 +48,7 @@ public final class CollationHandler extends ObjectHandler<CollationDef> {
         }
         if (source.isDefault()) {
             throw errorAt(node, ErrorCode.INVALID_OBJECT_DEFINITION, "collation \"default\" cannot be copied");
-        } else if (node.ifNotExists() && !ddl.schema().tryReserveCollation(name)) {
+        } else if (node.ifNotExists() && !ddl.schema().tryReserveName(Namespace.COLLATION, name)) {
             ddl.skipExisting(ErrorCode.DUPLICATE_OBJECT, "collation \"" + name.name() + "\"");
         } else {
             ddl.own(ddl.schema()

@@ -32,6 +32,7 @@ import org.tarndb.storage.catalog.IndexShape;
 import org.tarndb.storage.catalog.Namespace;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectName;
+import org.tarndb.storage.catalog.OperatorDef;
 import org.tarndb.storage.catalog.PublicationDef;
 import org.tarndb.storage.catalog.RangeTypeDef;
 import org.tarndb.storage.catalog.RoutineDef;
@@ -288,6 +289,7 @@ public final class DdlGenerator {
                         + PgRoutines.arguments(
                                 (RoutineDef) catalog.containerOf(address), false, definitions, RoutineHandler::typeName)
                         + ")";
+            case OPERATOR -> OperatorHandler.signature((OperatorDef) catalog.containerOf(address), catalog);
             case COLUMN, DEFAULT -> name(catalog.containerOf(address)) + "." + quote(name);
             case CONSTRAINT ->
                 quote(name)

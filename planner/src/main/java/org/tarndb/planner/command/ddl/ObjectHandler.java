@@ -48,6 +48,8 @@ abstract class ObjectHandler<T extends SchemaObject> {
             case TYPE -> new TypeHandler();
             case EXTENSION -> new ExtensionHandler();
             case COLLATION -> new CollationHandler();
+            case STATISTICS -> new StatisticsHandler();
+            case OPERATOR -> new OperatorHandler();
             case DOMAIN -> new DomainHandler();
             case FUNCTION, PROCEDURE, AGGREGATE, ROUTINE -> new RoutineHandler(type);
             case DATABASE, SCHEMA, INDEX, COLUMN, TRIGGER, POLICY, CONSTRAINT -> null;

@@ -121,6 +121,18 @@ class ObjectReferences extends SqlPrinter {
         return references.store(expression);
     }
 
+    /** Returns the stored form of an expression that reads the columns of a table, but belongs to another object. */
+    static StoredSql overTable(Expression expression, TableDef table, BindContext bound) {
+        return new ObjectReferences(bound) {
+            @Override
+            protected SqlPrinter column(QualifiedName name) {
+                return table.ordinalOf(name.last().text()) >= 0
+                        ? columnOf(table, table.id(), name.last())
+                        : name(Identifiers.of(name.last().text()));
+            }
+        }.store(expression);
+    }
+
     StoredSql store(Node root) {
         node(root);
         return result();

@@ -17,6 +17,7 @@ import org.tarndb.planner.vector.DoubleVector;
 import org.tarndb.planner.vector.LongVector;
 import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.Interval;
+import org.tarndb.storage.type.MoneyType;
 import org.tarndb.storage.type.NonFinite;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
@@ -80,6 +81,9 @@ abstract class SumAccumulator extends Accumulator {
             return;
         }
         Object result = call.function() == AggregateFunction.AVG ? average(sum(group), counts[group]) : sum(group);
+        if (call.type().kind() == TypeKind.MONEY) {
+            result = ((BigDecimal) result).multiply(MoneyType.toDecimal(1));
+        }
         destination.set(
                 position, result instanceof BigDecimal ? Casts.cast(result, SqlType.NUMERIC, call.type()) : result);
     }

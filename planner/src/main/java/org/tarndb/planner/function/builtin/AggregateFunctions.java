@@ -24,7 +24,7 @@ final class AggregateFunctions implements FunctionLibrary {
                 .neverNull();
         d.aggregate(
                 "sum(T) -> bigint for smallint, integer; sum(bigint) -> numeric;"
-                        + " sum(T) -> T for numeric, real, float8, interval",
+                        + " sum(T) -> T for numeric, real, float8, interval, money",
                 "Returns the sum.",
                 AggregateFunction.SUM);
         d.aggregate(statistic("avg") + "; avg(interval) -> interval", "Returns the mean.", AggregateFunction.AVG);
@@ -212,6 +212,6 @@ final class AggregateFunctions implements FunctionLibrary {
     private static String extremum(String name) {
         return name
                 + "(T) -> T for smallint, integer, bigint, numeric, real, float8, text, bpchar, oid, tid, bytea, date, time, timetz,"
-                + " timestamp, timestamptz, interval, inet, pg_lsn, anyenum, anyarray, record";
+                + " timestamp, timestamptz, interval, inet, money, pg_lsn, anyenum, anyarray, record";
     }
 }

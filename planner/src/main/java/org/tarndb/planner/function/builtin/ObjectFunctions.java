@@ -25,6 +25,7 @@ import org.tarndb.planner.catalog.PgObjects;
 import org.tarndb.planner.catalog.PgPartitions;
 import org.tarndb.planner.catalog.PgRelation;
 import org.tarndb.planner.catalog.PgRoutines;
+import org.tarndb.planner.catalog.PgStatistics;
 import org.tarndb.planner.catalog.PgType;
 import org.tarndb.planner.catalog.SystemRelation;
 import org.tarndb.planner.function.Arguments;
@@ -305,6 +306,34 @@ final class ObjectFunctions implements FunctionLibrary {
                 "Definition of a constraint.",
                 a -> Optional.ofNullable(objects(a).constraint(a.integer(0)))
                         .map(constraint -> constraint.definition(names(a), definitions(a), a.bool(1))));
+        lookup(
+                d,
+                "pg_get_statisticsobjdef(oid) -> text",
+                "Definition of a statistics object.",
+                a -> statistics(a)
+                        .map(found -> found.definition(
+                                names(a).qualified(found.statistics().name()),
+                                names(a).printRelation(found.table().name()),
+                                definitions(a))));
+        lookup(
+                d,
+                "pg_get_statisticsobjdef_columns(oid) -> text",
+                "Its keys.",
+                a -> statistics(a).map(found -> found.keys(definitions(a))));
+        lookup(
+                d,
+                "pg_get_statisticsobjdef_expressions(oid) -> text[]",
+                "Its expressions.",
+                a -> statistics(a)
+                        .map(found -> found.expressions(definitions(a), false))
+                        .filter(texts -> !texts.isEmpty()));
+        lookup(
+                d,
+                "pg_statistics_obj_is_visible(oid) -> boolean",
+                "Whether the search path finds it.",
+                a -> statistics(a)
+                        .map(PgStatistics::statistics)
+                        .map(found -> !names(a).print(found).equals(names(a).qualified(found.name()))));
         lookup(
                 d,
                 "pg_get_triggerdef(oid, pretty boolean = false) -> text",
@@ -600,9 +629,7 @@ final class ObjectFunctions implements FunctionLibrary {
     private static void absentFeatures(Declarations d) {
         lookup(
                 d,
-                "pg_get_statisticsobjdef pg_get_statisticsobjdef_columns(oid) -> text"
-                        + "; pg_statistics_obj_is_visible(oid) -> boolean; pg_get_statisticsobjdef_expressions(oid) -> text[]"
-                        + "; pg_column_compression(any) -> text; pg_current_logfile([text]) -> text",
+                "pg_column_compression(any) -> text; pg_current_logfile([text]) -> text",
                 "Always null.",
                 a -> Optional.empty());
         lookup(
@@ -701,6 +728,10 @@ final class ObjectFunctions implements FunctionLibrary {
     static Optional<PgRelation> relation(PgObjects objects, Arguments a, int index) {
         return Optional.ofNullable(
                 objects.relation(a.value(index) instanceof NamedOid named ? named.oid() : a.integer(index)));
+    }
+
+    private static Optional<PgStatistics> statistics(Arguments a) {
+        return PgStatistics.withOid(objects(a).catalog(), a.integer(0));
     }
 
     static Optional<PgType> type(Arguments a) {

@@ -41,7 +41,7 @@ public final class OperatorClasses {
 
     /** The {@linkplain #family families} that have a distance. */
     private static final String NUMERIC_FAMILIES =
-            "int2 int4 int8 oid float4 float8 numeric date time timetz timestamp timestamptz interval uuid inet macaddr macaddr8";
+            "int2 int4 int8 oid float4 float8 numeric date time timetz timestamp timestamptz interval uuid inet macaddr macaddr8 money";
 
     private static final String SCALAR_FAMILIES = NUMERIC_FAMILIES + " text bpchar name bytea bit varbit";
 

@@ -1,0 +1,102 @@
+-- CREATE OPERATOR. The first operator is that of Icinga DB.
+CREATE TYPE state AS ENUM ('up', 'down');
+CREATE TABLE host (id int, name varchar(9), state state);
+INSERT INTO host VALUES (1, 'a', 'up'), (12, 'b_', 'down'), (3, NULL, NULL);
+--> COUNT 3
+SELECT id FROM host WHERE id LIKE '1%';
+--> ERROR 42883
+CREATE FUNCTION anynonarrayliketext(anynonarray, text) RETURNS bool LANGUAGE plpgsql IMMUTABLE PARALLEL SAFE
+  AS $$ BEGIN RETURN $1::TEXT LIKE $2; END; $$;
+CREATE OPERATOR ~~ (LEFTARG=anynonarray, RIGHTARG=text, PROCEDURE=anynonarrayliketext);
+CREATE OPERATOR ~~ (LEFTARG=anynonarray, RIGHTARG=text, PROCEDURE=anynonarrayliketext);
+--> ERROR 42723
+SELECT id FROM host WHERE id LIKE '1%';
+--> 1
+--> 12
+-- @reopen
+SELECT id, state LIKE 'd%', name LIKE 'b!_' ESCAPE '!', id ~~ '_', name NOT LIKE 'a', 'x' LIKE 'x' FROM host;
+--> 12|true|true|false|true|true
+--> 1|false|false|true|false|true
+--> 3|NULL|NULL|true|NULL|true
+SELECT 'a'::char(2) LIKE 'a', 'a'::name LIKE 'a', 'a'::bytea LIKE 'a', 1.5 LIKE '1.%' ESCAPE '!';
+--> false|true|true|true
+SELECT id NOT LIKE '1' FROM host;
+--> ERROR 42883
+SELECT id ILIKE '1' FROM host;
+--> ERROR 42883
+SELECT ARRAY[1] LIKE '1';
+--> ERROR 42883
+SELECT 1 OPERATOR(public.~~) '1';
+--> true
+SELECT 1 OPERATOR(pg_catalog.~~) '1';
+--> ERROR 42883
+CREATE VIEW names AS SELECT name FROM host WHERE name LIKE 'a%';
+SELECT * FROM names;
+--> a
+CREATE EXTENSION citext;
+SELECT 'A'::citext LIKE 'a', 12 LIKE '1_';
+--> true|true
+
+-- New symbols, overloads and better matches
+CREATE FUNCTION near(int, int) RETURNS bool RETURN abs($1 - $2) < 2;
+CREATE FUNCTION near(text, text) RETURNS bool RETURN lower($1) = lower($2);
+CREATE FUNCTION mixed(int, numeric) RETURNS text RETURN 'mixed';
+CREATE OPERATOR <~> (FUNCTION = near, LEFTARG = int, RIGHTARG = int);
+CREATE OPERATOR <~> (FUNCTION = near, LEFTARG = text, RIGHTARG = text);
+CREATE OPERATOR <~> (FUNCTION = near, LEFTARG = date, RIGHTARG = date);
+--> ERROR 42883
+CREATE OPERATOR <~> (LEFTARG = date, RIGHTARG = date);
+--> ERROR 42P13
+SELECT 1 <~> 2, 1::int2 <~> '5', 'a' <~> 'A', NULL::int <~> 1;
+--> true|false|true|NULL
+SELECT 1.5 <~> 2;
+--> ERROR 42883
+SELECT 1 + 1.5;
+--> 2.5
+CREATE OPERATOR + (FUNCTION = mixed, LEFTARG = int, RIGHTARG = numeric);
+SELECT 1 + 1.5;
+--> mixed
+SELECT 1 + 1, 1.5 + 1, 1::int2 + 1::int8, date '2020-01-01' + 1, 1 OPERATOR(pg_catalog.+) 1.5;
+--> 2|2.5|2|2020-01-02|2.5
+DROP OPERATOR + (int, numeric);
+SELECT 1 + 1.5;
+--> 2.5
+COMMENT ON OPERATOR <~> (int, int) IS 'near';
+SELECT oprname, oprkind, oprleft::regtype::text, oprright::regtype::text, oprresult::regtype::text,
+  oprcode::oid::regprocedure::text, oprnamespace::regnamespace::text, obj_description(oid, 'pg_operator'),
+  pg_operator_is_visible(oid) FROM pg_operator WHERE oprname = '<~>';
+--> <~>|b|integer|integer|boolean|near(integer,integer)|public|near|true
+--> <~>|b|text|text|boolean|near(text,text)|public|NULL|true
+
+-- Schemas, privileges and dependencies
+CREATE SCHEMA other;
+ALTER OPERATOR <~> (text, text) SET SCHEMA other;
+SELECT 'a'::text <~> 'A';
+--> ERROR 42883
+ALTER SCHEMA other RENAME TO moved;
+SELECT 'a' OPERATOR(moved.<~>) 'A';
+--> true
+CREATE ROLE operator_user;
+GRANT ALL ON SCHEMA public TO operator_user;
+REVOKE ALL ON FUNCTION near(int, int) FROM PUBLIC;
+SET ROLE operator_user;
+SELECT 1 <~> 2;
+--> ERROR 42501
+SELECT 'a' OPERATOR(moved.<~>) 'A';
+--> ERROR 42501
+DROP OPERATOR <~> (int, int);
+--> ERROR 42501
+CREATE OPERATOR <~~> (FUNCTION = near, LEFTARG = int, RIGHTARG = int);
+--> ERROR 42501
+RESET ROLE;
+ALTER OPERATOR <~> (int, int) OWNER TO operator_user;
+DROP OWNED BY operator_user;
+DROP ROLE operator_user;
+DROP OPERATOR <~> (int, int);
+--> ERROR 42883
+DROP OPERATOR IF EXISTS <~> (int, int), <~> (missing, int);
+DROP FUNCTION near(text, text);
+--> ERROR 2BP01
+DROP FUNCTION near(text, text) CASCADE;
+SELECT count(*) FROM pg_operator WHERE oprname = '<~>';
+--> 0
