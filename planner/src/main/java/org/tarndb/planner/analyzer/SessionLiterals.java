@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.expr.CastExpr;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
 import org.tarndb.planner.expr.Literal;
@@ -77,7 +78,9 @@ public final class SessionLiterals implements KeptLiterals {
     /** Returns the expression to use for a literal, given one that reads it. */
     Expr resolve(Object text, Expr reader, EvaluationContext statement) {
         found = true;
-        return values == null
+        boolean readsClock = !(reader instanceof CastExpr cast && cast.operand() instanceof Literal);
+        // The time of a migration advances, so that no row is newer.
+        return values == null || (readsClock && statement.session().services().isMigrating())
                 ? reader
                 : values.computeIfAbsent(
                         new Key(text, reader.type()),

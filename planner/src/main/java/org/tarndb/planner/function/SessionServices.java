@@ -273,6 +273,11 @@ public interface SessionServices {
                 ErrorCode.FEATURE_NOT_SUPPORTED, "volatile functions are not supported in this context");
     }
 
+    /** Returns whether the transaction is an online migration. */
+    default boolean isMigrating() {
+        return false;
+    }
+
     /** Returns a number that grows with each call of {@link #transactionTime} under {@code online_ddl}. */
     default long timeReads() {
         return 0;

@@ -219,6 +219,11 @@ class FunctionServices implements SessionServices {
     }
 
     @Override
+    public boolean isMigrating() {
+        return session.transaction().isMigration();
+    }
+
+    @Override
     public long timeReads() {
         SessionMigration migration = session.transaction().migration();
         return migration == null ? 0 : migration.timeReads();
