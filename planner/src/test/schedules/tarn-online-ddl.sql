@@ -1330,3 +1330,34 @@ w: CREATE FUNCTION a.Ärzte() RETURNS int LANGUAGE plpgsql AS 'BEGIN RETURN 2;EN
 --> w: 1
 m: COMMIT; SELECT n FROM t
 --> m: [[2], [2]]
+
+-- A replay keeps a setval that precedes the first DDL, and the values that others have drawn since.
+m: CREATE TABLE t (id serial PRIMARY KEY, v int); INSERT INTO t VALUES (5); SET online_ddl = prefer
+m: BEGIN; UPDATE t SET v = 0 WHERE id = 5; SELECT setval('t_id_seq', 100); INSERT INTO t (v) VALUES (1) RETURNING id
+--> m: [[101]]
+w: INSERT INTO t (v) VALUES (2) RETURNING id
+--> w: [[102]]
+m: ALTER TABLE t ALTER v SET NOT NULL; COMMIT; SELECT nextval('t_id_seq'), array_agg(id ORDER BY id)::text FROM t
+--> m: [[103, {5,101,102}]]
+
+-- A replay sets the sequence again if the position has changed, and then also repeats the later calls.
+m: CREATE TABLE t (id int); CREATE SEQUENCE s; CREATE SEQUENCE r; INSERT INTO t VALUES (5); SET online_ddl = prefer
+m: BEGIN; DO $$BEGIN PERFORM setval('s', max(id)), setval('r', max(id)) FROM t;END$$; SELECT setval('r', 50)
+--> m: [[50]]
+w: INSERT INTO t VALUES (9)
+--> w: 1
+m: ALTER TABLE t ALTER id SET DEFAULT nextval('s'); COMMIT; SELECT nextval('s'), nextval('r')
+--> m: [[10, 51]]
+
+-- All rows of a backfill see the same comments and privileges.
+m: CREATE TABLE t (id int); CREATE TABLE u (id int); CREATE ROLE r; INSERT INTO t VALUES (1); SET online_ddl = require
+m: BEGIN; ALTER TABLE t ADD a text; UPDATE t SET a = obj_description('u'::regclass)
+--> m: 1
+w: COMMENT ON TABLE u IS 'new'; INSERT INTO t VALUES (2)
+--> w: 1
+m: COMMIT; BEGIN; ALTER TABLE t ADD b bool; UPDATE t SET b = has_table_privilege('r', 'u', 'SELECT')
+--> m: 2
+w: GRANT SELECT ON u TO r; INSERT INTO t VALUES (3)
+--> w: 1
+m: COMMIT; SELECT a, b FROM t ORDER BY id
+--> m: [[new, true], [new, true], [null, true]]

@@ -742,15 +742,27 @@ public final class SessionMigration implements MigrationSession {
         log.beforeChange(sequence, false, markSession);
     }
 
-    /** Reports {@code setval}, and returns the position to set. See {@link MigrationHooks#beforeMove}. */
-    public SequencePosition beforeSet(
+    /**
+     * Reports {@code setval}, and returns the position to set, or null if an earlier run of the statement has set it.
+     * See {@link MigrationHooks#beforeMove}.
+     */
+    public @Nullable SequencePosition beforeSet(
             SequenceDef sequence,
             SequencePosition position,
             Supplier<Runnable> markSession,
             Cancellation cancellation) {
         Transaction open = host.open();
+        if (log.takeEarlierMove(sequence, position)) {
+            return null;
+        }
         if (open == null || !open.migrations().isMigration()) {
-            beforeEffect(host.database().sequences().isCommitted(sequence), cancellation); // Others may draw afterward.
+            // Others may draw afterward, so a replay cannot undo the move.
+            boolean isShared = host.database().sequences().isCommitted(sequence);
+            boolean isLogged = isShared && log.tryAddLastingMove(sequence, position);
+            beforeEffect(isShared && !isLogged, cancellation);
+            if (isLogged) {
+                return position;
+            }
         }
         log.beforeChange(sequence, true, markSession);
         return open == null ? position : open.migrations().migration().beforeMove(sequence, position);

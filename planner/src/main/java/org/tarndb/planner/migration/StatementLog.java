@@ -5,10 +5,12 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
@@ -46,6 +48,9 @@ final class StatementLog {
     /** The values that a statement has drawn from a shared counter, and the counter's number of rewinds until then. */
     private record Draws(SequenceDef sequence, Deque<Long> values, long rewinds) {}
 
+    /** A call of {@code setval}. */
+    private record Move(Entry entry, long counterId, SequencePosition position) {}
+
     /** A statement, or another call that has changed the session. */
     static final class Entry {
         final String sql;
@@ -77,6 +82,12 @@ final class StatementLog {
     private final List<Entry> entries = new ArrayList<>();
     /** The rollback to each savepoint that the log has set, by ID. The actions exist only during a replay. */
     private final Map<Integer, @Nullable Runnable> savepoints = new HashMap<>();
+    /** The moves of shared sequences before the migration, and those of them that a replay has yet to pass. */
+    private final Set<Move> lastingMoves = new HashSet<>();
+
+    private final Set<Move> earlierMoves = new HashSet<>();
+    /** The shared counters from which statements have drawn. */
+    private final Set<Long> drawnIds = new HashSet<>();
     /** The statement that is running or being replayed, or null. */
     private @Nullable Entry running;
     /** The client's statement that waits for a replay, or null. */
@@ -113,6 +124,9 @@ final class StatementLog {
     void clear() {
         entries.clear();
         savepoints.clear();
+        lastingMoves.clear();
+        earlierMoves.clear();
+        drawnIds.clear();
         if (reservedBytes > 0 && host.tryResize(reservedBytes, 0)) {
             reservedBytes = 0;
         }
@@ -194,11 +208,29 @@ final class StatementLog {
                 }
             });
         }
-        if (sets) { // Later draws must follow the new position.
+        if (sets) { // Later draws and moves must follow the new position.
+            earlierMoves.removeIf(move -> move.counterId == sequence.counterId());
             Stream.concat(entries.stream(), Stream.of(entry, interrupted).filter(Objects::nonNull))
                     .filter(later -> !later.reusable.isEmpty())
                     .forEach(later -> later.reusable.remove(sequence.counterId()));
         }
+    }
+
+    /**
+     * Adds a move that stays in effect, and that a replay therefore skips if it has the same position. Returns false if
+     * no replay may pass the move, for example because it would have to draw from the earlier position.
+     */
+    boolean tryAddLastingMove(SequenceDef sequence, SequencePosition position) {
+        if (running == null || isFull() || drawnIds.contains(sequence.counterId())) {
+            return false;
+        }
+        bytes += ENTRY_BYTES;
+        return lastingMoves.add(new Move(running, sequence.counterId(), position));
+    }
+
+    /** Returns whether the running statement repeats a lasting move. */
+    boolean takeEarlierMove(SequenceDef sequence, SequencePosition position) {
+        return running != null && earlierMoves.remove(new Move(running, sequence.counterId(), position));
     }
 
     /** Returns the next value of a sequence. A replay draws the same ones from a counter that it cannot set back. */
@@ -209,6 +241,7 @@ final class StatementLog {
             return next.getAsLong();
         }
 
+        drawnIds.add(sequence.counterId());
         Draws earlier = entry.reusable.get(sequence.counterId());
         long value = earlier != null && !earlier.values.isEmpty() ? earlier.values.remove() : next.getAsLong();
         entry.drawn = entry.drawn.isEmpty() ? new HashMap<>(2) : entry.drawn;
@@ -240,6 +273,7 @@ final class StatementLog {
                 entry.drawn = Map.of();
             }
         }
+        earlierMoves.addAll(lastingMoves);
         Collections.reverse(undo);
         undo.forEach(Runnable::run);
     }

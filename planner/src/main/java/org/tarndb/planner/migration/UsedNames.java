@@ -46,6 +46,9 @@ final class UsedNames {
     /** Returns a name whose meaning another transaction has changed, or null. */
     @Nullable
     String findChanged(Catalog committed) {
+        if (usesAll && committed != checked && !committed.hasSameCommentsAndPrivileges(checked)) {
+            return "pg_catalog";
+        }
         Stream<String> candidates = committed == checked
                 ? Stream.empty()
                 : usesAll

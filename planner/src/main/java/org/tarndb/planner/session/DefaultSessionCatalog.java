@@ -316,7 +316,9 @@ final class DefaultSessionCatalog implements SessionCatalog {
         SequencePosition moved = migration == null
                 ? position
                 : migration.beforeSet(opened, position, () -> mark(sequence), cancellation);
-        counters().set(opened, moved, cancellation);
+        if (moved != null) {
+            counters().set(opened, moved, cancellation);
+        }
         if (position.called()) {
             currentValues.put(sequence.id(), position.value());
         }

@@ -218,8 +218,11 @@ public final class Catalog implements NameSource {
                 && other.graph.shadows().isEmpty()
                 && schemas.equals(other.schemas)
                 && properties.equals(other.properties)
-                && comments.hasSameEntries(other.comments)
-                && access.hasSameEntries(other.access);
+                && hasSameCommentsAndPrivileges(other);
+    }
+
+    public boolean hasSameCommentsAndPrivileges(Catalog other) {
+        return comments.hasSameEntries(other.comments) && access.hasSameEntries(other.access);
     }
 
     /** Returns the IDs of the objects that another catalog lacks or may define differently. Skips what both share. */
