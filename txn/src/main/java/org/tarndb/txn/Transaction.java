@@ -40,7 +40,7 @@ public final class Transaction {
     final Jobs jobs;
     private final TransactionState state;
     private final StatementRunner statements;
-    private final MigrationRunner migrations;
+    private @Nullable MigrationRunner migrations;
 
     private Pin pin;
     private boolean exportsSnapshots;
@@ -67,7 +67,7 @@ public final class Transaction {
         this.jobs = jobs;
         this.state = new TransactionState(context, isolation, readOnly, evaluator);
         this.statements = new StatementRunner(this);
-        this.migrations = new MigrationRunner(this);
+        
         this.pin = context.stores.pin();
     }
 
@@ -80,7 +80,10 @@ public final class Transaction {
     }
 
     public MigrationRunner migrations() {
-        return migrations;
+        if (migrations == null) {
+migrations = new MigrationRunner(this);
+}
+return migrations;
     }
 
     /** Returns the ID, which is unique within the database across restarts. */
@@ -322,7 +325,7 @@ public final class Transaction {
     /** Rolls back after a conflict, unless a statement is running or the session may still replay the transaction. */
     public void rollBackIfFailed(Cancellation cancellation) {
         TarnException error = fatalError;
-        if (error != null && active && !isRunningStatement() && !migrations.awaitsReplay()) {
+        if (error != null && active && !isRunningStatement() && !migrations().awaitsReplay()) {
             rollback();
             awaitConflictingCommits(error, cancellation);
         }
@@ -416,7 +419,9 @@ public final class Transaction {
             if (writing) {
                 HeapReserve.restore();
             }
-            migrations.cutOver(cancellation);
+            if (migrations != null) {
+migrations.cutOver(cancellation);
+}
         } catch (RuntimeException | Error e) {
             rollback();
             throw e;

@@ -26,6 +26,9 @@ public sealed class LockKey {
 
     private static final byte[] NO_KEY = {};
 
+    /** Recent table keys by ID, because every statement needs one. A race only repeats the work. */
+    private static final @Nullable LockKey[] TABLES = new LockKey[256];
+
     private final Kind kind;
     private final long objectId;
 
@@ -52,7 +55,13 @@ public sealed class LockKey {
     }
 
     public static LockKey table(long tableId) {
-        return new LockKey(Kind.TABLE, tableId, NO_KEY);
+        int slot = Math.floorMod(tableId, TABLES.length);
+LockKey key = TABLES[slot];
+if (key == null || key.objectId != tableId) {
+key = new LockKey(Kind.TABLE, tableId, NO_KEY);
+TABLES[slot] = key;
+}
+return key;
     }
 
     /** Returns the key for a row. The array is not copied and must not be modified. */

@@ -30,8 +30,6 @@ public final class WriteSet {
     private final long[] tableIds;
 
     private final TableWrites[] tables;
-    /** The length of {@code tables}. It is a field so that the build inlines its accessor. */
-    private final int tableCount;
 
     private final int truncations;
     private final long heapBytes;
@@ -40,7 +38,7 @@ public final class WriteSet {
     private WriteSet(long[] tableIds, TableWrites[] tables, int truncations, long heapBytes, long writtenBytes) {
         this.tableIds = tableIds;
         this.tables = tables;
-        this.tableCount = tables.length;
+        
         this.truncations = truncations;
         this.heapBytes = heapBytes;
         this.writtenBytes = writtenBytes;
@@ -51,7 +49,7 @@ public final class WriteSet {
     }
 
     public int tableCount() {
-        return tableCount;
+        return tables.length;
     }
 
     /** Returns the table at a zero-based position. Tables are ordered by their first change. */
@@ -245,8 +243,7 @@ public final class WriteSet {
             ids = Arrays.copyOf(ids, position + 1);
             ids[position] = tableId;
         }
-        TableWrites[] copy = new TableWrites[ids.length];
-        System.arraycopy(tables, 0, copy, 0, tables.length);
+        TableWrites[] copy = Arrays.copyOf(tables, ids.length);
         copy[position] = changed;
         TableWrites old = isNew ? TableWrites.NONE : tables[position];
         TableVersion empty = TableVersion.empty();
