@@ -36,7 +36,7 @@ final class NestedChanges {
             StoreEditor keys = ownKeys.computeIfAbsent(
                     table.id(), id -> SortedStore.empty().edit());
             keys.put(key, SortedStore.NO_VALUE);
-            ownKeys.put(table.id(), statement.spillIfLarge(table, keys));
+            ownKeys.put(table.id(), statement.writes().spillIfLarge(table, keys));
         }
     }
 

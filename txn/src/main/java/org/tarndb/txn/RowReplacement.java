@@ -40,7 +40,7 @@ public final class RowReplacement {
         this.table = view.table();
         boolean stale = statement.isStale(table, statement.tip());
         if (stale) { // The read snapshot lacks another transaction's refresh.
-            statement.setWriteSet(statement.changes().writeSet().truncate(table.id()));
+            statement.writes().setWriteSet(statement.changes().writeSet().truncate(table.id()));
         }
         this.oldRows = stale ? null : view;
         this.upsert = writer.upsert(table, new Upsert.Arbiters(false, Set.of(key.id())), null);
@@ -65,7 +65,7 @@ public final class RowReplacement {
             writer.insert(table, row); // The statement's unique check reports it.
         } else if (same) {
             kept.put(match.key(), SortedStore.NO_VALUE);
-            kept = statement.spillIfLarge(table, kept);
+            kept = statement.writes().spillIfLarge(table, kept);
         } else {
             writer.lockRow(table, match.key(), match.row(), LockMode.KEY_WRITE, LockWait.DEFAULT);
             writer.update(table, match.key(), match.row(), row);

@@ -195,7 +195,7 @@ public final class RowWriter {
     /** Replaces the newest version of a locked row with a row of another partition, which {@link #route} has found. */
     public void move(TableDef planned, byte[] key, byte[] oldRow, TableDef into, byte[] newRow) {
         TableDef table = statement.currentTable(planned);
-        statement.lockKey(table, LockKey.row(table.id(), key), LockMode.KEY_WRITE);
+        statement.locks().lockKey(table, LockKey.row(table.id(), key), LockMode.KEY_WRITE);
         if (hasForeignKeys(table)) {
             foreignKeys().beforeMove(table, key, statement.values().attachKeys(table, oldRow), into, newRow);
         }
@@ -299,11 +299,13 @@ public final class RowWriter {
 
     /** Announces that the statement will update or delete every row of a table. */
     public void expectAllRows(TableDef table, LockMode mode) {
-        statement.expectRowLocks(
-                lockTable(table),
-                transaction.baseIn(view.version(), table.id()).rows().size(),
-                mode);
-        if (statement.isOnlyWriter(table)) {
+        statement
+                .locks()
+                .expectRowLocks(
+                        lockTable(table),
+                        transaction.baseIn(view.version(), table.id()).rows().size(),
+                        mode);
+        if (statement.locks().isOnlyWriter(table)) {
             view.expectOverwrite(table);
         }
     }
@@ -329,15 +331,15 @@ public final class RowWriter {
     /** Returns whether the statement writes to a table, or has foreign key work pending for it. */
     boolean uses(long tableId) {
         return statement.writesTo(tableId)
-                || statement.excludesWritersOf(tableId)
+                || statement.locks().excludesWritersOf(tableId)
                 || (foreignKeys != null && foreignKeys.involves(tableId));
     }
 
     /** Locks a primary key for an insert, and checks that it is unused. */
     private void lockNewKey(TableDef table, byte[] key) {
         LockKey lock = LockKey.row(table.id(), key);
-        if (!statement.tryLockKey(table, lock, LockMode.WRITE)) {
-            statement.waitToInsert(lock, () -> requireAbsent(table, key));
+        if (!statement.locks().tryLockKey(table, lock, LockMode.WRITE)) {
+            statement.locks().waitToInsert(lock, () -> requireAbsent(table, key));
         }
         byte[] own = transaction.ownRow(table.id(), key);
         if (own == null) {
@@ -354,7 +356,7 @@ public final class RowWriter {
             if (newKeys == null) {
                 newKeys = new HashMap<>();
             }
-            boolean isOnlyWriter = statement.isOnlyWriter(table);
+            boolean isOnlyWriter = statement.locks().isOnlyWriter(table);
             if (isOnlyWriter) {
                 newKeys.put(LockKey.table(table.id()), KeyMoves.DELETED);
             }
@@ -383,7 +385,7 @@ public final class RowWriter {
                 requireVisible(transaction, view, table, key, row);
                 throw DuplicateKeys.primaryKeyViolation(table, key);
             }
-            statement.awaitDecided(tip);
+            statement.waits().awaitDecided(tip);
         }
     }
 
@@ -453,7 +455,7 @@ public final class RowWriter {
     /** Replaces a locked row, first strengthening the lock if a key changes. */
     public void upgradeAndUpdate(TableDef table, byte[] key, byte[] oldRow, byte[] newRow) {
         if (changesKeys(statement.currentTable(table), oldRow, newRow)) {
-            statement.lockKey(table, LockKey.row(table.id(), key), LockMode.KEY_WRITE);
+            statement.locks().lockKey(table, LockKey.row(table.id(), key), LockMode.KEY_WRITE);
         }
         update(table, key, oldRow, newRow);
     }
@@ -484,7 +486,7 @@ public final class RowWriter {
         } else {
             remove(table, key, oldRow);
             if (movedRows == null) {
-                movedRows = statement.newQueue();
+                movedRows = statement.writes().newQueue();
             }
             movedRows.add(table, newKey, filled, originalKey);
             recordMove(table, key, newKey);
@@ -562,7 +564,7 @@ public final class RowWriter {
         }
         TableDef table = lockTable(planned);
         int lockCount = transaction.owner().heldCount();
-        if (!statement.lockRow(table, LockKey.row(table.id(), key), mode, wait)) {
+        if (!statement.locks().lockRow(table, LockKey.row(table.id(), key), mode, wait)) {
             return new LockedRow(key, null);
         }
         byte[] own = transaction.ownRow(table.id(), key);
@@ -670,7 +672,7 @@ public final class RowWriter {
             transaction.releaseLocksAfter(lockCount);
             if (newKey == null
                     || newKey == KeyMoves.DELETED
-                    || !statement.lockKey(table, LockKey.row(table.id(), newKey), mode, wait)) {
+                    || !statement.locks().lockKey(table, LockKey.row(table.id(), newKey), mode, wait)) {
                 return new LockedRow(key, null, newKey == KeyMoves.DELETED);
             }
             key = newKey;
@@ -695,7 +697,7 @@ public final class RowWriter {
             stamped = LargeValue.attachAll(stamped, separated.added());
         }
         lockUniqueKeys(table, key, oldRow, stamped);
-        statement.putRow(table, key, oldRow, stamped);
+        statement.writes().putRow(table, key, oldRow, stamped);
         transaction.afterRow(key, stamped);
     }
 
@@ -719,7 +721,9 @@ public final class RowWriter {
         }
         DatabaseVersion tip = statement.tip();
         if (tip.catalog() != statement.confirmed().catalog()) {
-            statement.awaitConfirmed(tip); // The session must see the functions that belong to the tip's indexes.
+            statement
+                    .waits()
+                    .awaitConfirmed(tip); // The session must see the functions that belong to the tip's indexes.
         }
         byte[] filled = table.jobs().fills() == null ? row : fill(table, row, oldRow, statement.cancellation());
         for (IndexEntries index : table.filledIndexes()) {
@@ -766,7 +770,7 @@ public final class RowWriter {
             nested.beforeWrite(table, key, oldRow);
         }
         lockUniqueKeys(table, key, oldRow, null);
-        statement.putRow(table, key, oldRow, WriteSet.DELETED);
+        statement.writes().putRow(table, key, oldRow, WriteSet.DELETED);
     }
 
     /**
@@ -814,12 +818,12 @@ public final class RowWriter {
         }
         boolean isDeferrable = index.index().deferral().isDeferrable();
         if (oldKey != null && !isDeferrable) {
-            statement.lockKey(table, UniqueChecks.lockOf(index, oldKey), LockMode.EXCLUSIVE);
+            statement.locks().lockKey(table, UniqueChecks.lockOf(index, oldKey), LockMode.EXCLUSIVE);
         }
         if (newKey != null && isDeferrable) {
             addDeferrableKey(index, newKey, rowKey);
         } else if (newKey != null) {
-            statement.lockKey(table, UniqueChecks.lockOf(index, newKey), LockMode.EXCLUSIVE);
+            statement.locks().lockKey(table, UniqueChecks.lockOf(index, newKey), LockMode.EXCLUSIVE);
             uniqueChecks().add(index, newKey, rowKey);
         }
     }
@@ -849,7 +853,9 @@ public final class RowWriter {
             return table;
         }
         TableDef current = isUnchanged ? table : statement.lockForWriting(table);
-        statement.awaitUniqueIndexes(table.id());
+        if (statement.confirmed().hasIncompleteIndexes()) {
+            statement.waits().awaitUniqueIndexes(table.id());
+        }
         readyTable = current;
         return current;
     }
@@ -892,7 +898,7 @@ public final class RowWriter {
                 keys.check(); // The actions among the steps may have deferred checks.
             }
         }
-        statement.endBatch();
+        statement.writes().endBatch();
     }
 
     void reinsertMovedRows() {
@@ -961,7 +967,7 @@ public final class RowWriter {
                             table.jobs().fills() == null ? row : fill(table, row, null, transaction.abortSignal());
                     filled = statement.values().fill(table, filled, evaluator);
                     if (filled != row) {
-                        statement.putRow(table, rows.key(), row, filled);
+                        statement.writes().putRow(table, rows.key(), row, filled);
                     }
                 }
             }
@@ -1014,7 +1020,7 @@ public final class RowWriter {
     private final class ActionWriter implements ForeignKeyEnforcer.ActionTarget {
         @Override
         public byte @Nullable [] lockLatest(TableDef table, byte[] key, LockMode mode) {
-            statement.lockKey(table, LockKey.row(table.id(), key), mode);
+            statement.locks().lockKey(table, LockKey.row(table.id(), key), mode);
             byte[] own = transaction.ownRow(table.id(), key);
             if (own != null) {
                 return own == WriteSet.DELETED ? null : own;

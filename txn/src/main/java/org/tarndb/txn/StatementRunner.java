@@ -162,7 +162,7 @@ public final class StatementRunner {
                         != statement.readVersion().catalog()) {
             return restart(StatementRestart.INSTANCE, scope, frame); // An online build has just started.
         }
-        if (statement.canRestartAfter(error) && undoAndWait(scope, frame, sessionLockCount)) {
+        if (statement.locks().canRestartAfter(error) && undoAndWait(scope, frame, sessionLockCount)) {
             return state.versionForAttempt(true);
         }
         state.migration().onError(statement, error);
@@ -209,7 +209,7 @@ public final class StatementRunner {
                 transaction.sessionLocks.releaseTransactionLocksAfter(sessionLockCount);
             }
         };
-        if (!scope.statement().undoAndWait(undo)) {
+        if (!scope.statement().locks().undoAndWait(undo)) {
             return false;
         }
         transaction.forgetConflict();
@@ -223,7 +223,7 @@ public final class StatementRunner {
         if (RowConversion.isRowError(error)
                 && context.exclusiveCommits.isPending(
                         id -> context.locks.holds(state.owner(), LockKey.table(id), LockMode.ACCESS_SHARE))) {
-            statement.awaitConfirmed(statement.tip());
+            statement.waits().awaitConfirmed(statement.tip());
         }
     }
 

@@ -56,7 +56,7 @@ public final class StatementScope {
     public void awaitReadsConfirmed() {
         statement.transaction().advanceReadVersion(view.version());
         DatabaseVersion prepared = statement.transaction().minimumVersion();
-        statement.awaitConfirmed(prepared == null ? view.version() : prepared);
+        statement.waits().awaitConfirmed(prepared == null ? view.version() : prepared);
     }
 
     /**
@@ -133,7 +133,7 @@ public final class StatementScope {
 
     /** Keeps the statement's DDL from altering, indexing, dropping or truncating some tables (rule N6). */
     public void setTablesInUse(LongPredicate tables) {
-        statement.setTablesInUse(tables);
+        statement.locks().setTablesInUse(tables);
     }
 
     /** Returns the DDL operations. */

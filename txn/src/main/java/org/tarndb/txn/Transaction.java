@@ -67,7 +67,7 @@ public final class Transaction {
         this.jobs = jobs;
         this.state = new TransactionState(context, isolation, readOnly, evaluator);
         this.statements = new StatementRunner(this);
-        
+
         this.pin = context.stores.pin();
     }
 
@@ -81,9 +81,9 @@ public final class Transaction {
 
     public MigrationRunner migrations() {
         if (migrations == null) {
-migrations = new MigrationRunner(this);
-}
-return migrations;
+            migrations = new MigrationRunner(this);
+        }
+        return migrations;
     }
 
     /** Returns the ID, which is unique within the database across restarts. */
@@ -251,7 +251,7 @@ return migrations;
     public void awaitDependencies(Cancellation cancellation) {
         DatabaseVersion awaited = state.minimumVersion();
         if (awaited != null) {
-            new RunningStatement(state, awaited, cancellation).awaitDecided(awaited);
+            new RunningStatement(state, awaited, cancellation).waits().awaitDecided(awaited);
         }
         state.abortSignal().throwIfCancelled();
     }
@@ -420,8 +420,8 @@ return migrations;
                 HeapReserve.restore();
             }
             if (migrations != null) {
-migrations.cutOver(cancellation);
-}
+                migrations.cutOver(cancellation);
+            }
         } catch (RuntimeException | Error e) {
             rollback();
             throw e;

@@ -63,17 +63,17 @@ final class UniqueChecks {
 
     void add(IndexEntries index, byte[] key, byte[] rowKey) {
         if (addedKeys == null) {
-            addedKeys = statement.newQueue();
+            addedKeys = statement.writes().newQueue();
         }
         addedKeys.add(index, key, rowKey);
         addedCount++;
     }
 
     void addDeferrable(IndexEntries index, byte[] key, byte[] rowKey) {
-        statement.tryLockKey(index.table(), lockOf(index, key), LockMode.EXCLUSIVE);
+        statement.locks().tryLockKey(index.table(), lockOf(index, key), LockMode.EXCLUSIVE);
         if (!isDeferred(index, transaction.constraintModes())) {
             if (deferrableKeys == null) {
-                deferrableKeys = statement.newQueue();
+                deferrableKeys = statement.writes().newQueue();
             }
             deferrableKeys.add(index, key, rowKey);
         }
@@ -230,7 +230,7 @@ final class UniqueChecks {
         if (Arrays.equals(keyOf(added.index, row), added.key)) {
             checkOwn(added, own);
             if (added.index.index().deferral().isDeferrable()) {
-                statement.lockKey(added.table, lockOf(added.index, added.key), LockMode.EXCLUSIVE);
+                statement.locks().lockKey(added.table, lockOf(added.index, added.key), LockMode.EXCLUSIVE);
                 awaitWriterOfHolder(added, own);
             }
             checkOthers(added, own);
@@ -270,7 +270,7 @@ final class UniqueChecks {
                 (holder = findConflict(statement.tip(), added, own)) != null && !Arrays.equals(holder, awaited);
                 awaited = holder) {
             int lockCount = transaction.owner().heldCount();
-            statement.lock(LockKey.row(added.table.id(), holder), LockMode.KEY_CHECK);
+            statement.locks().lock(LockKey.row(added.table.id(), holder), LockMode.KEY_CHECK);
             transaction.releaseLocksAfter(lockCount);
         }
     }
@@ -296,7 +296,7 @@ final class UniqueChecks {
                         statement.values().in(tip, added.table).attach(added.index, row));
                 throw DuplicateKeys.violation(added.index, added.key, existing == null ? added.key : existing);
             }
-            statement.awaitDecided(tip);
+            statement.waits().awaitDecided(tip);
             awaited = holder;
         }
     }

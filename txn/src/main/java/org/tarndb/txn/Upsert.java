@@ -132,7 +132,7 @@ public final class Upsert {
                 writer.insert(table, row);
                 return null;
             }
-            keys.forEach(key -> statement.lockKey(table, key.lock, key.modeToInsert()));
+            keys.forEach(key -> statement.locks().lockKey(table, key.lock, key.modeToInsert()));
             locked = keys;
         }
     }
@@ -171,7 +171,7 @@ public final class Upsert {
     }
 
     private boolean holdsAll(List<Key> keys) {
-        return keys.stream().allMatch(key -> statement.holdsKey(table, key.lock, key.modeToInsert()));
+        return keys.stream().allMatch(key -> statement.locks().holdsKey(table, key.lock, key.modeToInsert()));
     }
 
     private @Nullable Conflict findConflict(List<Key> keys, int lockCount, boolean firstSearch) {
@@ -184,10 +184,12 @@ public final class Upsert {
                 continue;
             }
             transaction.releaseLocksAfter(lockCount);
-            statement.lockKey(
-                    table,
-                    forUpdate ? LockKey.row(table.id(), holder) : key.lock,
-                    updateMode != null ? updateMode : key.index == null ? LockMode.KEY_CHECK : LockMode.SHARE);
+            statement
+                    .locks()
+                    .lockKey(
+                            table,
+                            forUpdate ? LockKey.row(table.id(), holder) : key.lock,
+                            updateMode != null ? updateMode : key.index == null ? LockMode.KEY_CHECK : LockMode.SHARE);
             byte[] row = newest(holder, key.index);
             if (row != null && key.conflictsWith(row)) {
                 if (!forUpdate) {

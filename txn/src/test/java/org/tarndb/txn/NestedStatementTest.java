@@ -228,8 +228,9 @@ class NestedStatementTest {
         int count = 100_000;
         run(outer -> {
             TransactionState state = transaction.state();
-            SpillQueue<String> queue =
-                    new RunningStatement(state, state.versionToRead(), Cancellation.never()).newQueue();
+            SpillQueue<String> queue = new RunningStatement(state, state.versionToRead(), Cancellation.never())
+                    .writes()
+                    .newQueue();
             for (int i = 0; i < count; i++) {
                 queue.add("tag", new byte[200]);
             }

@@ -33,7 +33,7 @@ final class DeferredChecks {
 
     /** @param rowKey the row that has received the reference, or null if a referenced row has lost the key */
     void add(ForeignKeyMapping mapping, byte[] key, byte @Nullable [] rowKey) {
-        queue = queue == null ? statement.newQueue() : queue;
+        queue = queue == null ? statement.writes().newQueue() : queue;
         queue.add(mapping, key, rowKey);
     }
 
@@ -48,7 +48,7 @@ final class DeferredChecks {
             ForeignKeyMapping mapping = item.tag();
             if (statement.transaction().constraintModes().isDeferred(mapping.key())) {
                 listed[0].put(entry(mapping, item.get(removed ? 0 : 1)), SortedStore.NO_VALUE);
-                listed[0] = statement.spillIfLarge(changedTable(mapping), listed[0]);
+                listed[0] = statement.writes().spillIfLarge(changedTable(mapping), listed[0]);
             } else {
                 immediate.accept(mapping, item.get(0));
             }
@@ -60,7 +60,7 @@ final class DeferredChecks {
     void cancel(ForeignKeyMapping mapping, byte[] rowKey) {
         StoreEditor remaining = statement.changes().deferredKeys().edit();
         remaining.remove(entry(mapping, rowKey));
-        statement.setDeferredKeys(mapping.referencing(), remaining);
+        statement.writes().setDeferredKeys(mapping.referencing(), remaining);
     }
 
     /**
@@ -77,7 +77,7 @@ final class DeferredChecks {
             action.accept(Arrays.copyOfRange(key, Long.BYTES, key.length));
             if (!commits) {
                 remaining.remove(key);
-                remaining = statement.spillIfLarge(changedTable(mapping), remaining);
+                remaining = statement.writes().spillIfLarge(changedTable(mapping), remaining);
             }
         }
         SortedStore rest = remaining.build();

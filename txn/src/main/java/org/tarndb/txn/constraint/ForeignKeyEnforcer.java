@@ -336,8 +336,8 @@ public final class ForeignKeyEnforcer {
     /** Excludes DDL on both tables, and returns the mapping for their newest definitions, or null if it was dropped. */
     private @Nullable ForeignKeyMapping lockTables(ForeignKeyMapping mapping) {
         return lockedMappings.computeIfAbsent(mapping.key().id(), id -> {
-            statement.lockBeforeReading(mapping.referencing().id(), LockMode.ROW_SHARE);
-            statement.lockBeforeReading(mapping.referenced().id(), LockMode.ROW_SHARE);
+            statement.locks().lockBeforeReading(mapping.referencing().id(), LockMode.ROW_SHARE);
+            statement.locks().lockBeforeReading(mapping.referenced().id(), LockMode.ROW_SHARE);
             Catalog catalog = statement.catalog();
             if (catalog.table(mapping.referencing().id()) == mapping.referencing()
                     && catalog.table(mapping.referenced().id()) == mapping.referenced()) {
@@ -530,7 +530,7 @@ public final class ForeignKeyEnforcer {
             byte[] key = oldRow == null ? null : mapping.existingReference(oldRow);
             if (key != null) {
                 keys.put(key, SortedStore.NO_VALUE);
-                keys = statement.spillIfLarge(mapping.referencing(), keys);
+                keys = statement.writes().spillIfLarge(mapping.referencing(), keys);
             }
         }
         return keys.build();
@@ -556,7 +556,7 @@ public final class ForeignKeyEnforcer {
         }
         if (writeSet.hasOwnBase(tableId)) {
             // Only a transaction whose own DDL hides the removed keys needs this scan.
-            statement.lock(LockKey.table(mapping.referencing().id()), LockMode.SHARE);
+            statement.locks().lock(LockKey.table(mapping.referencing().id()), LockMode.SHARE);
             ForeignKeyMapping locked = lockTables(mapping);
             if (locked != null) {
                 checks.requireAllKeysExist(locked);
@@ -569,7 +569,7 @@ public final class ForeignKeyEnforcer {
             byte[] newKey = keyOf(mapping, table, rows.value());
             if (oldKey != null && !Arrays.equals(oldKey, newKey)) {
                 // The row may have been updated before an online build made its columns a key.
-                statement.lockKey(table, LockKey.row(tableId, rows.key()), LockMode.KEY_WRITE);
+                statement.locks().lockKey(table, LockKey.row(tableId, rows.key()), LockMode.KEY_WRITE);
                 addCheck(removedKeys, mapping, oldKey);
             }
         }

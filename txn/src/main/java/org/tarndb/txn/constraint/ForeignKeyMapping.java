@@ -164,7 +164,7 @@ final class ForeignKeyMapping {
                     if (statement == null || id == referenced.id()) {
                         return catalog;
                     }
-                    statement.lockBeforeReading(id, LockMode.ROW_SHARE);
+                    statement.locks().lockBeforeReading(id, LockMode.ROW_SHARE);
                     return statement.catalog();
                 });
         return new RowLookup(found.table(), found.index(), found.key());

@@ -34,7 +34,7 @@ final class PendingKeys {
     }
 
     void add(ForeignKeyMapping mapping, byte[] key) {
-        queue = queue == null ? statement.newQueue() : queue;
+        queue = queue == null ? statement.writes().newQueue() : queue;
         if (recentBytes == 0 || recentBytes > statement.transaction().sorts().scratchBytes()) {
             recent = new HashSet<>(2);
             recentBytes = 0;

@@ -27,7 +27,7 @@ final class ReferenceChecks {
 
     ReferenceChecks(RunningStatement statement) {
         this.statement = statement;
-        statement.awaitForeignKeyIndexes();
+        statement.waits().awaitForeignKeyIndexes();
     }
 
     /**
@@ -62,7 +62,7 @@ final class ReferenceChecks {
             if (!isConfirmed && statement.recordViolation(rows.table(), tip)) {
                 throw violation(rows, mapping.missingKeyError(referencedKey));
             }
-            statement.awaitConfirmed(tip);
+            statement.waits().awaitConfirmed(tip);
         }
     }
 
@@ -127,13 +127,13 @@ final class ReferenceChecks {
                                 .transaction()
                                 .mayHaveMoved(LockKey.row(rows.table().id(), visible.key())));
         if (!keepsKey) {
-            statement.awaitConfirmed(tip);
+            statement.waits().awaitConfirmed(tip);
         }
         return keepsKey;
     }
 
     private byte[] lockRow(RowLookup rows, byte[] rowKey) {
-        statement.lockKey(rows.table(), LockKey.row(rows.table().id(), rowKey), LockMode.FOR_KEY_SHARE);
+        statement.locks().lockKey(rows.table(), LockKey.row(rows.table().id(), rowKey), LockMode.FOR_KEY_SHARE);
         return rowKey;
     }
 
@@ -233,7 +233,7 @@ final class ReferenceChecks {
             // Another transaction may be deleting the referencing row, so wait for it once.
             FoundRow found = Objects.requireNonNullElse(own, other);
             if (own == null && !Arrays.equals(confirmedKey, found.key()) && !isConfirmed(rows, found)) {
-                statement.awaitConfirmed(tip);
+                statement.waits().awaitConfirmed(tip);
                 confirmedKey = found.key();
                 waitedFor = found.key();
             } else if (own == null && !Arrays.equals(waitedFor, found.key())) {

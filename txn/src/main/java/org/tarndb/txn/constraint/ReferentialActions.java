@@ -91,7 +91,7 @@ final class ReferentialActions {
     private StoreEditor put(@Nullable StoreEditor store, TableDef table, byte[] key, byte[] value) {
         StoreEditor editor = store == null ? SortedStore.empty().edit() : store;
         editor.put(key, value);
-        return statement.spillIfLarge(table, editor);
+        return statement.writes().spillIfLarge(table, editor);
     }
 
     void add(KeyRemoval removal) {
@@ -99,7 +99,7 @@ final class ReferentialActions {
                         List.of(
                                 removal.mapping.referencing().id(),
                                 removal.mapping.key().columns()),
-                        id -> statement.newQueue())
+                        id -> statement.writes().newQueue())
                 .add(removal.mapping, removal.key, removal.rowId, removal.newRow);
     }
 
@@ -123,7 +123,7 @@ final class ReferentialActions {
         }
         ForeignKeyDef key = removal.mapping.key();
         long tableId = removal.mapping.referencing().id();
-        statement.lockBeforeReading(tableId, LockMode.ROW_EXCLUSIVE);
+        statement.locks().lockBeforeReading(tableId, LockMode.ROW_EXCLUSIVE);
         TableDef table = statement.catalog().table(tableId);
         if (table == null || table.foreignKey(key.id()) == null) {
             return; // Dropped concurrently.

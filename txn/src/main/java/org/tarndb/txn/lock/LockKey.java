@@ -56,12 +56,12 @@ public sealed class LockKey {
 
     public static LockKey table(long tableId) {
         int slot = Math.floorMod(tableId, TABLES.length);
-LockKey key = TABLES[slot];
-if (key == null || key.objectId != tableId) {
-key = new LockKey(Kind.TABLE, tableId, NO_KEY);
-TABLES[slot] = key;
-}
-return key;
+        LockKey key = TABLES[slot];
+        if (key == null || key.objectId != tableId) {
+            key = new LockKey(Kind.TABLE, tableId, NO_KEY);
+            TABLES[slot] = key;
+        }
+        return key;
     }
 
     /** Returns the key for a row. The array is not copied and must not be modified. */

@@ -234,11 +234,11 @@ public final class Migration implements MigrationHooks {
     /** Takes the deferred locks, and makes the transaction read the stores of its jobs and stages. */
     public void cutOver(RunningStatement statement) {
         DeferredDdl deferred = transaction.deferred();
-        Runnable lock = () -> statement.lockTables(deferred.locks());
+        Runnable lock = () -> statement.locks().lockTables(deferred.locks());
         try {
             do {
                 backfills.catchUp(statement);
-            } while (job != null && !job.lock(lock, statement::releaseLocks));
+            } while (job != null && !job.lock(lock, statement.locks()::release));
             if (job == null) {
                 lock.run();
             }
@@ -354,7 +354,7 @@ public final class Migration implements MigrationHooks {
     /** Takes the deferred locks without a cut-over. */
     public void lockDeferred(Cancellation cancellation) {
         if (!transaction.deferred().isEmpty()) {
-            newStatement(cancellation).lockTables(transaction.deferred().locks());
+            newStatement(cancellation).locks().lockTables(transaction.deferred().locks());
         }
     }
 

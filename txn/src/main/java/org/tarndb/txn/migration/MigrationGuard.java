@@ -176,7 +176,7 @@ public final class MigrationGuard {
         for (long id : transaction.deferred().locks().keySet()) {
             TableDef table = tip.catalog().table(id);
             if (owner != null && table != null && OpenedObjects.isShared(table, tip) && !opened.contains(id)) {
-                statement.lock(owner, LockKey.table(id), READ_MODE);
+                statement.locks().lock(owner, LockKey.table(id), READ_MODE);
                 opened.addTable(id, tip);
             }
         }
@@ -196,8 +196,12 @@ public final class MigrationGuard {
                 && !locks.holds(Objects.requireNonNull(owner), key, READ_MODE)
                 && (isInUse || !locks.tryAcquire(owner, key, READ_MODE))) {
             try {
-                statement.lockTables(
-                        transaction.deferred().withLock(object.id(), READ_MODE).locks());
+                statement
+                        .locks()
+                        .lockTables(transaction
+                                .deferred()
+                                .withLock(object.id(), READ_MODE)
+                                .locks());
             } catch (TarnException e) {
                 throw e.asDeferred();
             }
@@ -209,11 +213,11 @@ public final class MigrationGuard {
     /** Prevents changes to an object, and waits for the outcome of those that have prepared. */
     void lock(RunningStatement statement, SchemaObject object) {
         LockMode mode = OpenedObjects.hasData(object) ? READ_MODE : LockMode.ACCESS_SHARE;
-        statement.lock(Objects.requireNonNull(owner), LockKey.table(object.id()), mode);
+        statement.locks().lock(Objects.requireNonNull(owner), LockKey.table(object.id()), mode);
         if (mode.excludesWriters()) {
             transaction.addExclusiveTable(object.id());
         }
-        statement.awaitConfirmed(transaction.context().pipeline.tip());
+        statement.waits().awaitConfirmed(transaction.context().pipeline.tip());
         requireDefinitionAsRead(object.id());
     }
 

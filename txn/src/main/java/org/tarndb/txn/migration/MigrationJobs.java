@@ -140,7 +140,7 @@ public final class MigrationJobs {
         }
         table.jobs().with(job).entries().forEach(entries -> entries.compile());
         // If a commit that the statement has read rolled back later, the statement would fail but the job would not.
-        statement.awaitConfirmed(statement.tip());
+        statement.waits().awaitConfirmed(statement.tip());
         StatementJob statementJob = migration.job();
         JobDef registered = statementJob == null ? job : job.withParentId(statementJob.id());
         return jobs.startAlteration(table, registered, plan.foreignKeys(), statement.cancellation());
@@ -203,7 +203,7 @@ public final class MigrationJobs {
 
     private static void adoptStores(RunningStatement statement, TableDef table, CatalogChange.CutOver cutOver) {
         TransactionState transaction = statement.transaction();
-        statement.awaitConfirmed(statement.tip());
+        statement.waits().awaitConfirmed(statement.tip());
         DatabaseVersion tip = statement.tip();
         TableDef committed = Objects.requireNonNull(tip.catalog().table(table.id()));
         TableVersion data = cutOver.applyTo(tip);

@@ -77,7 +77,7 @@ final class ReferenceStage extends Stage {
     void advance(Round round) {
         TableVersion children = inputs.read(round, child.id());
         TableVersion parents = inputs.read(round, key.referencedTableId());
-        round.statement().awaitForeignKeyIndexes();
+        round.statement().waits().awaitForeignKeyIndexes();
         if (cause != null
                 && !performsAction
                 && round.isLong()

@@ -66,7 +66,7 @@ final class Round {
         this.version = version;
 
         this.isLong = statement.transaction().deferred().stages().size() > SHORT_MIGRATION_STAGES;
-        statement.awaitConfirmed(version);
+        statement.waits().awaitConfirmed(version);
         statement.transaction().advanceReadVersion(version);
         statement.transaction().deferred().locks().keySet().forEach(id -> migration.follow(version, id));
     }

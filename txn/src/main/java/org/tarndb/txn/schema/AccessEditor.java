@@ -45,7 +45,7 @@ public final class AccessEditor {
 
     /** Takes a lock and makes later statements see the changes of its previous holder. */
     private void lock(LockKey key, LockMode mode) {
-        statement.lock(key, mode);
+        statement.locks().lock(key, mode);
         statement.transaction().advanceReadVersion(statement.tip());
     }
 
@@ -55,7 +55,7 @@ public final class AccessEditor {
 
     /** Locks a part of the shared catalog in all databases. */
     private void lockShared(LockKey key, LockMode mode) {
-        statement.lock(key, mode);
+        statement.locks().lock(key, mode);
         group().lock(statement, key, mode);
         statement.transaction().advanceReadVersion(statement.tip());
     }

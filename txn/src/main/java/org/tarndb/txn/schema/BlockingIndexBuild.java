@@ -38,7 +38,7 @@ final class BlockingIndexBuild {
      * @param sortBytes the memory budget of the sort
      */
     BlockingIndexBuild(RunningStatement statement, DatabaseVersion tip, TableDef table, long sortBytes) {
-        statement.requireNotWrittenByOuter(table.id());
+        statement.locks().requireNotWrittenByOuter(table.id());
         this.sortBytes = sortBytes;
         this.transaction = statement.transaction();
         this.statement = statement;
@@ -90,9 +90,11 @@ final class BlockingIndexBuild {
             statement.throwIfCancelled();
             byte[] row = rows.row();
             byte[] current = filled.withIndexFills(row, filled.layout().fills(row));
-            statement.putRow(filled, rows.key(), row, statement.values().fill(filled, current, evaluator));
+            statement
+                    .writes()
+                    .putRow(filled, rows.key(), row, statement.values().fill(filled, current, evaluator));
         }
-        statement.endBatch();
+        statement.writes().endBatch();
     }
 
     /** Returns the entries with the write set applied, which can both introduce and resolve violations. */

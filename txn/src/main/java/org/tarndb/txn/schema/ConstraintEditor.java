@@ -324,7 +324,7 @@ public final class ConstraintEditor {
      *     OBJECT_IN_USE during an online build
      */
     public void validate(TableDef planned, String name) {
-        statement.lock(LockKey.table(planned.id()), LockMode.SHARE_UPDATE_EXCLUSIVE);
+        statement.locks().lock(LockKey.table(planned.id()), LockMode.SHARE_UPDATE_EXCLUSIVE);
         TableDef table = statement.currentTable(planned);
         for (CheckDef check : table.checks()) {
             if (check.name().equals(name)) {
@@ -335,7 +335,7 @@ public final class ConstraintEditor {
                             && transaction.deferred().locks().keySet().stream()
                                     .anyMatch(id -> statement.catalog().object(id) instanceof RoutineDef)) {
                         // Until the cut-over, writers test their rows with the old definition of a replaced routine.
-                        statement.lock(LockKey.table(table.id()), LockMode.SHARE_ROW_EXCLUSIVE);
+                        statement.locks().lock(LockKey.table(table.id()), LockMode.SHARE_ROW_EXCLUSIVE);
                     }
                     schema.runAsOwner(table, () -> validate(table, check, statement.defers(table.id())));
                 }
@@ -347,10 +347,10 @@ public final class ConstraintEditor {
                 requireNotBeingBuilt(key);
                 if (!key.isValidated()) {
                     recordScan(table, DdlPlan.Work.Kind.FOREIGN_KEY, name);
-                    statement.lock(LockKey.table(key.referencedTableId()), LockMode.ROW_SHARE);
+                    statement.locks().lock(LockKey.table(key.referencedTableId()), LockMode.ROW_SHARE);
                     if (transaction.deferred().covers(key.referencedTableId())) {
                         // Only a job can read that table before the cut-over, and a job needs a deferred lock.
-                        statement.lock(LockKey.table(table.id()), LockMode.SHARE_ROW_EXCLUSIVE);
+                        statement.locks().lock(LockKey.table(table.id()), LockMode.SHARE_ROW_EXCLUSIVE);
                     }
                     scanTip(tip -> addAndValidate(table, key.withState(ForeignKeyState.ACTIVE)));
                 }
@@ -457,13 +457,15 @@ public final class ConstraintEditor {
     }
 
     void lockConstraintNames(TableDef table, ObjectName name, String newName) {
-        statement.lock(CatalogLocks.ofConstraint(name), LockMode.EXCLUSIVE);
+        statement.locks().lock(CatalogLocks.ofConstraint(name), LockMode.EXCLUSIVE);
         reserveConstraintName(table, newName);
     }
 
     /** Locks the name of a new constraint. Throws DUPLICATE_OBJECT. */
     public void reserveConstraintName(TableDef table, String name) {
-        statement.lock(CatalogLocks.ofConstraint(new ObjectName(table.name().schema(), name)), LockMode.EXCLUSIVE);
+        statement
+                .locks()
+                .lock(CatalogLocks.ofConstraint(new ObjectName(table.name().schema(), name)), LockMode.EXCLUSIVE);
         Predicate<Catalog> isFree = catalog -> catalog.findPart(table.id(), Namespace.CONSTRAINT, name) == null;
         if (!isFree.test(statement.catalog(isFree))) {
             throw new TarnException(
@@ -476,7 +478,7 @@ public final class ConstraintEditor {
     void lockBothTables(ForeignKeyReference reference) {
         ForeignKeyDef key = reference.key();
         requireNotBeingBuilt(key);
-        statement.lock(LockKey.table(key.referencedTableId()), LockMode.SHARE_ROW_EXCLUSIVE);
+        statement.locks().lock(LockKey.table(key.referencedTableId()), LockMode.SHARE_ROW_EXCLUSIVE);
         schema.lockToScan(reference.table());
         if (!key.equals(statement.currentTable(reference.table()).foreignKey(key.id()))) {
             throw statement.concurrentAlteration(reference.table());

@@ -64,31 +64,39 @@ record DropEditor(RunningStatement statement, SchemaEditor schema) {
         SchemaObject object = statement.catalog().object(address.id());
         if (address.kind() == ObjectKind.SCHEMA) {
             if (!schema.lockSchema(address.name()).isEmpty()) {
-                statement.awaitDecided(statement.tip()); // The commit that created an object may still roll back.
+                statement
+                        .waits()
+                        .awaitDecided(statement.tip()); // The commit that created an object may still roll back.
             }
         } else if (address.kind() == ObjectKind.PUBLISHED_TABLE) {
-            statement.lock(CatalogLocks.ofPublication(address.name()), LockMode.EXCLUSIVE);
+            statement.locks().lock(CatalogLocks.ofPublication(address.name()), LockMode.EXCLUSIVE);
         } else if (object != null && !address.kind().isPart()) {
             TableDef parent = statement.catalog().parentOf(object);
             if (parent != null) {
                 schema.lockAltered(parent);
             }
             schema.lock(object);
-            statement.lock(
-                    object.kind() == ObjectKind.EXTENSION
-                            ? CatalogLocks.ofExtension(object.name().name())
-                            : CatalogLocks.ofName(object.name()),
-                    LockMode.EXCLUSIVE);
+            statement
+                    .locks()
+                    .lock(
+                            object.kind() == ObjectKind.EXTENSION
+                                    ? CatalogLocks.ofExtension(object.name().name())
+                                    : CatalogLocks.ofName(object.name()),
+                            LockMode.EXCLUSIVE);
         } else if (object != null && address.kind() == ObjectKind.INDEX) {
-            statement.requireNotWrittenByOuter(object.id());
-            statement.lockDependents(object.id(), LockMode.SHARE);
-            statement.lock(LockKey.table(object.id()), isTarget ? LockMode.ROW_EXCLUSIVE : LockMode.ACCESS_EXCLUSIVE);
+            statement.locks().requireNotWrittenByOuter(object.id());
+            statement.locks().lockDependents(object.id(), LockMode.SHARE);
+            statement
+                    .locks()
+                    .lock(LockKey.table(object.id()), isTarget ? LockMode.ROW_EXCLUSIVE : LockMode.ACCESS_EXCLUSIVE);
             String name = statement.catalog().nameOf(address);
             if (name != null) {
-                statement.lock(CatalogLocks.ofName(new ObjectName(object.name().schema(), name)), LockMode.EXCLUSIVE);
+                statement
+                        .locks()
+                        .lock(CatalogLocks.ofName(new ObjectName(object.name().schema(), name)), LockMode.EXCLUSIVE);
             }
         } else if (object != null && statement.catalog().contains(address.as(ObjectKind.TRIGGER))) {
-            statement.despiteOuterUse(() -> schema.lockAltered(object));
+            statement.locks().despiteOuterUse(() -> schema.lockAltered(object));
         } else if (object != null) {
             schema.lockAltered(object);
         }

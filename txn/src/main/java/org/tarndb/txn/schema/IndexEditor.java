@@ -144,7 +144,7 @@ public final class IndexEditor {
     }
 
     void renameIndex(IndexDef index, ObjectName name, String newName) {
-        statement.lock(CatalogLocks.ofName(name), LockMode.EXCLUSIVE);
+        statement.locks().lock(CatalogLocks.ofName(name), LockMode.EXCLUSIVE);
         if (!index.isOwnedByForeignKey()) {
             schema.reserveName(new ObjectName(name.schema(), newName));
         }
@@ -174,9 +174,9 @@ public final class IndexEditor {
         do {
             lockedTableId = index == null ? 0 : index.tableId();
             if (index != null) {
-                statement.lock(LockKey.table(lockedTableId), tableMode);
+                statement.locks().lock(LockKey.table(lockedTableId), tableMode);
             }
-            statement.lock(CatalogLocks.ofName(name), LockMode.EXCLUSIVE);
+            statement.locks().lock(CatalogLocks.ofName(name), LockMode.EXCLUSIVE);
             index = requireIndex(name);
         } while (index.tableId() != lockedTableId);
         transaction.advanceReadVersion(statement.tip());

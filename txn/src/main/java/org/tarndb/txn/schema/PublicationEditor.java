@@ -29,7 +29,7 @@ public final class PublicationEditor {
     /** Creates a publication, which starts once the commit is confirmed. Throws DUPLICATE_OBJECT. */
     public void create(PublicationSpec spec) {
         String name = spec.name();
-        statement.lock(CatalogLocks.ofPublication(name), LockMode.EXCLUSIVE);
+        statement.locks().lock(CatalogLocks.ofPublication(name), LockMode.EXCLUSIVE);
         if (statement
                 .catalog(candidate -> !candidate.publications().containsKey(name))
                 .publications()
@@ -37,7 +37,7 @@ public final class PublicationEditor {
             throw new TarnException(ErrorCode.DUPLICATE_OBJECT, "publication \"" + name + "\" already exists");
         }
         for (TableDef table : spec.tables()) {
-            statement.lock(CatalogLocks.ofName(table.name()), LockMode.SHARE);
+            statement.locks().lock(CatalogLocks.ofName(table.name()), LockMode.SHARE);
             statement.currentTable(table); // Fails if the table was dropped during the wait.
         }
         statement.changeCatalog(new CatalogChange.SetPublication(new PublicationDef(
@@ -55,7 +55,7 @@ public final class PublicationEditor {
 
     /** Updates a publication, which must keep its name and ID. Throws UNDEFINED_OBJECT. */
     public void alter(String name, UnaryOperator<PublicationDef> change) {
-        statement.lock(CatalogLocks.ofPublication(name), LockMode.EXCLUSIVE);
+        statement.locks().lock(CatalogLocks.ofPublication(name), LockMode.EXCLUSIVE);
         PublicationDef publication = require(name);
         PublicationDef changed = change.apply(publication);
         if (!changed.equals(publication)) {
@@ -65,7 +65,7 @@ public final class PublicationEditor {
 
     /** Drops a publication but keeps its table snapshots. Throws UNDEFINED_OBJECT. */
     public void drop(String name) {
-        statement.lock(CatalogLocks.ofPublication(name), LockMode.EXCLUSIVE);
+        statement.locks().lock(CatalogLocks.ofPublication(name), LockMode.EXCLUSIVE);
         require(name);
         statement.changeCatalog(new CatalogChange.DropPublication(name));
     }

@@ -153,7 +153,7 @@ public final class SchemaEditor {
 
     /** Creates a schema with a new ID or that of the schema that it replaces, or returns false if it exists. */
     public boolean tryCreateSchema(String name, long id) {
-        statement.lock(CatalogLocks.ofSchema(name), LockMode.EXCLUSIVE);
+        statement.locks().lock(CatalogLocks.ofSchema(name), LockMode.EXCLUSIVE);
         if (statement.catalog(candidate -> !candidate.hasSchema(name)).schemas().contains(name)) {
             return false;
         }
@@ -163,13 +163,13 @@ public final class SchemaEditor {
 
     /** Keeps a schema from being dropped or renamed concurrently. */
     public void useSchema(String name) {
-        statement.lock(CatalogLocks.ofSchema(name), LockMode.SHARE);
+        statement.locks().lock(CatalogLocks.ofSchema(name), LockMode.SHARE);
         requireSchema(statement.catalog(candidate -> candidate.hasSchema(name)), name);
     }
 
     /** Prevents other transactions from creating objects in a schema, and returns its objects. */
     public List<SchemaObject> lockSchema(String name) {
-        statement.lock(CatalogLocks.ofSchema(name), LockMode.EXCLUSIVE);
+        statement.locks().lock(CatalogLocks.ofSchema(name), LockMode.EXCLUSIVE);
         Catalog catalog = statement.catalog(candidate -> candidate.hasSchema(name));
         requireSchema(catalog, name);
         return catalog.usersOf(ObjectAddress.schema(name));
@@ -177,7 +177,7 @@ public final class SchemaEditor {
 
     /** Sets a database property, or resets it if the value is null. Throws INVALID_PARAMETER_VALUE. */
     public void setProperty(DatabaseProperty property, @Nullable String value) {
-        statement.lock(CatalogLocks.ofProperty(property.name()), LockMode.EXCLUSIVE);
+        statement.locks().lock(CatalogLocks.ofProperty(property.name()), LockMode.EXCLUSIVE);
         String valid = value == null ? null : property.validate(value);
         if (property == DatabaseProperty.ICU_LOCALE
                 && !Objects.equals(valid, statement.catalog().property(property))) {
@@ -214,8 +214,9 @@ public final class SchemaEditor {
      * @param mode EXCLUSIVE, or ACCESS EXCLUSIVE to also exclude the writing statements that read the view
      */
     public TableDef lockToRefresh(TableDef view, LockMode mode) {
-        statement.requireUnused(view.id());
-        if (!statement.lockBeforeReading(view.id(), mode) && transaction.isolation() == IsolationLevel.READ_COMMITTED) {
+        statement.locks().requireUnused(view.id());
+        if (!statement.locks().lockBeforeReading(view.id(), mode)
+                && transaction.isolation() == IsolationLevel.READ_COMMITTED) {
             throw StatementRestart.INSTANCE;
         }
         lockToScan(view);
@@ -258,7 +259,7 @@ public final class SchemaEditor {
         if (view.isPopulated() != populated) {
             changeTable(view.id(), new TableChange.SetPopulated(populated));
         }
-        statement.setWriteSet(statement.changes().writeSet().truncate(view.id()));
+        statement.writes().setWriteSet(statement.changes().writeSet().truncate(view.id()));
     }
 
     /** Creates the table without its foreign keys. The caller has reserved its name. */
@@ -287,7 +288,7 @@ public final class SchemaEditor {
                 .options(transaction.context().stores.withDefaultEngine(spec.options()))
                 .build();
         reserveKeyNames(table, name.schema());
-        statement.lock(LockKey.table(tableId), LockMode.ACCESS_EXCLUSIVE);
+        statement.locks().lock(LockKey.table(tableId), LockMode.ACCESS_EXCLUSIVE);
         statement.changeCatalog(new CatalogChange.CreateTable(table));
         return table;
     }
@@ -320,8 +321,8 @@ public final class SchemaEditor {
 
     /** Locks a name, waiting for any transaction that creates or drops it, and returns whether it is free. */
     public boolean tryReserveName(ObjectName name) {
-        statement.lock(CatalogLocks.ofSchema(name.schema()), LockMode.SHARE);
-        statement.lock(CatalogLocks.ofName(name), LockMode.EXCLUSIVE);
+        statement.locks().lock(CatalogLocks.ofSchema(name.schema()), LockMode.SHARE);
+        statement.locks().lock(CatalogLocks.ofName(name), LockMode.EXCLUSIVE);
         requireSchema(statement.catalog(candidate -> candidate.hasSchema(name.schema())), name.schema());
         return !statement.catalog(candidate -> !candidate.isNameInUse(name)).isNameInUse(name);
     }
@@ -395,7 +396,7 @@ public final class SchemaEditor {
     public void replaceObject(SchemaObject object) {
         SchemaObject before = statement.catalog().object(object.id());
         if (before != null && !before.name().equals(object.name())) {
-            statement.lock(CatalogLocks.ofName(before.name()), LockMode.EXCLUSIVE);
+            statement.locks().lock(CatalogLocks.ofName(before.name()), LockMode.EXCLUSIVE);
             reserveName(object);
         }
         putObject(object);
@@ -405,7 +406,7 @@ public final class SchemaEditor {
      * Locks the name of an extension, waiting for a transaction that creates or drops it. Returns whether it is free.
      */
     public boolean tryReserveExtension(String name) {
-        statement.lock(CatalogLocks.ofExtension(name), LockMode.EXCLUSIVE);
+        statement.locks().lock(CatalogLocks.ofExtension(name), LockMode.EXCLUSIVE);
         return statement.catalog(candidate -> candidate.extension(name) == null).extension(name) == null;
     }
 
@@ -582,7 +583,7 @@ public final class SchemaEditor {
      * pending for it.
      */
     public void requireNoPendingEvents(SchemaObject table) {
-        statement.requireUnused(table.id());
+        statement.locks().requireUnused(table.id());
         new DeferredTriggers(statement).requireNone(table);
         if (table instanceof TableDef stored && ForeignKeyEnforcer.hasDeferredReferences(statement.changes(), stored)) {
             throw DeferredTriggers.pendingError(table);
@@ -599,7 +600,7 @@ public final class SchemaEditor {
      * Locks a table or view to change only its triggers. An enclosing statement keeps the ones that it started with.
      */
     public void lockTriggers(SchemaObject relation, LockMode mode) {
-        statement.despiteOuterUse(() -> lock(relation, mode));
+        statement.locks().despiteOuterUse(() -> lock(relation, mode));
     }
 
     /** Records that the statement copies a definition, which a migration must not find changed when it uses it. */
@@ -636,11 +637,11 @@ public final class SchemaEditor {
      */
     public void lock(SchemaObject object, LockMode mode) {
         if (mode == LockMode.ACCESS_SHARE) {
-            statement.lockDependents(object.id(), LockMode.SHARE);
+            statement.locks().lockDependents(object.id(), LockMode.SHARE);
         } else if (object.name().isTemporary()) {
             statement.onTemporaryObject();
         }
-        statement.lock(LockKey.table(object.id()), mode);
+        statement.locks().lock(LockKey.table(object.id()), mode);
         if (object instanceof TableDef table) {
             statement.requireUnaltered(table);
             if (mode == LockMode.ACCESS_EXCLUSIVE && !statement.defers(table.id())) {
@@ -721,7 +722,7 @@ public final class SchemaEditor {
             if (statement.defers(table.id())) {
                 recorder().addTruncation(table);
             } else {
-                statement.setWriteSet(statement.changes().writeSet().truncate(table.id()));
+                statement.writes().setWriteSet(statement.changes().writeSet().truncate(table.id()));
                 forgetKeys(table);
             }
         }
@@ -783,10 +784,10 @@ public final class SchemaEditor {
 
     /** Blocks writers and waits for prepared commits, so that validation sees no row that might still roll back. */
     void lockToScan(TableDef table) {
-        statement.lock(LockKey.table(table.id()), LockMode.SHARE_ROW_EXCLUSIVE);
+        statement.locks().lock(LockKey.table(table.id()), LockMode.SHARE_ROW_EXCLUSIVE);
         DatabaseVersion tip = statement.tip();
         if (tip.table(table.id()) != null) {
-            statement.awaitDecided(tip);
+            statement.waits().awaitDecided(tip);
         }
         for (TableDef partition : statement.catalog().partitionsOf(table)) {
             lockToScan(partition);
@@ -799,7 +800,7 @@ public final class SchemaEditor {
     }
 
     void lockAltered(long objectId) {
-        statement.lock(LockKey.table(objectId), LockMode.ACCESS_EXCLUSIVE);
+        statement.locks().lock(LockKey.table(objectId), LockMode.ACCESS_EXCLUSIVE);
         transaction.advanceReadVersion(statement.tip());
     }
 

@@ -322,7 +322,7 @@ final class TableEditor {
 
     private void rename(TableDef table, TableAlteration.Rename rename) {
         ObjectName name = rename.name();
-        statement.lock(CatalogLocks.ofName(table.name()), LockMode.EXCLUSIVE);
+        statement.locks().lock(CatalogLocks.ofName(table.name()), LockMode.EXCLUSIVE);
         schema.reserveName(name);
         if (!name.schema().equals(table.name().schema())) {
             schema.reserveKeyNames(table, name.schema());
@@ -357,7 +357,7 @@ final class TableEditor {
 
     /** Waits for prepared commits and returns access to all rows of the locked table. */
     private TableRewriter allRows(TableDef table) {
-        statement.awaitDecided(statement.tip());
+        statement.waits().awaitDecided(statement.tip());
         DatabaseVersion tip = statement.tip();
         if (statement.isStale(table, tip)) {
             throw VersionReadView.staleTableError(table);

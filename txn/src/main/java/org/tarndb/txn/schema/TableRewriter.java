@@ -100,7 +100,7 @@ final class TableRewriter {
         TableDef after = step.after();
         RowCursor rows = cursor();
         LargeValues values = view().largeValues();
-        statement.setWriteSet(statement.changes().writeSet().truncate(table.id()));
+        statement.writes().setWriteSet(statement.changes().writeSet().truncate(table.id()));
         RowCheck check = RowCheck.NONE;
         if (!after.rowChecks().isEmpty()) {
             TableDef checked = after.retainChecks(def -> def.validated()
@@ -120,7 +120,9 @@ final class TableRewriter {
             if (transaction.ownRow(table.id(), key) != null) {
                 throw DuplicateKeys.primaryKeyViolation(after, key);
             }
-            statement.putRow(table, key, null, statement.values().toStored(table, rows.row(), after, key, row));
+            statement
+                    .writes()
+                    .putRow(table, key, null, statement.values().toStored(table, rows.row(), after, key, row));
             pollCancellation(i);
         }
 

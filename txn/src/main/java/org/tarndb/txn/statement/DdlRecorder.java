@@ -82,9 +82,9 @@ public final class DdlRecorder {
         if (!mode.excludesWriters() || !canDefer(id)) {
             return explains;
         }
-        statement.requireNotWrittenByOuter(id);
-        statement.lock(key, LockMode.SHARE_UPDATE_EXCLUSIVE);
-        statement.lockDependents(id, LockMode.EXCLUSIVE);
+        statement.locks().requireNotWrittenByOuter(id);
+        statement.locks().lock(key, LockMode.SHARE_UPDATE_EXCLUSIVE);
+        statement.locks().lockDependents(id, LockMode.EXCLUSIVE);
         transaction.migration().afterLock(id, true);
         transaction.setDeferred(transaction.deferred().withLock(id, mode));
         return true;
@@ -96,7 +96,7 @@ public final class DdlRecorder {
         if (!isShared(id)) {
             transaction.setDeferred(transaction.deferred().withLock(id, mode));
         } else if (canDefer(id)) {
-            statement.lock(LockKey.table(id), mode);
+            statement.locks().lock(LockKey.table(id), mode);
         }
         return transaction.deferred().covers(id);
     }
@@ -104,7 +104,7 @@ public final class DdlRecorder {
     private boolean canDefer(long id) {
         return transaction.deferred().covers(id)
                 || (isShared(id)
-                        && !statement.isInUse(id)
+                        && !statement.locks().isInUse(id)
                         && !transaction.changes().writeSet().contains(id)
                         && !transaction.context().locks.holds(transaction.owner(), LockKey.table(id), LockMode.SHARE));
     }

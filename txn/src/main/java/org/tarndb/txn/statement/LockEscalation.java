@@ -54,13 +54,13 @@ final class LockEscalation {
         return true;
     }
 
-    /** See {@link RunningStatement#expectRowLocks}. */
+    /** See {@link StatementLocks#expectRowLocks}. */
     void anticipate(RunningStatement statement, TableDef table, LockMode mode, long rows) {
         TransactionContext context = statement.transaction().context();
         if (!covers(table, mode)
                 && context.stores.engineOf(table) == TableEngine.LSM
                 && context.memory.suggestsEscalation((rows - 2 * INTERVAL) * TransactionState.LOCK_BYTES)
-                && statement.lock(LockKey.table(table.id()), mode, LockWait.SKIP_LOCKED)) {
+                && statement.locks().lock(LockKey.table(table.id()), mode, LockWait.SKIP_LOCKED)) {
             onLocked(statement, table, mode);
         }
     }
@@ -90,12 +90,13 @@ final class LockEscalation {
         // The changes to a memory table cannot spill, so blocking its other writers would gain little.
         boolean spills = context.stores.engineOf(table) == TableEngine.LSM;
         if (spills && context.memory.requiresEscalation(transaction.lockBytes())) {
-            context.rowWaiters.escalate(table.id(), context.env.waits(), () -> statement.lock(key, mode));
+            context.rowWaiters.escalate(
+                    table.id(), context.env.waits(), () -> statement.locks().lock(key, mode));
             return true;
         }
         return spills
                 && context.memory.suggestsEscalation(transaction.lockBytes())
-                && statement.lock(key, mode, LockWait.SKIP_LOCKED);
+                && statement.locks().lock(key, mode, LockWait.SKIP_LOCKED);
     }
 
     /** Forgets the table locks that may not be among the transaction's first {@code count} locks. */

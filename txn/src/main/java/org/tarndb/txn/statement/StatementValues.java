@@ -103,7 +103,7 @@ public final class StatementValues {
         if (found != null) {
             return found;
         }
-        statement.awaitConfirmed(tip); // The commit that wrote the value may have been rolled back.
+        statement.waits().awaitConfirmed(tip); // The commit that wrote the value may have been rolled back.
         return in(tip, table).load(value);
     }
 

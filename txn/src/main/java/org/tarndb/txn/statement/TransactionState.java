@@ -565,26 +565,6 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
         migration.afterLock(tableId, false);
     }
 
-    /** Returns whether a statement is running, and has neither changed a row nor run a nested statement. */
-    boolean canRestartCheaply() {
-        return frame != null
-                && isInStatement()
-                && isCurrent(frame.changes().writeSet())
-                && !frame.hasRunNestedStatement();
-    }
-
-    boolean hasStatementLocks() {
-        int before = statementLockCount();
-        return before >= 0 && owner.heldCount() > before;
-    }
-
-    /** Releases the locks of a statement that is about to restart. */
-    void releaseStatementLocks() {
-        if (isInStatement()) {
-            releaseLocksAfter(statementLockCount());
-        }
-    }
-
     @Nullable
     SoftReference<KeyMoves.Node> keyMovesStart() {
         return frame == null ? null : frame.keyMovesStart;

@@ -106,7 +106,7 @@ public record DeferredTriggers(RunningStatement statement) {
                         .putLong(statement.transaction().nextEventNumber())
                         .array(),
                 value.toBytes());
-        statement.setDeferredKeys(table, events);
+        statement.writes().setDeferredKeys(table, events);
     }
 
     /** Fires the events of the selected constraints, oldest first, and then those that they cause. */
@@ -144,7 +144,7 @@ public record DeferredTriggers(RunningStatement statement) {
             statement.transaction().setChanges(statement.changes().withDeferredKeys(remaining.build()));
             return true;
         }
-        statement.setDeferredKeys(table, remaining);
+        statement.writes().setDeferredKeys(table, remaining);
         tables.putIfAbsent(table.id(), table);
         if (constraint instanceof TriggerDef trigger) {
             call(table, trigger, value);

@@ -60,7 +60,7 @@ public final class StatementTriggers {
     public StatementTriggers(RunningStatement statement) {
         this.statement = statement;
         this.evaluator = statement.transaction().evaluator().triggers();
-        this.steps = statement.newQueue();
+        this.steps = statement.writes().newQueue();
     }
 
     /**
@@ -127,7 +127,7 @@ public final class StatementTriggers {
         for (queueKeySteps(); !steps.isEmpty(); queueKeySteps()) {
             SpillQueue<Step> round = steps;
             long roundBytes = round.heapBytes();
-            steps = statement.newQueue();
+            steps = statement.writes().newQueue();
             round.drain(item -> {
                 statement.throwIfCancelled();
                 item.tag().run(item);
@@ -156,7 +156,7 @@ public final class StatementTriggers {
      * keep adding to a batch until a trigger has seen these tables.
      */
     private final class Batch {
-        final SpillQueue<Batch> rows = statement.newQueue();
+        final SpillQueue<Batch> rows = statement.writes().newQueue();
         boolean closed;
 
         /** The number of times that the AFTER STATEMENT triggers were queued. Only the last time counts. */

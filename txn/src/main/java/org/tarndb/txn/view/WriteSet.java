@@ -38,7 +38,7 @@ public final class WriteSet {
     private WriteSet(long[] tableIds, TableWrites[] tables, int truncations, long heapBytes, long writtenBytes) {
         this.tableIds = tableIds;
         this.tables = tables;
-        
+
         this.truncations = truncations;
         this.heapBytes = heapBytes;
         this.writtenBytes = writtenBytes;

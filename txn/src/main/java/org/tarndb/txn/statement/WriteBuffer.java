@@ -1,0 +1,125 @@
+package org.tarndb.txn.statement;
+
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.TableEngine;
+import org.tarndb.storage.sort.SpillQueue;
+import org.tarndb.storage.store.SortedStore;
+import org.tarndb.storage.store.StoreEditor;
+import org.tarndb.txn.commit.Changes;
+import org.tarndb.txn.index.SortSpace;
+import org.tarndb.txn.view.WriteSet;
+
+/** The path of a statement's changes into the transaction, which batches rows and spills what outgrows the heap. */
+public final class WriteBuffer {
+    private static final int BATCHES_PER_SPILL = 8;
+
+    private final RunningStatement statement;
+    private final TransactionState transaction;
+    private long batchBytes;
+
+    WriteBuffer(RunningStatement statement) {
+        this.statement = statement;
+        this.transaction = statement.transaction();
+    }
+
+    /** Adds a row or {@link WriteSet#DELETED} to the write set. Fails like {@link #setWriteSet}. */
+    public void putRow(TableDef table, byte[] key, byte @Nullable [] oldRow, byte[] row) {
+        if (transaction.hasBatch(table.id()) || !putWithoutBatch(table, key, oldRow, row)) {
+            WriteSet.Editor batch = transaction.batch(table.id());
+            if (batch.put(key, oldRow, row).heapBytes() > batchBytes) {
+                endFullBatch(batch);
+            }
+            transaction.reserveMemory(0);
+        }
+    }
+
+    /** Writes one of the first rows of a table, or returns false after making way for a batch. */
+    private boolean putWithoutBatch(TableDef table, byte[] key, byte @Nullable [] oldRow, byte[] row) {
+        if (!transaction.hasBatch()) {
+            // Only fills change rows without locking them.
+            TableDef definition = table == statement.unchangedTable
+                            && table.jobs().isEmpty()
+                            && table.filledIndexes().isEmpty()
+                    ? table
+                    : null;
+            Changes before = transaction.changes();
+            WriteSet changed = before.writeSet().put(table.id(), key, oldRow, row, definition);
+            if (changed != null) {
+                transaction.setChanges(before.withWriteSet(changed));
+                return true;
+            }
+        }
+        endBatch();
+        batchBytes = transaction.sorts().spillBytes() / BATCHES_PER_SPILL;
+        return false;
+    }
+
+    /** If ascending rows have made the write set spill, the next ones need not pass through the heap. */
+    private void endFullBatch(WriteSet.Editor full) {
+        boolean isSequential = full.isSequential();
+        endBatch();
+        if (isSequential
+                && statement.changes().writeSet().changesOf(full.tableId()).heapBytes() == 0) {
+            transaction
+                    .batch(full.tableId())
+                    .streamTo(transaction.sorts().stores().changeSpace());
+        }
+    }
+
+    /** Adds the latest rows to the write set, and spills it if it is large. Fails like {@link #setWriteSet}. */
+    public void endBatch() {
+        boolean hadBatch = transaction.hasBatch();
+        WriteSet rows = transaction.changes().writeSet();
+        if (rows != statement.changesAtStart.writeSet() && (hadBatch || rows.bytes() > SortSpace.MIN_SPILL_BYTES)) {
+            setWriteSet(rows);
+        }
+    }
+
+    /** Replaces the write set, and spills it if it is large. Throws OUT_OF_MEMORY, DISK_FULL or IO_ERROR. */
+    public void setWriteSet(WriteSet writeSet) {
+        transaction.beforeRowChange();
+        SortSpace sorts = transaction.sorts();
+        boolean isLarge = sorts.stores().hasDirectory() && writeSet.bytes() > sorts.spillBytes();
+        if (isLarge) {
+            spillLargestTable(writeSet, sorts);
+        }
+        transaction.setChanges(statement.changes().withWriteSet(isLarge ? writeSet.measured() : writeSet));
+    }
+
+    private void spillLargestTable(WriteSet writeSet, SortSpace sorts) {
+        Catalog catalog = statement.catalog();
+        SortedStore largest = SortedStore.empty();
+        long spillableBytes = 0;
+        for (int i = 0; i < writeSet.tableCount(); i++) {
+            TableDef table = catalog.table(writeSet.tableId(i));
+            SortedStore rows = writeSet.changes(i);
+            if (table == null || sorts.stores().engineOf(table) == TableEngine.LSM) {
+                spillableBytes += rows.heapBytes();
+                largest = rows.heapBytes() > largest.heapBytes() ? rows : largest;
+            }
+        }
+        if (spillableBytes > sorts.spillBytes()) {
+            sorts.stores().changeSpace().spill(largest, statement::throwIfCancelled);
+        }
+    }
+
+    /** Creates a queue for work that is due at the end of the statement. */
+    public <T> SpillQueue<T> newQueue() {
+        return new SpillQueue<>(transaction::statementFiles, transaction.sorts().scratchBytes());
+    }
+
+    /** Replaces {@link Changes#deferredKeys} after a change that concerns a table. */
+    public void setDeferredKeys(TableDef table, StoreEditor keys) {
+        transaction.setChanges(
+                statement.changes().withDeferredKeys(spillIfLarge(table, keys).build()));
+    }
+
+    /** Spills an auxiliary store about a table's rows if it is large, and returns the editor to continue with. */
+    public StoreEditor spillIfLarge(TableDef table, StoreEditor editor) {
+        return transaction
+                .sorts()
+                .spillIfLarge(editor, transaction.context().stores.space(table), statement::throwIfCancelled);
+    }
+}
