@@ -228,10 +228,10 @@ final class Committer {
         Set<Long> late =
                 ConcurrentRegistrations.between(known, checked, state.changes().writeSet());
         if (!late.isEmpty()) {
-            commitTimeWriter().checkLateConstraints(late);
+            commitTimeWriter().lateChecks().checkLateConstraints(late);
         }
         if (!late.isEmpty() || !checked.tablesWithJobs().isEmpty()) {
-            commitTimeWriter().fillLateRows(late, cancellation);
+            commitTimeWriter().lateChecks().fillLateRows(late, cancellation);
         }
     }
 
@@ -253,7 +253,7 @@ final class Committer {
             commitTimeWriter().uniqueChecks().checkRepaired(index -> true);
         }
         if (!state.changes().deferredKeys().isEmpty()) {
-            commitTimeWriter().checkForeignKeys(key -> true);
+            commitTimeWriter().lateChecks().checkForeignKeys(key -> true);
         }
     }
 

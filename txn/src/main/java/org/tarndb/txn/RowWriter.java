@@ -6,24 +6,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.storage.catalog.Catalog;
-import org.tarndb.storage.catalog.Deferral;
-import org.tarndb.storage.catalog.ForeignKeyDef;
-import org.tarndb.storage.catalog.ForeignKeyReference;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
-import org.tarndb.storage.catalog.IndexEvaluator;
 import org.tarndb.storage.catalog.JobDef;
 import org.tarndb.storage.catalog.KeyLengths;
 import org.tarndb.storage.catalog.Partitions;
 import org.tarndb.storage.catalog.RowConversion;
-import org.tarndb.storage.catalog.RowText;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TypeDef;
 import org.tarndb.storage.codec.KeyCodec;
@@ -34,19 +25,15 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.sort.SpillQueue;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.store.StoreSpace;
-import org.tarndb.storage.tree.Cursor;
-import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.activity.Counter;
-import org.tarndb.txn.commit.ConcurrentRegistrations;
 import org.tarndb.txn.constraint.ForeignKeyEnforcer;
 import org.tarndb.txn.index.DuplicateKeys;
 import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.lock.LockWait;
-import org.tarndb.txn.statement.ConstraintModes;
 import org.tarndb.txn.statement.KeyMoves;
 import org.tarndb.txn.statement.RowCheck;
 import org.tarndb.txn.statement.RowTracker;
@@ -110,8 +97,7 @@ public final class RowWriter {
 
     private byte @Nullable [] insertedKey;
 
-    /** The partitions that {@link #route} has locked, by ID. */
-    private @Nullable Map<Long, TableDef> lockedPartitions;
+    private @Nullable PartitionRouter partitions;
 
     /** Null until the statement runs a nested statement. */
     private @Nullable NestedChanges nested;
@@ -134,18 +120,19 @@ public final class RowWriter {
 
     /** Reads a column like {@link #read}, but also of a partitioned table, whose key identifies the partition. */
     public @Nullable Object read(TableDef table, byte[] key, byte[] row, int ordinal) {
-        TableDef stored = table.isPartitioned() ? partition(Partitions.partitionId(key)) : table;
+        TableDef stored = table.isPartitioned() ? partitions().get(Partitions.partitionId(key)) : table;
         return read(stored, row, stored.ordinalOf(table, ordinal));
     }
 
-    /** Returns the definition of a partition in the statement's view. */
-    public TableDef partition(long id) {
-        return Objects.requireNonNull(view.catalog().table(id));
+    public PartitionRouter partitions() {
+        if (partitions == null) {
+            partitions = new PartitionRouter(statement, view);
+        }
+        return partitions;
     }
 
-    /** Returns the parent of a locked partition. Both can be newer than the statement's view. */
-    public TableDef parentOf(TableDef partition) {
-        return Objects.requireNonNull(statement.catalog().parentOf(partition));
+    public LateChecks lateChecks() {
+        return new LateChecks(this, statement);
     }
 
     /** Returns whether the rows of a table go to its partitions. A stage keeps them in a private copy of the table. */
@@ -153,46 +140,7 @@ public final class RowWriter {
         return table.isPartitioned() && !transaction.isInSandbox();
     }
 
-    /**
-     * Finds and locks the leaf partition for a new row of a locked table.
-     *
-     * @throws TarnException CHECK_VIOLATION if no partition accepts the row
-     */
-    public TableDef route(TableDef table, Partitions.Row row) {
-        if (!table.isPartitioned()) {
-            return table;
-        }
-        // A referential action passes the newest definition, whose partitions may differ from those in the view.
-        Catalog catalog = view.catalog().table(table.id()) == table ? view.catalog() : statement.catalog();
-        return Objects.requireNonNull(lockedPartitions()
-                .get(Partitions.requireLeaf(table, row, id -> id == table.id() ? catalog : lockPartition(id))
-                        .id()));
-    }
-
-    private Map<Long, TableDef> lockedPartitions() {
-        lockedPartitions = lockedPartitions == null ? new HashMap<>(2) : lockedPartitions;
-        return lockedPartitions;
-    }
-
-    private Catalog lockPartition(long id) {
-        if (!lockedPartitions().containsKey(id)) {
-            // A snapshot that lacks the partition would not show the row.
-            lockedPartitions()
-                    .put(
-                            id,
-                            statement.lockToInsert(Objects.requireNonNullElse(
-                                    view.catalog().table(id),
-                                    statement.catalog().table(id))));
-        }
-        return statement.catalog();
-    }
-
-    /** Returns whether a row of a table is within its partition bounds. */
-    public boolean isInBounds(TableDef table, Partitions.Row row) {
-        return table.partitionBound() == null || statement.catalog().isInBounds(table, row);
-    }
-
-    /** Replaces the newest version of a locked row with a row of another partition, which {@link #route} has found. */
+    /** Replaces the newest version of a locked row with a row of another partition, which {@link PartitionRouter#route} has found. */
     public void move(TableDef planned, byte[] key, byte[] oldRow, TableDef into, byte[] newRow) {
         TableDef table = statement.currentTable(planned);
         statement.locks().lockKey(table, LockKey.row(table.id(), key), LockMode.KEY_WRITE);
@@ -505,7 +453,7 @@ public final class RowWriter {
                 table,
                 oldRow,
                 newRow,
-                keepsKey && isInBounds(table, ordinal -> read(table, newRow, ordinal)));
+                keepsKey && partitions().isInBounds(table, ordinal -> read(table, newRow, ordinal)));
     }
 
     /** Returns whether this statement or a nested one has already written the row with a key. */
@@ -591,7 +539,7 @@ public final class RowWriter {
 
     private LockedRow lockInPartition(byte[] key, byte[] row, LockMode mode, LockWait wait) {
         long id = Partitions.partitionId(key);
-        LockedRow locked = lockRow(partition(id), Partitions.rowKey(key), row, mode, wait);
+        LockedRow locked = lockRow(partitions().get(id), Partitions.rowKey(key), row, mode, wait);
         return new LockedRow(Partitions.qualify(locked.key, id), locked.row, locked.isDeleted);
     }
 
@@ -701,7 +649,7 @@ public final class RowWriter {
         transaction.afterRow(key, stamped);
     }
 
-    private byte[] fill(TableDef table, byte[] row, byte @Nullable [] oldRow, Cancellation cancellation) {
+    byte[] fill(TableDef table, byte[] row, byte @Nullable [] oldRow, Cancellation cancellation) {
         try {
             return transaction
                     .context()
@@ -747,17 +695,7 @@ public final class RowWriter {
             rowCheck.check(key, statement.values().attach(table, row, rowCheck::reads));
         }
         if (table.partitionBound() != null) {
-            requireInBounds(table, row);
-        }
-    }
-
-    private void requireInBounds(TableDef table, byte[] row) {
-        if (!isInBounds(table, ordinal -> read(table, row, ordinal))) {
-            throw new TarnException(
-                            ErrorCode.CHECK_VIOLATION,
-                            "new row for " + table.describeRelation() + " violates partition constraint")
-                    .withSubject(table.name().tableSubject())
-                    .withDetail(RowText.failingRow(table, table.layout().decodeInline(row)));
+            partitions().requireInBounds(table, row);
         }
     }
 
@@ -864,7 +802,7 @@ public final class RowWriter {
         return ForeignKeyEnforcer.appliesTo(statement.catalog(), table) && !transaction.isInSandbox();
     }
 
-    private ForeignKeyEnforcer foreignKeys() {
+    ForeignKeyEnforcer foreignKeys() {
         ForeignKeyEnforcer enforcer = foreignKeys;
         if (enforcer == null) {
             enforcer = new ForeignKeyEnforcer(statement, new ActionWriter());
@@ -922,100 +860,6 @@ public final class RowWriter {
         }
     }
 
-    /** Runs the deferred checks of the selected foreign keys. */
-    void checkForeignKeys(Predicate<ForeignKeyDef> filter) {
-        foreignKeys().checkDeferred(filter);
-    }
-
-    /** Runs the checks that changes to the referenced table have deferred, because the commit may no longer do so. */
-    public void beforeAlterConstraint(ForeignKeyDef key) {
-        try {
-            checkForeignKeys(other -> other.id() == key.id());
-        } catch (TarnException e) {
-            if (e.code() != ErrorCode.FOREIGN_KEY_VIOLATION) {
-                throw e;
-            }
-            // PostgreSQL would let the transaction repair the violation before it commits.
-            throw new TarnException(
-                            ErrorCode.FEATURE_NOT_SUPPORTED,
-                            "cannot alter constraint \"" + key.name() + "\" while it is violated",
-                            e)
-                    .withDetail(e.primaryMessage());
-        }
-    }
-
-    /**
-     * Adds the fills of a job or an index to the rows that were written before it was registered.
-     *
-     * @param lateIds the result of {@link ConcurrentRegistrations#between}
-     */
-    void fillLateRows(Set<Long> lateIds, Cancellation cancellation) {
-        WriteSet written = statement.changes().writeSet();
-        try (IndexEvaluator evaluator = transaction.openIndexEvaluator(cancellation)) {
-            for (int i = 0; i < written.tableCount(); i++) {
-                TableDef table = statement.catalog().table(written.tableId(i));
-                if (table == null
-                        || (table.jobs().fills() == null && lateIds.stream().noneMatch(table::hasIndexFill))) {
-                    continue;
-                }
-                for (Cursor<byte[]> rows = written.changes(i).cursor(KeyRange.all()); rows.next(); ) {
-                    byte[] row = rows.value();
-                    if (row == WriteSet.DELETED) {
-                        continue;
-                    }
-                    byte[] filled =
-                            table.jobs().fills() == null ? row : fill(table, row, null, transaction.abortSignal());
-                    filled = statement.values().fill(table, filled, evaluator);
-                    if (filled != row) {
-                        statement.writes().putRow(table, rows.key(), row, filled);
-                    }
-                }
-            }
-        }
-    }
-
-    /** Checks the whole write set against foreign keys that were added after its rows were written. */
-    void checkLateConstraints(Set<Long> ids) {
-        foreignKeys().checkLate(key -> ids.contains(key.id()));
-    }
-
-    /**
-     * Executes SET CONSTRAINTS. Constraints that become immediate are checked now, and their triggers fire.
-     *
-     * @param keys deferrable constraints, or null for all
-     */
-    public void setConstraints(@Nullable List<Deferral.Constraint> keys, boolean deferred) {
-        ConstraintModes before = transaction.constraintModes();
-        UnaryOperator<ConstraintModes> change =
-                modes -> keys == null ? modes.withAll(deferred) : modes.with(keys, deferred);
-        ConstraintModes after = change.apply(before);
-        transaction.setConstraintModes(after);
-        if (deferred) {
-            return;
-        }
-        fireDeferred(constraint -> !after.isDeferred(constraint));
-
-        // A trigger may have changed the modes again.
-        ConstraintModes fired = transaction.constraintModes();
-        Predicate<Deferral.Constraint> due = key -> (before.isDeferred(key) || fired.isDeferred(key))
-                && (keys == null || keys.stream().anyMatch(named -> named.id() == key.id()));
-        uniqueChecks().checkWriteSet(index -> due.test(index.index()) && !UniqueChecks.isDeferred(index, after));
-        uniqueChecks().checkRepaired(index -> due.test(index.index()));
-        checkForeignKeys(due::test);
-        transaction.setConstraintModes(change.apply(fired));
-    }
-
-    /** Fires the deferred events of some constraints. */
-    void fireDeferred(Predicate<Deferral.Constraint> selected) {
-        new DeferredTriggers(statement).fire(selected, (table, constraint, key, rowKey) -> {
-            if (constraint instanceof ForeignKeyDef foreignKey) {
-                foreignKeys().checkKey(new ForeignKeyReference(table, foreignKey), key, rowKey == null);
-            } else {
-                uniqueChecks().check(table.entries((IndexDef) constraint), key, Objects.requireNonNull(rowKey));
-            }
-        });
-    }
-
     /** Applies the row changes of referential actions. */
     private final class ActionWriter implements ForeignKeyEnforcer.ActionTarget {
         @Override
@@ -1045,12 +889,12 @@ public final class RowWriter {
         @Override
         public byte @Nullable [] update(TableDef root, TableDef table, byte[] key, byte[] row, byte[] newRow) {
             Partitions.Row values = ordinal -> read(table, newRow, ordinal);
-            if (root.id() == table.id() || isInBounds(table, values)) {
+            if (root.id() == table.id() || partitions().isInBounds(table, values)) {
                 upgradeAndUpdate(table, key, row, newRow);
                 return null;
             }
-            TableDef into =
-                    route(statement.lockToInsert(root), ordinal -> values.apply(table.ordinalOf(root, ordinal)));
+            TableDef into = partitions()
+                    .route(statement.lockToInsert(root), ordinal -> values.apply(table.ordinalOf(root, ordinal)));
             if (!table.triggers().isEmpty() || !into.triggers().isEmpty()) {
                 throw new TarnException(
                         ErrorCode.FEATURE_NOT_SUPPORTED,

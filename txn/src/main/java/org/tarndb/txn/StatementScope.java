@@ -83,7 +83,7 @@ public final class StatementScope {
      * @param withPartitions whether to lock the lower levels too, because their scans may follow side effects
      */
     public void lockPartition(TableDef parent, long id, boolean withPartitions) {
-        TableDef partition = rows.partition(id);
+        TableDef partition = rows.partitions().get(id);
         try {
             statement.requireCurrent(partition);
             if (statement.writesTo(parent.id())) {
@@ -124,7 +124,7 @@ public final class StatementScope {
 
     /** Fires the events of all deferred triggers, including those that these triggers cause. */
     public void fireDeferredTriggers() {
-        rows.fireDeferred(constraint -> true);
+        rows.lateChecks().fireDeferred(constraint -> true);
     }
 
     RunningStatement statement() {

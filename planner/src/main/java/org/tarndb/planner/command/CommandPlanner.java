@@ -134,6 +134,7 @@ public final class CommandPlanner {
     /** Sets when deferrable constraints are checked for the rest of the transaction. */
     public static CommandPlan setConstraints(SetConstraints node) {
         return Command.of(session -> session.write(scope -> scope.rows()
+                .lateChecks()
                 .setConstraints(
                         resolveConstraints(node, new NameResolver(scope.view().catalog(), session.searchPath())),
                         node.deferred())));

@@ -392,7 +392,7 @@ final class AlterTableExecutor {
         }
         if (alter.deferrability() != null) {
             if (!ddl.schema().explains()) {
-                ddl.scope().rows().beforeAlterConstraint(key);
+                ddl.scope().rows().lateChecks().beforeAlterConstraint(key);
             }
             ddl.schema().constraints().setDeferral(table, key, ConstraintSpecs.deferral(alter.deferrability()));
         }

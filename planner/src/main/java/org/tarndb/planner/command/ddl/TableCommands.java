@@ -292,7 +292,7 @@ public final class TableCommands {
                 emptied.add(table);
             }
         });
-        scope.rows().setConstraints(null, false); // The deferred checks must see the rows.
+        scope.rows().lateChecks().setConstraints(null, false); // The deferred checks must see the rows.
         scope.schema().drop(dropped, true);
         if (emptied.stream()
                 .anyMatch(table ->

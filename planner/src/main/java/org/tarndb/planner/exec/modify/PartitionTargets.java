@@ -74,7 +74,7 @@ public final class PartitionTargets {
         if (partition.id() == table.id()) {
             return arbiters;
         }
-        Upsert.Arbiters above = arbitersIn(rows.parentOf(partition), arbiters, rows);
+        Upsert.Arbiters above = arbitersIn(rows.partitions().parentOf(partition), arbiters, rows);
         Set<Long> ids = Stream.concat(
                         above.indexIds().stream(),
                         above.primaryKey() ? Stream.of(ForeignKeyDef.PRIMARY_KEY) : Stream.empty())

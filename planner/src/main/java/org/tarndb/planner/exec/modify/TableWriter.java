@@ -147,13 +147,13 @@ public final class TableWriter {
 
     /** Makes the partition for a row of {@link #table} the current one, and returns the row in its column order. */
     private @Nullable Object[] route(@Nullable Object[] values) {
-        current.newIn = resultTable(rows.route(table, ordinal -> values[ordinal]));
+        current.newIn = resultTable(rows.partitions().route(table, ordinal -> values[ordinal]));
         return current.newIn.fromTarget(values);
     }
 
     /** Returns whether the new row belongs in another partition than the current one. */
     private boolean leavesPartition() {
-        return partitions != null && !rows.isInBounds(current.newIn.table, current::newValue);
+        return partitions != null && !rows.partitions().isInBounds(current.newIn.table, current::newValue);
     }
 
     /** Returns the values that BEFORE ROW triggers leave for a change, or null if they skip it. */
@@ -253,8 +253,8 @@ public final class TableWriter {
         current.source = source;
         current.oldRow = plan.operation() == Operation.INSERT ? null : (byte[]) source[ROW];
         if (partitions != null && current.oldRow != null) {
-            current.oldIn =
-                    resultTable(rows.partition(Partitions.partitionId((byte[]) Objects.requireNonNull(source[KEY]))));
+            current.oldIn = resultTable(
+                    rows.partitions().get(Partitions.partitionId((byte[]) Objects.requireNonNull(source[KEY]))));
             current.newIn = current.oldIn;
         }
         if (view != null && current.oldRow != null) {
