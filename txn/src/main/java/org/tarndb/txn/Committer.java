@@ -24,7 +24,7 @@ import org.tarndb.txn.view.WriteSet;
 final class Committer {
     private final Transaction transaction;
     private final TransactionState state;
-    private final TransactionContext context;
+
     private boolean journalsOutcome;
     private boolean committed;
 
@@ -32,7 +32,7 @@ final class Committer {
     Committer(Transaction transaction, boolean journalsOutcome) {
         this.transaction = transaction;
         this.state = transaction.state();
-        this.context = state.context();
+
         this.journalsOutcome = journalsOutcome;
     }
 
@@ -51,6 +51,7 @@ final class Committer {
     }
 
     private void prepareAndConfirm(Cancellation cancellation) {
+        TransactionContext context = state.context();
         NotificationQueue.Batch notifications = state.notifications();
         // A quorum must confirm that this node is still the leader, to which all listeners are connected.
         journalsOutcome |= notifications != null && context.pipeline.isReplicated() && notifications.needsLeader();
@@ -116,7 +117,7 @@ final class Committer {
                 if (transaction.hasChanges()) {
                     state.afterPrepare(commit);
                 }
-                context.releasedLocks.add(state.owner(), commit.csn());
+                state.context().releasedLocks.add(state.owner(), commit.csn());
                 if (transaction.sessionLocks != null) {
                     transaction.sessionLocks.afterPrepare(commit.csn());
                 }
@@ -133,19 +134,19 @@ final class Committer {
         }
         transaction.unpin();
         state.releaseMemory();
-        transaction.count(committed ? context.commits : context.aborts);
+        transaction.count(committed ? state.context().commits : state.context().aborts);
         transaction.removeUndoneJobs();
     }
 
     private void awaitConfirmed(PendingCommit commit, boolean own) {
         if (own) {
             try {
-                commit.awaitConfirmed(context.env.waits());
+                commit.awaitConfirmed(state.context().env.waits());
             } finally {
                 commit.releaseWhenDecided();
             }
         } else {
-            commit.awaitConfirmedForReader(context.env.waits());
+            commit.awaitConfirmedForReader(state.context().env.waits());
         }
     }
 
@@ -155,7 +156,7 @@ final class Committer {
             transaction.end();
         } finally {
             if (hasRecord) {
-                context.pipeline.flush();
+                state.context().pipeline.flush();
             }
         }
     }
@@ -165,6 +166,7 @@ final class Committer {
      * commit to wait for, if any.
      */
     private @Nullable PendingCommit prepare(Cancellation cancellation) {
+        TransactionContext context = state.context();
         try {
             checkDeferredConstraints();
         } catch (TarnException e) {
@@ -216,7 +218,7 @@ final class Committer {
         state.abortSignal().throwIfCancelled(); // The rows may belong to DDL that has been rolled back.
         if (ConcurrentRegistrations.between(
                         checked,
-                        context.pipeline.tip().catalog(),
+                        state.context().pipeline.tip().catalog(),
                         state.changes().writeSet())
                 .isEmpty()) {
             throw error;
@@ -239,7 +241,7 @@ final class Committer {
         if (transaction.hasDeferredTriggers()) {
             throw TarnException.internal("deferred triggers have not fired");
         }
-        Catalog catalog = state.withOwnChanges(context.pipeline.tip().catalog());
+        Catalog catalog = state.withOwnChanges(state.context().pipeline.tip().catalog());
         WriteSet writeSet = state.changes().writeSet();
         ConstraintModes modes = state.constraintModes();
         for (int i = 0; i < writeSet.tableCount(); i++) {
@@ -265,7 +267,7 @@ final class Committer {
         if (!transaction.isWriting()) {
             return null;
         }
-        PendingCommit last = context.pipeline.lastPendingUpTo(state.newestCsn());
+        PendingCommit last = state.context().pipeline.lastPendingUpTo(state.newestCsn());
         state.abortSignal().throwIfCancelled();
         return last;
     }

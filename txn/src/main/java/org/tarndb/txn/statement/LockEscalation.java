@@ -14,7 +14,7 @@ import org.tarndb.txn.lock.LockWait;
  */
 final class LockEscalation {
     /** The number of key locks between two decisions about a table. */
-    private static final int INTERVAL = 64;
+    static final int INTERVAL = 64;
 
     private static final IdMap<TableState> NO_TABLES = IdMap.empty();
 
@@ -44,9 +44,7 @@ final class LockEscalation {
 
     /** Counts a request for a key lock, and returns whether the table has been locked instead. */
     boolean escalate(RunningStatement statement, TableDef table, LockMode mode) {
-        if (statement.transaction().owner().heldCount() < INTERVAL) {
-            return false;
-        }
+
         if (++stateOf(table).requests % INTERVAL != 0 || !lockTable(statement, table, mode)) {
             return false;
         }

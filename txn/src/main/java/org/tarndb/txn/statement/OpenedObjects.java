@@ -54,7 +54,7 @@ public final class OpenedObjects implements VersionReadView.Guard {
     private @Nullable Catalog catalogRead;
 
     private boolean countsCatalogReads;
-    private long opens;
+    private int opens;
 
     OpenedObjects(TransactionState transaction) {
         this.transaction = transaction;

@@ -41,8 +41,8 @@ public final class RunningStatement {
     private final Cancellation cancellation;
     private final DatabaseVersion readVersion;
     final Changes changesAtStart;
-    private final long sideEffectsAtStart;
-    private final long lastingSideEffectsAtStart;
+    private final int sideEffectsAtStart;
+    private final int lastingSideEffectsAtStart;
     final @Nullable SoftReference<KeyMoves.Node> keyMovesStart;
     private final StatementValues values = new StatementValues(this);
     private final StatementLocks locks;
@@ -52,7 +52,7 @@ public final class RunningStatement {
 
     // The store that rowIn has last searched. The new keys of a load usually lie above all of its keys.
     private @Nullable SortedStore searched;
-    private long searches;
+    private int searches;
     private byte @Nullable [] searchedBound;
 
     private IdMap<TableDef> outdatedPartitions = IdMap.empty();

@@ -30,7 +30,7 @@ public final class StatementLocks {
     private final RunningStatement statement;
     private final TransactionState transaction;
     private final TransactionOwner owner;
-    private final LockTable locks;
+
     private LongPredicate tablesInUse = id -> false;
     private @Nullable Set<Long> tablesLockedAgainstWriters;
     private boolean allowsOuterUse;
@@ -43,7 +43,6 @@ public final class StatementLocks {
         this.statement = statement;
         this.transaction = statement.transaction();
         this.owner = transaction.owner();
-        this.locks = transaction.context().locks;
     }
 
     public void lock(LockKey key, LockMode mode) {
@@ -66,7 +65,7 @@ public final class StatementLocks {
         if (key.kind() == LockKey.Kind.TABLE && mode.excludesWriters()) {
             return excludeWriters(key, mode, wait);
         }
-        return locks.tryAcquire(owner, key, mode)
+        return locks().tryAcquire(owner, key, mode)
                 || (wait.rule() != LockWait.Rule.SKIP_LOCKED && awaitRestartably(key, mode, wait));
     }
 
@@ -81,7 +80,7 @@ public final class StatementLocks {
         }
         tablesLockedAgainstWriters = tablesLockedAgainstWriters == null ? new HashSet<>() : tablesLockedAgainstWriters;
         tablesLockedAgainstWriters.add(key.objectId());
-        if (locks.holds(owner, key, mode)) {
+        if (locks().holds(owner, key, mode)) {
             return true;
         }
         StatementFrame frame = wait.rule() == LockWait.Rule.DEFAULT && canRestartCheaply() ? transaction.frame() : null;
@@ -129,7 +128,7 @@ public final class StatementLocks {
     private boolean awaitBriefly(LockKey key, LockMode mode, long nanos) {
         Cancellation combined = transaction.abortSignal().newChild();
         try (Cancellation.Registration registration = combined.follow(statement.cancellation())) {
-            return locks.acquireTableBriefly(owner, key, mode, nanos, combined);
+            return locks().acquireTableBriefly(owner, key, mode, nanos, combined);
         }
     }
 
@@ -154,7 +153,7 @@ public final class StatementLocks {
     private boolean await(LockOwner member, LockKey key, LockMode mode, LockWait wait, Cancellation stop) {
         Cancellation combined = transaction.abortSignal().newChild();
         try (Cancellation.Registration registration = combined.follow(stop)) {
-            return locks.acquire(member, key, mode, wait, transaction.lockTimeoutNanos(), combined);
+            return locks().acquire(member, key, mode, wait, transaction.lockTimeoutNanos(), combined);
         }
     }
 
@@ -167,7 +166,7 @@ public final class StatementLocks {
         });
         Cancellation combined = transaction.abortSignal().newChild();
         try (Cancellation.Registration registration = combined.follow(statement.cancellation())) {
-            locks.acquireTables(owner, modes.firstKey(), modes, transaction.lockTimeoutNanos(), combined);
+            locks().acquireTables(owner, modes.firstKey(), modes, transaction.lockTimeoutNanos(), combined);
         }
         modes.keySet().forEach(transaction::addExclusiveTable);
     }
@@ -232,7 +231,13 @@ public final class StatementLocks {
 
     /** Returns whether a table lock, or the privacy of a sandbox, makes the locks on keys unnecessary. */
     private boolean isCovered(TableDef table, LockMode tableMode) {
-        return transaction.isInSandbox() || transaction.escalation().covers(table, tableMode);
+        return transaction.isInSandbox()
+                || (transaction.escalation != null && transaction.escalation.covers(table, tableMode));
+    }
+
+    private boolean escalates(TableDef table, LockMode tableMode) {
+        return owner.heldCount() >= LockEscalation.INTERVAL
+                && transaction.escalation().escalate(statement, table, tableMode);
     }
 
     /** Locks a row or a unique key of a table, or the whole table instead if the transaction has too many locks. */
@@ -242,25 +247,23 @@ public final class StatementLocks {
 
     /** Locks a key under a wait policy, and returns false if it was skipped. Only the default policy escalates. */
     public boolean lockKey(TableDef table, LockKey key, LockMode mode, LockWait wait) {
-        LockEscalation escalation = transaction.escalation();
+
         LockMode tableMode = LockEscalation.tableMode(mode);
         return isCovered(table, tableMode)
-                || (wait.rule() == LockWait.Rule.DEFAULT && escalation.escalate(statement, table, tableMode))
+                || (wait.rule() == LockWait.Rule.DEFAULT && escalates(table, tableMode))
                 || lock(key, mode, wait);
     }
 
     /** Locks a key like {@link #lockKey}, unless that requires a wait for the key. */
     public boolean tryLockKey(TableDef table, LockKey key, LockMode mode) {
-        LockEscalation escalation = transaction.escalation();
+
         LockMode tableMode = LockEscalation.tableMode(mode);
-        return isCovered(table, tableMode)
-                || escalation.escalate(statement, table, tableMode)
-                || lock(key, mode, LockWait.SKIP_LOCKED);
+        return isCovered(table, tableMode) || escalates(table, tableMode) || lock(key, mode, LockWait.SKIP_LOCKED);
     }
 
     /** Returns whether the transaction holds a lock that {@link #lockKey} has acquired. */
     public boolean holdsKey(TableDef table, LockKey key, LockMode mode) {
-        return isCovered(table, LockEscalation.tableMode(mode)) || locks.holds(owner, key, mode);
+        return isCovered(table, LockEscalation.tableMode(mode)) || locks().holds(owner, key, mode);
     }
 
     /** Escalates at once, if that needs no wait and the statement would do so later, after locking many rows. */
@@ -357,7 +360,7 @@ public final class StatementLocks {
         LockInfo lost = owner.takeLostRequest();
         // A migration holds the lock on the dependents of each table for which it has a job.
         List<LockKey> jobs = statement.catalog().tablesWithJobs().stream()
-                .filter(table -> locks.holds(owner, LockKey.table(table.id()), LockMode.ACCESS_SHARE))
+                .filter(table -> locks().holds(owner, LockKey.table(table.id()), LockMode.ACCESS_SHARE))
                 .map(table -> CatalogLocks.ofDependents(table.id()))
                 .toList();
         undo.run();
@@ -367,7 +370,7 @@ public final class StatementLocks {
                 lock(owner, lost.key(), lost.mode());
                 return true;
             }
-            boolean waits = !jobs.stream().allMatch(key -> locks.tryAcquire(owner, key, LockMode.SHARE));
+            boolean waits = !jobs.stream().allMatch(key -> locks().tryAcquire(owner, key, LockMode.SHARE));
             jobs.forEach(key -> lock(owner, key, LockMode.SHARE));
             return waits || statement.tip().catalog() != statement.readVersion().catalog();
         } catch (TarnException e) {
@@ -425,5 +428,9 @@ public final class StatementLocks {
         } finally {
             allowsOuterUse = false;
         }
+    }
+
+    private LockTable locks() {
+        return transaction.context().locks;
     }
 }

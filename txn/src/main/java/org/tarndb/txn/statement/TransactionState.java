@@ -1,6 +1,5 @@
 package org.tarndb.txn.statement;
 
-import java.io.Reader;
 import java.lang.ref.SoftReference;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -69,7 +68,10 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
     private volatile boolean becameReadOnly;
     private final RowEvaluator evaluator;
     private @Nullable WriteSetIndexes writeSetIndexes;
-    private final LockEscalation escalation = new LockEscalation();
+    /** Null while the transaction has few locks. */
+    @Nullable
+    LockEscalation escalation;
+
     private final TransactionMemory memory;
     private final OpenedObjects opened = new OpenedObjects(this);
     private MigrationHooks migration = MigrationHooks.NONE;
@@ -118,9 +120,10 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
     private IdMap<Integer> bulkMoves = IdMap.empty();
 
     private boolean tracksRows;
-    private long lockReleases;
-    private long sideEffects;
-    private long lastingSideEffects;
+    // These three are only tested for changes, so they may overflow.
+    private int lockReleases;
+    private int sideEffects;
+    private int lastingSideEffects;
     private long lastEventNumber;
 
     /** The sum of the running statements' {@link StatementFrame#eventBytes}. */
@@ -867,13 +870,18 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
     }
 
     LockEscalation escalation() {
+        if (escalation == null) {
+            escalation = new LockEscalation();
+        }
         return escalation;
     }
 
     /** Releases the locks that were acquired after the first {@code count}. */
     public void releaseLocksAfter(int count) {
         if (owner.heldCount() > count) {
-            escalation.forgetAfter(count);
+            if (escalation != null) {
+                escalation.forgetAfter(count);
+            }
             context.locks.releaseAfter(owner, count);
             context.group.unlockReleased(this);
             lockReleases++;
@@ -985,11 +993,11 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
     }
 
     /** Returns the number of side effects other than gaps in sequences. */
-    public long lastingSideEffects() {
+    public int lastingSideEffects() {
         return lastingSideEffects;
     }
 
-    public long sideEffects() {
+    public int sideEffects() {
         return sideEffects;
     }
 

@@ -17,7 +17,7 @@ public final class WriteBuffer {
 
     private final RunningStatement statement;
     private final TransactionState transaction;
-    private long batchBytes;
+    private int batchBytes;
 
     WriteBuffer(RunningStatement statement) {
         this.statement = statement;
@@ -52,7 +52,7 @@ public final class WriteBuffer {
             }
         }
         endBatch();
-        batchBytes = transaction.sorts().spillBytes() / BATCHES_PER_SPILL;
+        batchBytes = (int) Math.min(transaction.sorts().spillBytes() / BATCHES_PER_SPILL, Integer.MAX_VALUE);
         return false;
     }
 
