@@ -15,8 +15,8 @@ import org.tarndb.txn.commit.ConcurrentRegistrations;
 import org.tarndb.txn.commit.PendingCommit;
 import org.tarndb.txn.notify.NotificationQueue;
 import org.tarndb.txn.statement.ConstraintModes;
+import org.tarndb.txn.statement.DatabaseContext;
 import org.tarndb.txn.statement.RunningStatement;
-import org.tarndb.txn.statement.TransactionContext;
 import org.tarndb.txn.statement.TransactionState;
 import org.tarndb.txn.view.WriteSet;
 
@@ -51,7 +51,7 @@ final class Committer {
     }
 
     private void prepareAndConfirm(Cancellation cancellation) {
-        TransactionContext context = state.context();
+        DatabaseContext context = state.context();
         NotificationQueue.Batch notifications = state.notifications();
         // A quorum must confirm that this node is still the leader, to which all listeners are connected.
         journalsOutcome |= notifications != null && context.pipeline.isReplicated() && notifications.needsLeader();
@@ -166,7 +166,7 @@ final class Committer {
      * commit to wait for, if any.
      */
     private @Nullable PendingCommit prepare(Cancellation cancellation) {
-        TransactionContext context = state.context();
+        DatabaseContext context = state.context();
         try {
             checkDeferredConstraints();
         } catch (TarnException e) {

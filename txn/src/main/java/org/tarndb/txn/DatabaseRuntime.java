@@ -53,7 +53,7 @@ import org.tarndb.txn.replica.ReplicatedLog;
 import org.tarndb.txn.schema.TransientObjects;
 import org.tarndb.txn.snapshot.PublicationService;
 import org.tarndb.txn.snapshot.Snapshots;
-import org.tarndb.txn.statement.TransactionContext;
+import org.tarndb.txn.statement.DatabaseContext;
 import org.tarndb.txn.statement.TransactionState;
 import org.tarndb.txn.status.TransactionId;
 
@@ -68,7 +68,7 @@ final class DatabaseRuntime {
     final MemoryAccount memory;
     final VersionHistory history;
     final CommitPipeline pipeline;
-    final TransactionContext context;
+    final DatabaseContext context;
     final Jobs jobs;
     final PublicationService publications;
 
@@ -183,7 +183,7 @@ final class DatabaseRuntime {
                 env.clock(),
                 env.waits(),
                 key -> CatalogLocks.describe(pipeline.tip().catalog(), key));
-        this.context = new TransactionContext(
+        this.context = new DatabaseContext(
                 env,
                 pipeline,
                 locks,

@@ -19,7 +19,7 @@ import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.lock.LockOwner;
 import org.tarndb.txn.lock.LockWait;
-import org.tarndb.txn.statement.TransactionContext;
+import org.tarndb.txn.statement.DatabaseContext;
 
 /**
  * The locks that a session holds: advisory locks, LOCK TABLE, and the locks on the sequences that it uses. They
@@ -62,7 +62,7 @@ public final class SessionLocks {
         }
     }
 
-    private final TransactionContext context;
+    private final DatabaseContext context;
     private final Holder leader;
     private final Map<Request, Holder> sessionLocks = new HashMap<>();
     private final Map<Request, Holder> transactionLocks = new HashMap<>();
@@ -75,7 +75,7 @@ public final class SessionLocks {
     /** The session's latest commit, which need not be confirmed. */
     private long lastCsn;
 
-    SessionLocks(TransactionContext context, long sessionId) {
+    SessionLocks(DatabaseContext context, long sessionId) {
         this.context = context;
         this.leader = new Holder(sessionId, 0);
     }

@@ -15,10 +15,10 @@ import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
+import org.tarndb.txn.statement.DatabaseContext;
 import org.tarndb.txn.statement.RunningStatement;
 import org.tarndb.txn.statement.StatementFrame;
 import org.tarndb.txn.statement.StatementRestart;
-import org.tarndb.txn.statement.TransactionContext;
 import org.tarndb.txn.statement.TransactionState;
 
 /** The executor of a transaction's statements, which restarts or undoes a statement that fails. Not thread-safe. */
@@ -219,7 +219,7 @@ public final class StatementRunner {
     /** Prevents prepared DDL, which may still roll back, from rejecting a row permanently (invariant M3). */
     static void awaitDefinitions(TarnException error, RunningStatement statement) {
         TransactionState state = statement.transaction();
-        TransactionContext context = state.context();
+        DatabaseContext context = state.context();
         if (RowConversion.isRowError(error)
                 && context.exclusiveCommits.isPending(
                         id -> context.locks.holds(state.owner(), LockKey.table(id), LockMode.ACCESS_SHARE))) {

@@ -17,10 +17,10 @@ import org.tarndb.txn.job.Jobs;
 import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.notify.NotificationQueue;
+import org.tarndb.txn.statement.DatabaseContext;
 import org.tarndb.txn.statement.RowEvaluator;
 import org.tarndb.txn.statement.RowTracker;
 import org.tarndb.txn.statement.RunningStatement;
-import org.tarndb.txn.statement.TransactionContext;
 import org.tarndb.txn.statement.TransactionState;
 import org.tarndb.txn.status.TransactionId;
 import org.tarndb.txn.trigger.DeferredTriggers;
@@ -36,7 +36,7 @@ import org.tarndb.txn.view.ReadView;
  */
 public final class Transaction {
 
-    private final TransactionContext context;
+    private final DatabaseContext context;
     final Jobs jobs;
     private final TransactionState state;
     private final StatementRunner statements;
@@ -62,7 +62,7 @@ public final class Transaction {
     SessionLocks sessionLocks;
 
     Transaction(
-            TransactionContext context, Jobs jobs, IsolationLevel isolation, boolean readOnly, RowEvaluator evaluator) {
+            DatabaseContext context, Jobs jobs, IsolationLevel isolation, boolean readOnly, RowEvaluator evaluator) {
         this.context = context;
         this.jobs = jobs;
         this.state = new TransactionState(context, isolation, readOnly, evaluator);

@@ -20,16 +20,16 @@ import org.tarndb.txn.constraint.ReferenceScan;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.lock.LockOwner;
-import org.tarndb.txn.statement.TransactionContext;
+import org.tarndb.txn.statement.DatabaseContext;
 import org.tarndb.txn.view.WriteSet;
 
 /** One attempt to lock a job's tables under rule S2 and to swap their definitions and stores. Not thread-safe. */
 final class CutOver extends LockOwner implements AutoCloseable {
-    private final TransactionContext context;
+    private final DatabaseContext context;
     private final JobDef job;
     private final JobDef.Completion completion;
 
-    CutOver(TransactionContext context, JobDef job) {
+    CutOver(DatabaseContext context, JobDef job) {
         super(job.id(), context.env.clock().nanoTime());
         this.context = context;
         this.job = job;

@@ -27,7 +27,7 @@ import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.commit.CommitRecord;
 import org.tarndb.txn.commit.PendingCommit;
 import org.tarndb.txn.commit.Preparation;
-import org.tarndb.txn.statement.TransactionContext;
+import org.tarndb.txn.statement.DatabaseContext;
 import org.tarndb.txn.view.WriteSet;
 
 /**
@@ -45,7 +45,7 @@ final class Filler {
     @SuppressWarnings("ArrayRecordComponent") // equals() is not used.
     private record FilledRow(byte[] key, byte[] before, byte[] after) {}
 
-    private final TransactionContext context;
+    private final DatabaseContext context;
     private final JobTarget target;
     private final @Nullable RowConversion defaults;
     private final long tableId;
@@ -59,7 +59,7 @@ final class Filler {
     /** Whether a commit has been rolled back, or the job has been removed. */
     private boolean interrupted;
 
-    Filler(TransactionContext context, TableDef table, JobTarget target, JobPacer pacer) {
+    Filler(DatabaseContext context, TableDef table, JobTarget target, JobPacer pacer) {
         this.context = context;
         this.target = target;
         this.defaults =

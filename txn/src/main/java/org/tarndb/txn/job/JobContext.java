@@ -6,7 +6,7 @@ import org.tarndb.txn.cluster.Peers;
 import org.tarndb.txn.commit.CommitPipeline;
 import org.tarndb.txn.index.SortSpace;
 import org.tarndb.txn.recovery.Checkpointer;
-import org.tarndb.txn.statement.TransactionContext;
+import org.tarndb.txn.statement.DatabaseContext;
 
 /**
  * The services that all online jobs of a database share.
@@ -14,7 +14,7 @@ import org.tarndb.txn.statement.TransactionContext;
  * @param checkpointer makes the progress of jobs durable; null for a database without files
  */
 public record JobContext(
-        TransactionContext transactions,
+        DatabaseContext transactions,
         JobOptions options,
         @Nullable Checkpointer checkpointer,
         Peers peers) {

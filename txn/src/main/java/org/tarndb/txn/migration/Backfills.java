@@ -32,10 +32,10 @@ import org.tarndb.txn.job.StatementJob;
 import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.memory.MemoryAccount;
 import org.tarndb.txn.migration.DataStatement.Kind;
-import org.tarndb.txn.statement.DdlRecorder;
 import org.tarndb.txn.statement.DeferredStage;
 import org.tarndb.txn.statement.RunningStatement;
 import org.tarndb.txn.statement.TransactionState;
+import org.tarndb.txn.statement.WorkRecorder;
 import org.tarndb.txn.view.WriteSet;
 
 /**
@@ -255,7 +255,7 @@ public final class Backfills {
      * @throws BlockingRequiredException if the statement needs its locks at once
      */
     public long run(RunningStatement statement, DataStatement data) {
-        DdlRecorder recorder = Objects.requireNonNull(statement.recorder());
+        WorkRecorder recorder = Objects.requireNonNull(statement.recorder());
         if (data.isPruned()) {
             return 0;
         }
@@ -335,7 +335,7 @@ public final class Backfills {
                         + (limit < MAX_STAGES ? ", which depends on memory_limit." : ".");
     }
 
-    private void requireRoomForStage(DdlRecorder recorder) {
+    private void requireRoomForStage(WorkRecorder recorder) {
         String reason = limitReason(
                 transaction.context().memory, transaction.deferred().stages().size() + 1);
         if (reason != null && migration.job() == null) {
@@ -347,7 +347,7 @@ public final class Backfills {
         }
     }
 
-    private void lockTarget(RunningStatement statement, DdlRecorder recorder, TableDef planned) {
+    private void lockTarget(RunningStatement statement, WorkRecorder recorder, TableDef planned) {
         if (!recorder.deferLock(planned, LockMode.ACCESS_EXCLUSIVE)) {
             recorder.requireBlocking("The transaction has already written or locked " + planned.describe() + ".");
         }
@@ -372,7 +372,7 @@ public final class Backfills {
         }
     }
 
-    private void lockSource(RunningStatement statement, DdlRecorder recorder, TableDef table) {
+    private void lockSource(RunningStatement statement, WorkRecorder recorder, TableDef table) {
         migration.beforeScan(table);
         if (statement.tip().table(table.id()) != null
                 && !table.name().isTemporary()
@@ -390,7 +390,7 @@ public final class Backfills {
     /** Finds the foreign keys that a change to a table can violate, or whose actions it can trigger. */
     private void findKeys(
             RunningStatement statement,
-            DdlRecorder recorder,
+            WorkRecorder recorder,
             TableDef table,
             Kind kind,
             IntPredicate assigned,
@@ -445,7 +445,7 @@ public final class Backfills {
 
     /** Rejects foreign keys whose outcome depends on their order, which differs from that of an ordinary statement. */
     private static void requireOrderIndependence(
-            DdlRecorder recorder, List<ForeignKeyReference> actions, List<ForeignKeyReference> checks) {
+            WorkRecorder recorder, List<ForeignKeyReference> actions, List<ForeignKeyReference> checks) {
         for (ForeignKeyReference action : actions) {
             Stream.concat(actions.stream(), checks.stream())
                     .filter(other -> other.key().id() != action.key().id() && affects(action, other))
@@ -472,7 +472,7 @@ public final class Backfills {
                         && !Collections.disjoint(nulled, table.referencedColumns(key)));
     }
 
-    private static void requireUnpartitioned(RunningStatement statement, DdlRecorder recorder, ForeignKeyDef key) {
+    private static void requireUnpartitioned(RunningStatement statement, WorkRecorder recorder, ForeignKeyDef key) {
         if (statement.catalog().requireTable(key.referencedTableId()).isPartitioned()) {
             recorder.requireBlocking("A backfill cannot check foreign key \"" + key.name()
                     + "\", which references a partitioned table.");
@@ -517,7 +517,7 @@ public final class Backfills {
      *
      * @param before the transaction's state before the DDL
      */
-    void runDdl(RunningStatement statement, DdlRecorder recorder, TransactionState.Mark before) {
+    void runDdl(RunningStatement statement, WorkRecorder recorder, TransactionState.Mark before) {
         transaction.setDeferred(transaction.deferred().withRewritesOf(before.deferred()));
         Catalog committed = statement.tip().catalog();
         Catalog oldCatalog = transaction.withChangesUpTo(before, committed);

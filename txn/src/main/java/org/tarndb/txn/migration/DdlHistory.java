@@ -18,7 +18,7 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.ddl.CatalogChange;
-import org.tarndb.txn.statement.DeferredDdl;
+import org.tarndb.txn.statement.DeferredWork;
 import org.tarndb.txn.statement.OpenedObjects;
 import org.tarndb.txn.statement.RunningStatement;
 import org.tarndb.txn.statement.TransactionState;
@@ -148,7 +148,7 @@ final class DdlHistory {
 
     /** Returns whether the DDL since a mark drops or overwrites values that writers can still store. */
     private boolean discardsValues(RunningStatement statement, TransactionState.Mark before) {
-        DeferredDdl deferred = transaction.deferred();
+        DeferredWork deferred = transaction.deferred();
         Catalog committed = statement.tip().catalog();
         Catalog earlier = transaction.withChangesUpTo(before, committed);
         for (long id : deferred.locks().keySet()) {

@@ -20,11 +20,11 @@ import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.job.Jobs;
 import org.tarndb.txn.job.StatementJob;
 import org.tarndb.txn.sequence.SequenceAccess;
-import org.tarndb.txn.statement.DdlRecorder;
-import org.tarndb.txn.statement.DeferredDdl;
+import org.tarndb.txn.statement.DeferredWork;
 import org.tarndb.txn.statement.MigrationHooks;
 import org.tarndb.txn.statement.RunningStatement;
 import org.tarndb.txn.statement.TransactionState;
+import org.tarndb.txn.statement.WorkRecorder;
 
 /**
  * The state of a transaction that runs DDL under {@code online_ddl}. The migration is <em>active</em> once it has
@@ -217,7 +217,7 @@ public final class Migration implements MigrationHooks {
 
     /** Cuts over in the middle of a statement. */
     public void cutOverToRead(Cancellation cancellation) {
-        DdlRecorder recorder = transaction.recorder();
+        WorkRecorder recorder = transaction.recorder();
         if (recorder != null) {
             recorder.requireBlocking("The statement evaluates an expression that reads an altered object.");
         } else if (!transaction.deferred().isEmpty()) {
@@ -233,7 +233,7 @@ public final class Migration implements MigrationHooks {
 
     /** Takes the deferred locks, and makes the transaction read the stores of its jobs and stages. */
     public void cutOver(RunningStatement statement) {
-        DeferredDdl deferred = transaction.deferred();
+        DeferredWork deferred = transaction.deferred();
         Runnable lock = () -> statement.locks().lockTables(deferred.locks());
         try {
             do {
@@ -254,7 +254,7 @@ public final class Migration implements MigrationHooks {
                 guard.onStagesFinished(statement);
             }
             transaction.advanceReadVersion(statement.tip());
-            transaction.setDeferred(DeferredDdl.NONE);
+            transaction.setDeferred(DeferredWork.NONE);
             adoptStages.run();
         } catch (TarnException e) {
             throw e.asDeferred();

@@ -29,10 +29,10 @@ import org.tarndb.txn.job.JobStatus;
 import org.tarndb.txn.job.Jobs;
 import org.tarndb.txn.job.StatementJob;
 import org.tarndb.txn.schema.JobPlanner;
-import org.tarndb.txn.statement.DdlRecorder;
-import org.tarndb.txn.statement.DeferredDdl;
+import org.tarndb.txn.statement.DeferredWork;
 import org.tarndb.txn.statement.RunningStatement;
 import org.tarndb.txn.statement.TransactionState;
+import org.tarndb.txn.statement.WorkRecorder;
 
 /** The jobs of one transaction: their start, the cut-over of provisional ones, and their removal. Not thread-safe. */
 public final class MigrationJobs {
@@ -50,7 +50,7 @@ public final class MigrationJobs {
     /** Runs DDL without locks or passes over rows, undoes it, and returns what it would do. */
     public DdlPlan explain(RunningStatement statement, boolean plansJobs, boolean allowsStages, Runnable ddl) {
         TransactionState.Mark before = transaction.mark();
-        DdlRecorder recorder = statement.record(true);
+        WorkRecorder recorder = statement.record(true);
         if (allowsStages) {
             planProvisional(statement, recorder, ddl);
         } else if (plansJobs) {
@@ -69,13 +69,13 @@ public final class MigrationJobs {
         transaction.checkJobConflicts(statement.tip().catalog());
     }
 
-    private List<JobPlanner.Plan> plan(RunningStatement statement, DdlRecorder recorder, Runnable ddl) {
+    private List<JobPlanner.Plan> plan(RunningStatement statement, WorkRecorder recorder, Runnable ddl) {
         apply(statement, ddl);
         return JobPlanner.plan(statement, recorder);
     }
 
     /** Runs DDL and returns its jobs, or runs its stages and returns nothing. */
-    private List<JobPlanner.Plan> planProvisional(RunningStatement statement, DdlRecorder recorder, Runnable ddl) {
+    private List<JobPlanner.Plan> planProvisional(RunningStatement statement, WorkRecorder recorder, Runnable ddl) {
         TransactionState.Mark before = transaction.mark();
         recorder.allowStages();
         apply(statement, ddl);
@@ -93,7 +93,7 @@ public final class MigrationJobs {
             throw new TarnException(ErrorCode.ACTIVE_TRANSACTION, "an online change cannot follow other changes");
         }
         TransactionState.Mark before = transaction.mark();
-        DdlRecorder recorder = statement.record(false);
+        WorkRecorder recorder = statement.record(false);
         List<JobPlanner.Plan> plans = plan(statement, recorder, ddl);
         if (plans.isEmpty()) {
             return null;
@@ -102,7 +102,7 @@ public final class MigrationJobs {
             recorder.requireBlocking("The statement must read the rows of several tables.");
         }
         JobPlanner.Plan plan = plans.get(0);
-        DeferredDdl deferred = transaction.deferred();
+        DeferredWork deferred = transaction.deferred();
         JobDef job = plan.job()
                 .withCompletion(new JobDef.Completion(
                         CatalogChange.encode(transaction.changes().catalogChanges()),

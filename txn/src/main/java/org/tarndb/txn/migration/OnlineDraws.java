@@ -14,9 +14,9 @@ import org.tarndb.storage.version.SequencePosition;
 import org.tarndb.txn.ddl.BlockingRequiredException;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.sequence.Sequences;
-import org.tarndb.txn.statement.DdlRecorder;
 import org.tarndb.txn.statement.RunningStatement;
 import org.tarndb.txn.statement.TransactionState;
+import org.tarndb.txn.statement.WorkRecorder;
 
 /**
  * The use of sequences by a migration's stages and jobs, which draw values without excluding anyone. Concurrent writes
@@ -165,7 +165,7 @@ final class OnlineDraws {
 
     /** See {@link MigrationHooks#tryFillFrom}. A job cannot close the gaps that writers leave. */
     boolean tryFillFrom(SequenceDef sequence) {
-        DdlRecorder recorder = transaction.recorder();
+        WorkRecorder recorder = transaction.recorder();
         if (!canShare(sequence) || (recorder != null && recorder.allowsStages() && needsDenseValues(sequence))) {
             return false;
         }

@@ -19,9 +19,9 @@ import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.store.StoreEditor;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.index.DuplicateKeys;
-import org.tarndb.txn.statement.DdlRecorder;
 import org.tarndb.txn.statement.RowCheck;
 import org.tarndb.txn.statement.RowEvaluator;
+import org.tarndb.txn.statement.WorkRecorder;
 import org.tarndb.txn.view.WriteSet;
 
 /**
@@ -31,14 +31,14 @@ import org.tarndb.txn.view.WriteSet;
 final class SchemaStage extends Stage {
     private final TableDef before;
     private final TableDef after;
-    private final List<DdlRecorder.Rewrite> rewrites;
+    private final List<WorkRecorder.Rewrite> rewrites;
     private final List<RowCheck> conditions;
     private final Predicate<CheckDef> needsCheck;
     private final int[] required;
     private final boolean checksKeyLengths;
     private final boolean isRekeyed;
     private final boolean changesRows;
-    private final List<DdlRecorder.TimedDefault> defaults;
+    private final List<WorkRecorder.TimedDefault> defaults;
     private final MigrationSession.Settings settings;
     private final Numbering numbering;
 
@@ -53,7 +53,7 @@ final class SchemaStage extends Stage {
      * @param inputs the tables before the DDL
      * @param altered the tables after the DDL
      */
-    SchemaStage(Inputs inputs, Inputs altered, long tableId, DdlRecorder recorder, Migration migration) {
+    SchemaStage(Inputs inputs, Inputs altered, long tableId, WorkRecorder recorder, Migration migration) {
         super(inputs);
         this.altered = altered;
         this.before = inputs.table(tableId);
@@ -75,7 +75,7 @@ final class SchemaStage extends Stage {
                 .filter(this::mayHaveNulls)
                 .toArray();
         this.checksKeyLengths = KeyLengths.needCheck(after, before);
-        this.isRekeyed = rewrites.stream().map(DdlRecorder.Rewrite::step).anyMatch(Step::changesRowKey);
+        this.isRekeyed = rewrites.stream().map(WorkRecorder.Rewrite::step).anyMatch(Step::changesRowKey);
         this.changesRows = !rewrites.isEmpty()
                 || after.filledIndexes().stream().anyMatch(index -> !before.hasIndexFill(index.fillId()));
     }
@@ -263,10 +263,11 @@ final class SchemaStage extends Stage {
         private byte[] convert(byte[] key, byte[] stored) {
             try {
                 byte[] row = stored;
-                for (DdlRecorder.Rewrite rewrite : rewrites) {
+                for (WorkRecorder.Rewrite rewrite : rewrites) {
                     row = rewrite.converter().apply(row);
                 }
-                for (DdlRecorder.TimedDefault value : result == null ? List.<DdlRecorder.TimedDefault>of() : defaults) {
+                for (WorkRecorder.TimedDefault value :
+                        result == null ? List.<WorkRecorder.TimedDefault>of() : defaults) {
                     row = after.layout()
                             .copierTo(after.layout(), after.ordinalOfNumber(value.columnNumber()))
                             .apply(row, value.value().get());

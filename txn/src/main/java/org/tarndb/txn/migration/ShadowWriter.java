@@ -20,7 +20,7 @@ import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.commit.PendingCommit;
-import org.tarndb.txn.statement.TransactionContext;
+import org.tarndb.txn.statement.DatabaseContext;
 import org.tarndb.txn.statement.TransactionState;
 import org.tarndb.txn.view.WriteSet;
 
@@ -34,7 +34,7 @@ final class ShadowWriter {
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
     private final TransactionState transaction;
-    private final TransactionContext context;
+    private final DatabaseContext context;
     private final Cancellation cancellation;
     private final Runnable onRow;
 

@@ -21,9 +21,9 @@ import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.lock.LockKey;
+import org.tarndb.txn.statement.DatabaseContext;
 import org.tarndb.txn.statement.KeyMoves;
 import org.tarndb.txn.statement.RunningStatement;
-import org.tarndb.txn.statement.TransactionContext;
 import org.tarndb.txn.statement.TransactionState;
 import org.tarndb.txn.view.WriteSet;
 
@@ -42,7 +42,7 @@ final class StagedTable {
     /** The share of the memtable that each of those rows needs, which lowers the limit if the memtable is small. */
     private static final int DIRECT_ROW_BYTES = 128;
 
-    private final TransactionContext context;
+    private final DatabaseContext context;
     private final TableDef table;
     /** The stage that produces the result. */
     private final Stage last;
@@ -62,7 +62,7 @@ final class StagedTable {
     private final List<Long> shadowIds = new ArrayList<>();
 
     /** @param mayClone whether the result shares most of its rows or large values with the committed table */
-    StagedTable(TransactionContext context, TableDef table, Stage last, @Nullable Stage first, boolean mayClone) {
+    StagedTable(DatabaseContext context, TableDef table, Stage last, @Nullable Stage first, boolean mayClone) {
         this.context = context;
         this.table = table;
         this.last = last;

@@ -35,7 +35,7 @@ import org.tarndb.txn.recovery.FormatUpgrade;
 import org.tarndb.txn.recovery.Replay;
 import org.tarndb.txn.recovery.StateTransfer;
 import org.tarndb.txn.schema.TransientObjects;
-import org.tarndb.txn.statement.TransactionContext;
+import org.tarndb.txn.statement.DatabaseContext;
 
 /**
  * One node's copy of the database, as its {@link ReplicatedLog} sees it. Thread-safe, except that calls to {@link
@@ -46,7 +46,7 @@ public final class Replica {
     private static final long LOST_EPOCHS = 1000;
 
     private final ReentrantLock promotionLock = new ReentrantLock();
-    private final TransactionContext context;
+    private final DatabaseContext context;
     private final CommitPipeline pipeline;
     private final ReplicatedJournal journal;
     private final Checkpointer checkpointer;
@@ -70,7 +70,7 @@ public final class Replica {
     private long spentTerm;
 
     public Replica(
-            TransactionContext context,
+            DatabaseContext context,
             ReplicatedJournal journal,
             Checkpointer checkpointer,
             Archiver archiver,

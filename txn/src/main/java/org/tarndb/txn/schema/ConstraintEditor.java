@@ -40,10 +40,10 @@ import org.tarndb.txn.ddl.TableAlteration;
 import org.tarndb.txn.ddl.TableChange;
 import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
-import org.tarndb.txn.statement.DdlRecorder;
 import org.tarndb.txn.statement.RowCheck;
 import org.tarndb.txn.statement.RunningStatement;
 import org.tarndb.txn.statement.TransactionState;
+import org.tarndb.txn.statement.WorkRecorder;
 import org.tarndb.txn.view.RowCursor;
 import org.tarndb.txn.view.TableView;
 import org.tarndb.txn.view.VersionReadView;
@@ -364,7 +364,7 @@ public final class ConstraintEditor {
 
     private void recordScan(TableDef table, DdlPlan.Work.Kind kind, String name) {
         transaction.migration().beforeScan(table);
-        DdlRecorder recorder = statement.recorder();
+        WorkRecorder recorder = statement.recorder();
         if (recorder != null) {
             recorder.scan(table, kind, name);
         }

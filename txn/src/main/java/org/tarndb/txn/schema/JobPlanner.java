@@ -46,8 +46,8 @@ import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.constraint.SupportingIndex;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.lock.LockMode;
-import org.tarndb.txn.statement.DdlRecorder;
 import org.tarndb.txn.statement.RunningStatement;
+import org.tarndb.txn.statement.WorkRecorder;
 
 /**
  * The derivation of a job from the difference between a table's committed definition and the one in a transaction's
@@ -63,7 +63,7 @@ public final class JobPlanner {
     public record Plan(TableDef table, JobDef job, List<CatalogChange> foreignKeys) {}
 
     private final RunningStatement statement;
-    private final DdlRecorder recorder;
+    private final WorkRecorder recorder;
     private final SchemaEditor schema;
     private final TableDef committed;
     private final TableDef target;
@@ -81,7 +81,7 @@ public final class JobPlanner {
     private final List<Long> foreignKeyIds = new ArrayList<>();
     private final List<CatalogChange> foreignKeys = new ArrayList<>();
 
-    private JobPlanner(RunningStatement statement, DdlRecorder recorder, TableDef committed, TableDef target) {
+    private JobPlanner(RunningStatement statement, WorkRecorder recorder, TableDef committed, TableDef target) {
         this.statement = statement;
         this.recorder = recorder;
         this.schema = new SchemaEditor(statement);
@@ -98,8 +98,8 @@ public final class JobPlanner {
         }
     }
 
-    /** Returns the jobs that the tables of a recorded statement need. Fails like {@link DdlRecorder#requireStages}. */
-    public static List<Plan> plan(RunningStatement statement, DdlRecorder recorder) {
+    /** Returns the jobs that the tables of a recorded statement need. Fails like {@link WorkRecorder#requireStages}. */
+    public static List<Plan> plan(RunningStatement statement, WorkRecorder recorder) {
         List<Plan> plans = new ArrayList<>();
         Set<Long> builtAfterCommit = statement.changes().catalogChanges().stream()
                 .flatMap(change -> change instanceof CatalogChange.CreateIndex create && create.background()

@@ -61,12 +61,12 @@ import org.tarndb.txn.ddl.TableSpec;
 import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
-import org.tarndb.txn.statement.DdlRecorder;
+import org.tarndb.txn.statement.DatabaseContext;
 import org.tarndb.txn.statement.KeyMoves;
 import org.tarndb.txn.statement.RunningStatement;
 import org.tarndb.txn.statement.StatementRestart;
-import org.tarndb.txn.statement.TransactionContext;
 import org.tarndb.txn.statement.TransactionState;
+import org.tarndb.txn.statement.WorkRecorder;
 import org.tarndb.txn.trigger.DeferredTriggers;
 
 /**
@@ -107,7 +107,7 @@ public final class SchemaEditor {
 
     /** Returns whether the statement is only being explained. */
     public boolean explains() {
-        DdlRecorder recorder = statement.recorder();
+        WorkRecorder recorder = statement.recorder();
         return recorder != null && recorder.explains();
     }
 
@@ -139,7 +139,7 @@ public final class SchemaEditor {
 
     /** Returns an ID that nothing has had, even before a replay of the migration. */
     long freshId() {
-        TransactionContext context = transaction.context();
+        DatabaseContext context = transaction.context();
         return explains() && !context.pipeline.isLeader()
                 ? context.objectIds.nextPlaceholder()
                 : context.objectIds.next(statement.cancellation());
@@ -446,7 +446,7 @@ public final class SchemaEditor {
                 || transaction.context().sequences.isUsedByJob(sequence)
                 || transaction.deferred().stages().stream().anyMatch(stage -> stage.sees(sequence.id()))) {
             replaceObject(sequence); // Others keep drawing values until the cut-over, which checks the bounds.
-            DdlRecorder recorder = statement.recorder();
+            WorkRecorder recorder = statement.recorder();
             if (recorder != null && !statement.defers(sequence.id())) {
                 recorder.deferLock(sequence, LockMode.ACCESS_EXCLUSIVE);
             }
@@ -768,7 +768,7 @@ public final class SchemaEditor {
     boolean defers(TableDef table, DdlPlan.Work.Kind kind, String name) {
         JobConflicts.requireNoJob(statement.currentTable(table));
         transaction.migration().beforeScan(table);
-        DdlRecorder recorder = statement.recorder();
+        WorkRecorder recorder = statement.recorder();
         return recorder != null && recorder.defer(table, kind, name);
     }
 
@@ -778,7 +778,7 @@ public final class SchemaEditor {
     }
 
     /** Returns the recorder of a statement for which {@link #defers} has returned true. */
-    DdlRecorder recorder() {
+    WorkRecorder recorder() {
         return Objects.requireNonNull(statement.recorder());
     }
 

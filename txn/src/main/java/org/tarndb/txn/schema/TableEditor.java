@@ -41,9 +41,9 @@ import org.tarndb.txn.ddl.JobConflicts;
 import org.tarndb.txn.ddl.TableAlteration;
 import org.tarndb.txn.ddl.TableChange;
 import org.tarndb.txn.lock.LockMode;
-import org.tarndb.txn.statement.DdlRecorder;
 import org.tarndb.txn.statement.RunningStatement;
 import org.tarndb.txn.statement.TransactionState;
+import org.tarndb.txn.statement.WorkRecorder;
 import org.tarndb.txn.view.VersionReadView;
 
 /**
@@ -241,7 +241,7 @@ final class TableEditor {
         TableRewriter.requireNoBuild(table);
         schema.requireNoPendingEvents(table);
         TableAlteration.Using using = changed == null ? null : changed.using();
-        DdlRecorder recorder = statement.recorder();
+        WorkRecorder recorder = statement.recorder();
         JobDef.Environment environment = JobPlanner.environment(
                 statement,
                 recorder == null || using == null
@@ -272,7 +272,7 @@ final class TableEditor {
                 using == null ? step.converter(null, null) : step.converter(using.value(), using.type());
         if (rows == null) {
             transaction.setDeferred(transaction.deferred().withRewrite(step));
-            schema.recorder().addRewrite(new DdlRecorder.Rewrite(step, converter));
+            schema.recorder().addRewrite(new WorkRecorder.Rewrite(step, converter));
         } else {
             rows.rewrite(step, converter);
         }

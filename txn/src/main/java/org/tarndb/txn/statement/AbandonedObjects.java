@@ -23,11 +23,11 @@ public final class AbandonedObjects {
         List<CatalogChange> from(DatabaseVersion version);
     }
 
-    private final TransactionContext context;
+    private final DatabaseContext context;
     /** For each object, a CSN that does not precede its creation. */
     private final Map<Removal, Long> csns = new ConcurrentHashMap<>();
 
-    AbandonedObjects(TransactionContext context) {
+    AbandonedObjects(DatabaseContext context) {
         this.context = context;
     }
 

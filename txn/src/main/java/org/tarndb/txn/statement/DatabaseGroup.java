@@ -31,10 +31,10 @@ import org.tarndb.txn.view.WriteSet;
  * in its own database, and its commit then updates the others. Thread-safe. See docs/internals/server.md.
  */
 public final class DatabaseGroup {
-    private final TransactionContext main;
+    private final DatabaseContext main;
 
     /** The databases other than the main one, by OID. Changed under the write lock. */
-    private final Map<Long, TransactionContext> others = new ConcurrentHashMap<>();
+    private final Map<Long, DatabaseContext> others = new ConcurrentHashMap<>();
 
     /** The privileges in the new databases that have not opened yet, by OID. */
     private final Map<Long, AccessControl> expected = new ConcurrentHashMap<>();
@@ -47,17 +47,17 @@ public final class DatabaseGroup {
     /** The error of a shared commit that only recovery can decide. Its version number must not be used again. */
     private volatile @Nullable TarnException undecided;
 
-    DatabaseGroup(TransactionContext main) {
+    DatabaseGroup(DatabaseContext main) {
         this.main = main;
     }
 
-    private static AccessControl accessOf(TransactionContext database) {
+    private static AccessControl accessOf(DatabaseContext database) {
         return database.pipeline.confirmed().catalog().access();
     }
 
     private SharedCatalog newest() {
         SharedCatalog newest = accessOf(main).shared();
-        for (TransactionContext other : others.values()) {
+        for (DatabaseContext other : others.values()) {
             SharedCatalog copy = accessOf(other).shared();
             newest = copy.version() > newest.version() ? copy : newest;
         }
@@ -70,7 +70,7 @@ public final class DatabaseGroup {
      * @throws TarnException OBJECT_NOT_IN_STATE if it was restored from a backup that refers to unknown users, or
      *     UNDEFINED_DATABASE if a new copy has already been dropped
      */
-    public void add(DatabaseDef definition, TransactionContext database) {
+    public void add(DatabaseDef definition, DatabaseContext database) {
         holding(lock.writeLock(), () -> {
             AccessControl access = accessOf(database);
             SharedCatalog newest = newest();
@@ -139,7 +139,7 @@ public final class DatabaseGroup {
     }
 
     /** Throws the {@link #writeError}, unless the database is the main one and will report its own. */
-    public void requireWritable(TransactionContext database) {
+    public void requireWritable(DatabaseContext database) {
         TarnException error = database == main ? undecided : writeError();
         if (error != null) {
             throw new TarnException(
@@ -181,7 +181,7 @@ public final class DatabaseGroup {
     }
 
     /** Waits for running commits, and throws unless the copy of a database is then up to date. */
-    public void refresh(TransactionContext database) {
+    public void refresh(DatabaseContext database) {
         if (!others.isEmpty()) {
             holding(lock.writeLock(), () -> update(database, newest()));
         }
@@ -200,7 +200,7 @@ public final class DatabaseGroup {
         });
     }
 
-    private void update(TransactionContext database, SharedCatalog newest) {
+    private void update(DatabaseContext database, SharedCatalog newest) {
         AccessControl access = accessOf(database);
         if (access.shared().version() < newest.version()
                 && newest.databases().containsKey(access.database().oid())) {
@@ -231,7 +231,7 @@ public final class DatabaseGroup {
                 .filter(key -> !Objects.equals(from.get(key), to.get(key)));
     }
 
-    private static void apply(TransactionContext database, List<CatalogChange> changes, Durability durability) {
+    private static void apply(DatabaseContext database, List<CatalogChange> changes, Durability durability) {
         database.pipeline
                 .prepare(new Changes(changes, WriteSet.EMPTY, Map.of()), durability, null)
                 .awaitConfirmed(database.env.waits());
@@ -320,7 +320,7 @@ public final class DatabaseGroup {
 
     /** Returns the privileges in a database once a crash can no longer undo them, or null if the database is empty. */
     private @Nullable AccessControl durableAccess(DatabaseDef definition) {
-        TransactionContext database = definition.isMain() ? main : others.get(definition.oid());
+        DatabaseContext database = definition.isMain() ? main : others.get(definition.oid());
         if (database != null) {
             SharedCatalog copy = accessOf(database).shared();
             apply(database, difference(copy, copy), Durability.SYNC);

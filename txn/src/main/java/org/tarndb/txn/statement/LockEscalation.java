@@ -54,7 +54,7 @@ final class LockEscalation {
 
     /** See {@link StatementLocks#expectRowLocks}. */
     void anticipate(RunningStatement statement, TableDef table, LockMode mode, long rows) {
-        TransactionContext context = statement.transaction().context();
+        DatabaseContext context = statement.transaction().context();
         if (!covers(table, mode)
                 && context.stores.engineOf(table) == TableEngine.LSM
                 && context.memory.suggestsEscalation((rows - 2 * INTERVAL) * TransactionState.LOCK_BYTES)
@@ -80,7 +80,7 @@ final class LockEscalation {
 
     private static boolean lockTable(RunningStatement statement, TableDef table, LockMode mode) {
         TransactionState transaction = statement.transaction();
-        TransactionContext context = transaction.context();
+        DatabaseContext context = transaction.context();
         LockKey key = LockKey.table(table.id());
         if (context.locks.holds(transaction.owner(), key, mode)) {
             return true;

@@ -106,7 +106,7 @@ public final class OpenedObjects implements VersionReadView.Guard {
         SequenceDef sequence = transaction.migration().open(planned, access, cancellation);
         Read read = find(sequence.id());
         if (read == null) {
-            TransactionContext context = transaction.context();
+            DatabaseContext context = transaction.context();
             if (sequence.name().isTemporary()
                     || !(context.pipeline.tip().catalog().object(sequence.id()) instanceof SequenceDef committed)) {
                 return sequence;

@@ -37,7 +37,7 @@ public final class ReplacedRoutines {
      * @param failure the error of the call, which the new schema may have caused, or null
      */
     public static void afterCall(TransactionState transaction, RoutineDef routine, @Nullable TarnException failure) {
-        TransactionContext context = transaction.context();
+        DatabaseContext context = transaction.context();
         ErrorCategory category = failure == null ? ErrorCategory.OTHER : ErrorCategory.of(failure);
         if (category.isOneOf(ErrorCategory.ENVIRONMENT, ErrorCategory.LIMIT, ErrorCategory.OBJECT_STATE)) {
             return; // The routine's definition has not caused the error.

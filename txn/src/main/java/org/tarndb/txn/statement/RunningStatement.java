@@ -48,7 +48,7 @@ public final class RunningStatement {
     private final StatementLocks locks;
     private final WriteBuffer writes;
     private KeyMoves.@Nullable Reader keyMoves;
-    private @Nullable DdlRecorder recorder;
+    private @Nullable WorkRecorder recorder;
 
     // The store that rowIn has last searched. The new keys of a load usually lie above all of its keys.
     private @Nullable SortedStore searched;
@@ -82,14 +82,14 @@ public final class RunningStatement {
     }
 
     /** Makes the rest of the statement record its passes over rows and defer its locks. */
-    public DdlRecorder record(boolean explains) {
-        recorder = new DdlRecorder(this, explains);
+    public WorkRecorder record(boolean explains) {
+        recorder = new WorkRecorder(this, explains);
         Objects.requireNonNull(transaction.frame()).recorder = recorder;
         return recorder;
     }
 
     /** Returns the recorder, or null if DDL takes effect directly. */
-    public @Nullable DdlRecorder recorder() {
+    public @Nullable WorkRecorder recorder() {
         return recorder;
     }
 

@@ -43,7 +43,7 @@ public final class StatementFrame extends TransactionState.Mark {
     SoftReference<KeyMoves.Node> keyMovesStart;
 
     @Nullable
-    DdlRecorder recorder;
+    WorkRecorder recorder;
 
     @Nullable
     SortFiles files;

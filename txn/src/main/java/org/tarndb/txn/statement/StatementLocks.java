@@ -51,7 +51,7 @@ public final class StatementLocks {
 
     /** Acquires a lock. Returns false only if the lock is unavailable and the policy is SKIP LOCKED. */
     public boolean lock(LockKey key, LockMode mode, LockWait wait) {
-        DdlRecorder recorder = statement.recorder();
+        WorkRecorder recorder = statement.recorder();
         if (transaction.isInSandbox() || (recorder != null && recorder.intercept(key, mode))) {
             return true;
         }

@@ -15,7 +15,7 @@ import org.tarndb.txn.view.VersionReadView;
  *
  * @param areJobsReady false while a DDL statement is running, because its definitions are ahead of the jobs
  */
-record TableBases(Changes changes, DeferredDdl deferred, boolean areJobsReady) implements VersionReadView.Bases {
+record TableBases(Changes changes, DeferredWork deferred, boolean areJobsReady) implements VersionReadView.Bases {
     @Override
     public TableVersion baseIn(DatabaseVersion version, TableDef table) {
         TableVersion staged = deferred.resultOf(table.id());

@@ -61,7 +61,7 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
     /** The heap size of an index entry, apart from its content. */
     private static final long INDEX_ENTRY_BYTES = 32;
 
-    private final TransactionContext context;
+    private final DatabaseContext context;
     private final TransactionOwner owner;
     private IsolationLevel isolation;
     private final boolean readOnly;
@@ -81,7 +81,7 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
     /** The latest row changes of the running statement, which are all in one table. */
     private WriteSet.@Nullable Editor batch;
 
-    private DeferredDdl deferred = DeferredDdl.NONE;
+    private DeferredWork deferred = DeferredWork.NONE;
     private @Nullable Sandbox sandbox;
     private ConstraintModes constraintModes = ConstraintModes.INITIAL;
     private long lockTimeoutNanos;
@@ -140,7 +140,7 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
     DatabaseGroup.@Nullable ServerLocks serverLocks;
 
     public TransactionState(
-            TransactionContext context, IsolationLevel isolation, boolean readOnly, RowEvaluator evaluator) {
+            DatabaseContext context, IsolationLevel isolation, boolean readOnly, RowEvaluator evaluator) {
         super(context.nextTransactionId());
         this.context = context;
         this.owner = new TransactionOwner(this, context.env.clock().nanoTime());
@@ -267,7 +267,7 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
         return firstCatalog;
     }
 
-    public TransactionContext context() {
+    public DatabaseContext context() {
         return context;
     }
 
@@ -275,7 +275,7 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
         return owner;
     }
 
-    /** Returns a {@linkplain TransactionContext#openIndexEvaluator detached evaluator} that shares the locks. */
+    /** Returns a {@linkplain DatabaseContext#openIndexEvaluator detached evaluator} that shares the locks. */
     public IndexEvaluator openIndexEvaluator(Cancellation cancellation) {
         return context.openIndexEvaluator(owner(), List.of(abortSignal(), cancellation));
     }
@@ -351,11 +351,11 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
         }
     }
 
-    public DeferredDdl deferred() {
+    public DeferredWork deferred() {
         return deferred;
     }
 
-    public void setDeferred(DeferredDdl changed) {
+    public void setDeferred(DeferredWork changed) {
         deferred = changed;
     }
 
@@ -397,7 +397,7 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
             sandbox =
                     new Sandbox(targetId, rowKeys, gate, listener, frame, enclosing == null ? before : enclosing.real);
             changes = new Changes(catalogChanges, bases, Map.of());
-            deferred = DeferredDdl.NONE;
+            deferred = DeferredWork.NONE;
             body.run();
             return changes().writeSet();
         } finally {
@@ -501,7 +501,7 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
                 writeSet.isEmpty() ? VersionReadView.NO_INDEXES : this,
                 reads,
                 stale,
-                hasDdl || deferred != DeferredDdl.NONE ? bases() : null,
+                hasDdl || deferred != DeferredWork.NONE ? bases() : null,
                 opened);
     }
 
@@ -510,7 +510,7 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
     }
 
     /** Returns the recorder of the running statement or of an enclosing one, whose jobs may not be ready. */
-    public @Nullable DdlRecorder recorder() {
+    public @Nullable WorkRecorder recorder() {
         for (StatementFrame running = frame; running != null; running = running.outer) {
             if (running.recorder != null) {
                 return running.recorder;
@@ -521,7 +521,7 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
 
     /** Returns whether the running statement is only being explained. */
     public boolean isExplaining() {
-        DdlRecorder recorder = recorder();
+        WorkRecorder recorder = recorder();
         return recorder != null && recorder.explains();
     }
 
@@ -908,7 +908,7 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
         public static final Mark START = new Mark();
 
         private final Changes changes;
-        private final DeferredDdl deferred;
+        private final DeferredWork deferred;
         private final ConstraintModes constraintModes;
         private final int notificationCount;
         private final int keyMoveCount;
@@ -916,7 +916,7 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
 
         private Mark() {
             this.changes = Changes.NONE;
-            this.deferred = DeferredDdl.NONE;
+            this.deferred = DeferredWork.NONE;
             this.constraintModes = ConstraintModes.INITIAL;
             this.notificationCount = 0;
             this.keyMoveCount = 0;
@@ -936,7 +936,7 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
             return changes;
         }
 
-        public final DeferredDdl deferred() {
+        public final DeferredWork deferred() {
             return deferred;
         }
     }
@@ -1061,7 +1061,7 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
         }
         changes = Changes.NONE;
         discardBatch();
-        deferred = DeferredDdl.NONE;
+        deferred = DeferredWork.NONE;
         owner.takeRequiredCsn();
         minimumVersion = null;
         discardSnapshot();

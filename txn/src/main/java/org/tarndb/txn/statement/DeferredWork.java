@@ -22,12 +22,12 @@ import org.tarndb.txn.lock.LockMode;
  * @param stages the steps whose results are private, in order
  * @param stageBytes the estimated heap size of those results
  */
-public record DeferredDdl(
+public record DeferredWork(
         SortedMap<Long, LockMode> locks,
         Map<Long, List<RowConversion.Step>> rewrites,
         List<DeferredStage> stages,
         long stageBytes) {
-    public static final DeferredDdl NONE = new DeferredDdl(Collections.emptySortedMap(), Map.of(), List.of(), 0);
+    public static final DeferredWork NONE = new DeferredWork(Collections.emptySortedMap(), Map.of(), List.of(), 0);
 
     public boolean isEmpty() {
         return this == NONE || locks.isEmpty();
@@ -41,38 +41,38 @@ public record DeferredDdl(
         return rewrites.getOrDefault(tableId, List.of());
     }
 
-    public DeferredDdl withLock(long objectId, LockMode mode) {
+    public DeferredWork withLock(long objectId, LockMode mode) {
         LockMode held = locks.get(objectId);
         if (held != null && held.covers(mode)) {
             return this;
         }
         SortedMap<Long, LockMode> changed = new TreeMap<>(locks);
-        changed.merge(objectId, mode, DeferredDdl::stronger);
-        return new DeferredDdl(changed, rewrites, stages, stageBytes);
+        changed.merge(objectId, mode, DeferredWork::stronger);
+        return new DeferredWork(changed, rewrites, stages, stageBytes);
     }
 
     static LockMode stronger(LockMode first, LockMode second) {
         return first.covers(second) ? first : second;
     }
 
-    public DeferredDdl withRewrite(RowConversion.Step step) {
+    public DeferredWork withRewrite(RowConversion.Step step) {
         List<RowConversion.Step> steps = new ArrayList<>(rewritesOf(step.after().id()));
         steps.add(step);
         Map<Long, List<RowConversion.Step>> changed = new HashMap<>(rewrites);
         changed.put(step.after().id(), steps);
-        return new DeferredDdl(locks, changed, stages, stageBytes);
+        return new DeferredWork(locks, changed, stages, stageBytes);
     }
 
     /** Returns a copy without the rewrites that have been added since an earlier state. */
-    public DeferredDdl withRewritesOf(DeferredDdl earlier) {
-        return new DeferredDdl(locks, earlier.rewrites, stages, stageBytes);
+    public DeferredWork withRewritesOf(DeferredWork earlier) {
+        return new DeferredWork(locks, earlier.rewrites, stages, stageBytes);
     }
 
-    public DeferredDdl withStage(DeferredStage stage, long bytes) {
+    public DeferredWork withStage(DeferredStage stage, long bytes) {
         List<DeferredStage> changed = new ArrayList<>(stages.size() + 1);
         changed.addAll(stages);
         changed.add(stage);
-        return new DeferredDdl(locks, rewrites, changed, stageBytes + bytes);
+        return new DeferredWork(locks, rewrites, changed, stageBytes + bytes);
     }
 
     /** Returns whether a stage writes a table. */

@@ -44,7 +44,7 @@ import org.tarndb.txn.status.TransactionStatus;
 import org.tarndb.txn.view.WriteSet;
 
 /** The services and ID generators that all transactions of a database share. Thread-safe. */
-public final class TransactionContext {
+public final class DatabaseContext {
     public final Env env;
     public final CommitPipeline pipeline;
     public final LockTable locks;
@@ -94,7 +94,7 @@ public final class TransactionContext {
     /** Drawn on first use, because that loads the security providers. */
     private final AtomicLong instanceId = new AtomicLong();
 
-    public TransactionContext(
+    public DatabaseContext(
             Env env,
             CommitPipeline pipeline,
             LockTable locks,

@@ -26,7 +26,7 @@ import org.tarndb.txn.view.WriteSet;
  * The mode in which a DDL statement changes only the catalog. It leaves the passes over rows to jobs, and the locks
  * that exclude writers to the cut-over. Not thread-safe.
  */
-public final class DdlRecorder {
+public final class WorkRecorder {
     /** A rewrite, with the function that converts a row in the transaction's session. */
     public record Rewrite(RowConversion.Step step, UnaryOperator<byte[]> converter) {}
 
@@ -51,7 +51,7 @@ public final class DdlRecorder {
     private boolean allowsStages;
     private boolean needsStages;
 
-    DdlRecorder(RunningStatement statement, boolean explains) {
+    WorkRecorder(RunningStatement statement, boolean explains) {
         this.statement = statement;
         this.transaction = statement.transaction();
         this.explains = explains;
@@ -75,7 +75,7 @@ public final class DdlRecorder {
         }
         statement.throwIfCancelled(); // DDL can record the changes of thousands of partitions without waiting.
         long id = key.objectId();
-        locks.merge(id, mode, DeferredDdl::stronger);
+        locks.merge(id, mode, DeferredWork::stronger);
         if (mode.excludesWriters() && isShared(id)) {
             transaction.migration().beforeLock(id, statement.cancellation());
         }
@@ -152,7 +152,7 @@ public final class DdlRecorder {
 
     /** Returns whether stages must do the work, as is the case for all work that follows from earlier stages. */
     public boolean needsStages() {
-        DeferredDdl deferred = transaction.deferred();
+        DeferredWork deferred = transaction.deferred();
         return allowsStages
                 && (needsStages
                         || locks.keySet().stream().anyMatch(deferred::isStaged)
