@@ -140,7 +140,10 @@ public final class RowWriter {
         return table.isPartitioned() && !transaction.isInSandbox();
     }
 
-    /** Replaces the newest version of a locked row with a row of another partition, which {@link PartitionRouter#route} has found. */
+    /**
+     * Replaces the newest version of a locked row with a row of another partition, which {@link PartitionRouter#route}
+     * has found.
+     */
     public void move(TableDef planned, byte[] key, byte[] oldRow, TableDef into, byte[] newRow) {
         TableDef table = statement.currentTable(planned);
         statement.locks().lockKey(table, LockKey.row(table.id(), key), LockMode.KEY_WRITE);

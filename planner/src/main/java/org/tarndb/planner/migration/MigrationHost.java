@@ -110,7 +110,10 @@ public interface MigrationHost {
     /** Runs a plan as a statement of the open transaction, and returns its update count. */
     long run(TableModify plan, String sql, Parameters parameters);
 
-    /** Runs {@link Transaction#explainBackfill} in the open transaction or, if {@code alone}, in another. */
+    /**
+     * Runs {@link org.tarndb.txn.MigrationRunner#explainBackfill} in the open transaction or, if {@code alone}, in
+     * another.
+     */
     @Nullable
     String explain(String sql, Cancellation cancellation, boolean alone, StatementBody<List<DataStatement>> planner);
 

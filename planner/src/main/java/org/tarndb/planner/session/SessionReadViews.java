@@ -32,7 +32,9 @@ final class SessionReadViews {
     private final TransactionModes modes;
     private final NewestDefinitions newestDefinitions = new NewestDefinitions();
 
-    /** See {@link #withJobObjects}. The job's transaction, and not this one, protects the routines that run meanwhile. */
+    /**
+     * See {@link #withJobObjects}. The job's transaction, and not this one, protects the routines that run meanwhile.
+     */
     private @Nullable UnaryOperator<Catalog> jobObjects;
 
     /** The latest comparison of two catalogs, which each call of a routine would otherwise repeat. */
@@ -146,7 +148,7 @@ final class SessionReadViews {
         }
     }
 
-    /** See {@link Transaction#openDefinition}. */
+    /** See {@link org.tarndb.txn.MigrationRunner#openDefinition}. */
     void openDefinition(SchemaObject object, boolean isUsed, Cancellation cancellation) {
         Transaction transaction = owner.readingTransaction();
         if (transaction != null && transaction.isActive() && jobObjects == null) {
@@ -172,7 +174,7 @@ final class SessionReadViews {
         }
     }
 
-    /** See {@link Transaction#afterCall}. */
+    /** See {@link org.tarndb.txn.MigrationRunner#afterCall}. */
     void afterCall(RoutineDef routine, @Nullable TarnException failure) {
         Transaction transaction = owner.readingTransaction();
         if (transaction != null && transaction.isActive() && jobObjects == null) {

@@ -470,7 +470,7 @@ final class SessionTransaction implements TransactionModes.State {
         return writing() != null ? writing() : reader;
     }
 
-    /** See {@link Transaction#open(SequenceDef, SequenceAccess, Cancellation)}. */
+    /** See {@link org.tarndb.txn.MigrationRunner#open(SequenceDef, SequenceAccess, Cancellation)}. */
     SequenceDef open(SequenceDef sequence, SequenceAccess access, Cancellation cancellation) {
         Transaction transaction = commitsEachStatement() ? readingTransaction() : current();
         return transaction == null ? sequence : transaction.migrations().open(sequence, access, cancellation);

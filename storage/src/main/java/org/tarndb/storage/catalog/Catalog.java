@@ -230,7 +230,7 @@ public final class Catalog implements NameSource {
         return graph.outlines().idsNotIn(other.graph.outlines());
     }
 
-    /** Returns the tables that have a {@linkplain TableDef#hasJob job}. */
+    /** Returns the tables that have a {@linkplain TableJobs#hasAny job}. */
     public List<TableDef> tablesWithJobs() {
         return graph.altered().values();
     }

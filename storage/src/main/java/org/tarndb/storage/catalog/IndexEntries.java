@@ -387,7 +387,7 @@ public sealed class IndexEntries permits TaskEntries {
 
     /**
      * Returns the same key as {@link #key}, but names the index and the row if an expression fails, and {@linkplain
-     * TableDef#checkKeyLength rejects an overlong entry}.
+     * KeyLengths#check rejects an overlong entry}.
      */
     public byte @Nullable [] keyForWrite(byte[] rowKey, byte[] row) {
         try {
@@ -410,7 +410,10 @@ public sealed class IndexEntries permits TaskEntries {
         return rejection(writeError(rowKey, e.subject() != null ? e : e.withSubject(name.tableSubject())));
     }
 
-    /** Returns the error for a writer whose row this index has rejected. See {@link TableDef#rejection}. */
+    /**
+     * Returns the error for a writer whose row this index has rejected. See {@link
+     * org.tarndb.storage.catalog.TableJobs#rejection}.
+     */
     public TarnException rejection(TarnException violation) {
         return table().jobs().rejection(index.id(), violation);
     }
@@ -448,7 +451,9 @@ public sealed class IndexEntries permits TaskEntries {
         return indexed ? key(row) : keyIfComputable(row);
     }
 
-    /** Returns whether keys depend on the {@linkplain RowConversion#fill fills} of a job, or on an {@link IndexFill}. */
+    /**
+     * Returns whether keys depend on the {@linkplain RowConversion#fill fills} of a job, or on an {@link IndexFill}.
+     */
     public boolean usesFills() {
         return fillId != 0;
     }

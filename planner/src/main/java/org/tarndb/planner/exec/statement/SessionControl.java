@@ -18,7 +18,6 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.StatementScope;
-import org.tarndb.txn.Transaction;
 import org.tarndb.txn.ddl.DdlPlan;
 import org.tarndb.txn.job.Job;
 import org.tarndb.txn.job.JobSettings;
@@ -65,10 +64,13 @@ public interface SessionControl {
      */
     void adoptStages();
 
-    /** Runs DDL like {@link #write}, through {@link Transaction#executeProvisional}. */
+    /** Runs DDL like {@link #write}, through {@link org.tarndb.txn.MigrationRunner#executeProvisional}. */
     void writeProvisionally(JobSettings settings, Consumer<StatementScope> ddl);
 
-    /** Runs DDL in its own transaction, through {@link Transaction#startJob}. No transaction may be open. */
+    /**
+     * Runs DDL in its own transaction, through {@link org.tarndb.txn.MigrationRunner#startJob}. No transaction may be
+     * open.
+     */
     @Nullable
     Job startJob(JobSettings settings, Consumer<StatementScope> ddl);
 
