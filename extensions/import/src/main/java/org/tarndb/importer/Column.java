@@ -3,7 +3,9 @@ package org.tarndb.importer;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.ColumnDef;
 
 /** A column to copy. It gets the first of its mappings that Tarn supports and that all of its values fit. */
 final class Column {
@@ -32,6 +34,20 @@ final class Column {
         this.mappings = mappings;
     }
 
+    static boolean isSystemName(String name) {
+        return ColumnDef.SYSTEM_NAMES.contains(name.toLowerCase(Locale.ROOT));
+    }
+
+    /** Appends an underscore to the name of a system column, such as {@code xmin}, which a table cannot declare. */
+    static String avoidSystemName(String name) {
+        return ColumnDef.SYSTEM_NAMES.contains(name) ? name + "_" : name;
+    }
+
+    /** Returns whether {@link #avoidSystemName} has changed the name. */
+    boolean isRenamed() {
+        return name.endsWith("_") && isSystemName(sourceName.replace("\"", ""));
+    }
+
     Mapping mapping() {
         return mappings.get(position);
     }
@@ -46,6 +62,14 @@ final class Column {
         }
         position++;
         return true;
+    }
+
+    /** Explains a value that does not fit the current mapping. The user knows only the type of the first. */
+    String misfit(Object value) {
+        Mapping first = mappings.get(0);
+        return first.converter().convert(value) == null
+                ? "does not fit " + first.type()
+                : "differs in type from other values";
     }
 
     /** Describes how the column differs from its source, or returns null. */

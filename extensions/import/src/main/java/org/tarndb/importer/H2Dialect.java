@@ -36,7 +36,8 @@ final class H2Dialect {
 
     /** Converts a name in upper case to lower case, so that it still needs no quotes. */
     static String fold(String name) {
-        return name.equals(name.toUpperCase(Locale.ROOT)) ? name.toLowerCase(Locale.ROOT) : name;
+        return Column.avoidSystemName(
+                name.equals(name.toUpperCase(Locale.ROOT)) ? name.toLowerCase(Locale.ROOT) : name);
     }
 
     static String name(Tokens name) {
@@ -164,7 +165,7 @@ final class H2Dialect {
             String token = tokens.get(i);
             if (tokens.isGroup(i)) {
                 result.add("(" + translate(tokens.inside(i)) + ")");
-            } else if (token.startsWith("\"") || token.startsWith("U&\"")) {
+            } else if (token.startsWith("\"") || token.startsWith("U&\"") || Column.isSystemName(token)) {
                 result.add(name(tokens.slice(i, i + 1)));
             } else if (token.startsWith("X'")) {
                 result.add("'\\x" + token.substring(2) + "::bytea");

@@ -5,6 +5,7 @@ import static org.tarndb.importer.H2Dialect.name;
 import static org.tarndb.importer.H2Dialect.translate;
 
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -61,6 +62,12 @@ final class H2Source extends Source {
                 .filter(statement -> statement.size() > 0)
                 .toList();
         script.forEach(this::add);
+        // The script leaves out synonyms.
+        try (ResultSet synonyms = connection.getMetaData().getTables(null, null, null, new String[] {"SYNONYM"})) {
+            while (synonyms.next()) {
+                last.add(Step.unsupported("synonym " + H2Dialect.fold(synonyms.getString("TABLE_NAME"))));
+            }
+        }
         if (!connection.getMetaData().getDatabaseProductVersion().matches("1\\.([0-3]|4\\.1([0-8]|9[0-4])).*")) {
             execute("SET LAZY_QUERY_EXECUTION 1");
         }

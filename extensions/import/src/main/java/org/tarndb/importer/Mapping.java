@@ -56,6 +56,7 @@ record Mapping(
             of("date", LocalDate.class, value -> parseTime(value) instanceof LocalDate date ? date : null);
 
     private static final Mapping ANY_TEXT = of("text", String.class, Mapping::toText);
+    private static final Mapping ENCODABLE_BYTES = of("bytea", byte[].class, Mapping::toBytes);
     private static final Mapping ANY_BYTES = of(
             "bytea",
             byte[].class,
@@ -86,8 +87,9 @@ record Mapping(
     /** Appends the mappings for values that fit none of the given ones. The last accepts every value. */
     static List<Mapping> withFallbacks(List<Mapping> preferred) {
         List<Mapping> all = new ArrayList<>(preferred);
-        Stream.of(TEXT, BIGINT, DOUBLE, NUMERIC, BYTEA, ANY_TEXT, ANY_BYTES)
+        Stream.of(TEXT, BIGINT, DOUBLE, NUMERIC, BYTEA, ANY_TEXT, ENCODABLE_BYTES)
                 .forEach(other -> all.add(other.reported()));
+        all.add(ANY_BYTES.reporting("stored as bytea, with ? for each unpaired surrogate"));
         return all;
     }
 
@@ -213,6 +215,12 @@ record Mapping(
 
     private static @Nullable Object toText(Object value) {
         return value instanceof byte[] ? null : TEXT.converter.convert(print(value));
+    }
+
+    private static @Nullable Object toBytes(Object value) {
+        return value instanceof byte[] || UTF_8.newEncoder().canEncode(print(value))
+                ? ANY_BYTES.converter.convert(value)
+                : null;
     }
 
     private static String print(Object value) {

@@ -32,7 +32,7 @@ final class SqliteDialect {
 
     /** Converts a name to lower case, because SQLite ignores case even in quotes. */
     static String name(String name) {
-        return Identifiers.quote(Identifier.fold(name));
+        return Identifiers.quote(Column.avoidSystemName(Identifier.fold(name)));
     }
 
     /** Returns the mappings of a declared type. SQLite enforces neither the type nor its length. */
@@ -87,6 +87,10 @@ final class SqliteDialect {
                         : type.equals("timestamptz") ? "now()" : UTC_NOW;
             case "datetime('now','localtime')" ->
                 text ? "to_char(now(), 'YYYY-MM-DD HH24:MI:SS')" : "LOCALTIMESTAMP(0)";
+            case "strftime('%y-%m-%dt%h:%m:%fz','now')" ->
+                text
+                        ? "to_char(now() AT TIME ZONE 'UTC', 'YYYY-MM-DD\"T\"HH24:MI:SS.MS\"Z\"')"
+                        : "CURRENT_TIMESTAMP(3)" + (type.equals("timestamptz") ? "" : " AT TIME ZONE 'UTC'");
             case "current_date" -> UTC_NOW + "::date";
             case "current_time" -> UTC_NOW + "::time";
             case "unixepoch()", "unixepoch('now')", "strftime('%s','now')", "cast(strftime('%s','now')asinteger)" ->
@@ -188,7 +192,7 @@ final class SqliteDialect {
             case "IFNULL" -> "coalesce";
             case "INSTR" -> tokens.isGroup(i + 1) ? "strpos" : token;
             case "REAL" -> previous.equals("AS") ? "float8" : token;
-            default -> token;
+            default -> Column.isSystemName(token) ? name(token) : token;
         };
     }
 }

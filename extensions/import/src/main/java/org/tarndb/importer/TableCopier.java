@@ -54,6 +54,9 @@ final class TableCopier {
             }
         }
         for (Column column : columns) {
+            if (column.isRenamed()) {
+                target.report(table.describe(column), "renamed: a system column has the name " + column.sourceName);
+            }
             String change = column.change();
             if (change != null) {
                 target.report(table.describe(column), change);
@@ -219,8 +222,7 @@ final class TableCopier {
             row[i] = null;
             while (value != null && (row[i] = column.mapping().converter().convert(value)) == null) {
                 fits = false;
-                String reason =
-                        show(value) + " does not fit " + column.mapping().type();
+                String reason = show(value) + " " + column.misfit(value);
                 if (!column.fallBack(reason)) {
                     throw new SQLException(table.describe(column) + ": " + reason, "22000");
                 }

@@ -22,6 +22,20 @@ class H2ImportTest extends ImportFixture {
     }
 
     @Test
+    void reportsSynonymsSystemNamesAndLostSurrogates() throws Exception {
+        assertImports(
+                create("""
+                        CREATE TABLE box (xmin INT PRIMARY KEY CHECK (xmin > 0), label VARCHAR);
+                        CREATE SYNONYM crate FOR box;
+                        INSERT INTO box VALUES (1, U&'a\\d83d');"""),
+                "synonym crate: omitted",
+                "column box.xmin_: renamed",
+                "column box.label: stored as bytea, with ? for each unpaired surrogate");
+        assertEquals("1|a?", query("SELECT xmin_, convert_from(label, 'UTF8') FROM box"));
+        assertRejects("23514", "INSERT INTO box (xmin_) VALUES (0)");
+    }
+
+    @Test
     void copiesSchemaAndRowsWithoutChangingFile() throws Exception {
         String file = create("""
                 CREATE SCHEMA app;

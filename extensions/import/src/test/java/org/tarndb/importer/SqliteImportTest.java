@@ -20,6 +20,42 @@ class SqliteImportTest extends ImportFixture {
     }
 
     @Test
+    void translatesIsoTimestampDefault() throws Exception {
+        assertImports(create("""
+                CREATE TABLE t (a TEXT DEFAULT %1$s, b DATETIME DEFAULT %1$s, c DATETIME DEFAULT %1$s);
+                INSERT INTO t (b) VALUES (NULL);""".formatted("(strftime('%Y-%m-%dT%H:%M:%fZ', 'now'))")));
+        query("SET TIME ZONE 'Asia/Tokyo'");
+        assertEquals("t|t|t", query("""
+                INSERT INTO t DEFAULT VALUES RETURNING a LIKE '____-__-__T__:__:__.___Z',
+                    b AT TIME ZONE 'UTC' = c, c - a::timestamptz BETWEEN '0' AND '1 ms'"""));
+    }
+
+    @Test
+    void renamesColumnsThatHaveSystemNames() throws Exception {
+        assertImports(create("""
+                CREATE TABLE box (xmin INT UNIQUE, "XMax" INT DEFAULT 9, other_ INT, CHECK (0 + xmax - xmin > 0));
+                CREATE VIEW width AS SELECT b.xmax - b.xmin AS w FROM box b;
+                INSERT INTO box VALUES (1, 4, 0);"""), "column box.xmin_: renamed", "column box.xmax_: renamed");
+        query("INSERT INTO box (xmin_) VALUES (2)");
+        assertEquals("3; 7", query("SELECT w FROM width ORDER BY w"));
+        assertRejects("23514", "INSERT INTO box (xmin_) VALUES (10)");
+    }
+
+    @Test
+    void explainsMisfitsByDeclaredType() throws Exception {
+        String file = create("""
+                CREATE TABLE t (day DATE, untyped);
+                INSERT INTO t VALUES ('2024-02-30', 1), (NULL, 'x');""");
+        assertEquals(
+                List.of(
+                        "stored as text: the value '2024-02-30' does not fit date",
+                        "stored as text: the value 'x' differs in type from other values"),
+                TarnImport.from(file).into(target()).differences().stream()
+                        .map(TarnImport.Difference::description)
+                        .toList());
+    }
+
+    @Test
     void copiesSchemaAndRows() throws Exception {
         assertImports(create("""
                 CREATE TABLE [Order Item] (
