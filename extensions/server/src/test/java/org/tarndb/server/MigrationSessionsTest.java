@@ -21,6 +21,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -130,6 +131,18 @@ class MigrationSessionsTest {
             server.run("INSERT INTO t DEFAULT VALUES");
             TestServer.run(migration, "COMMIT");
             assertEquals("2001", server.run("SELECT count(updated) FROM t"));
+        }
+    }
+
+    @Test
+    void writesToOtherTablesDoNotMoveTheTime() throws SQLException {
+        try (TestServer server = new TestServer();
+                Connection migration = server.connect("options=-c%20online_ddl=require")) {
+            server.run("CREATE TABLE other (id int)");
+            TestServer.run(migration, "BEGIN; CREATE TABLE mark AS SELECT now() AS at");
+            server.run("INSERT INTO other VALUES (1)");
+            TestServer.run(migration, "ALTER TABLE mark ADD n int; DELETE FROM mark WHERE at < now(); COMMIT");
+            assertEquals("1", server.run("SELECT count(*) FROM mark"));
         }
     }
 

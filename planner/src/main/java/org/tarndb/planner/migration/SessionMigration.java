@@ -471,16 +471,27 @@ public final class SessionMigration implements MigrationSession {
         boolean isUnrepairable = error.code() == ErrorCode.OUT_OF_MEMORY
                 ? !isBlocking && open != null && open.migrations().hasStages()
                 : error.code() == ErrorCode.FEATURE_NOT_SUPPORTED && error.isDeferred();
-        boolean isInexact = open != null && open.migrations().migration().mayCauseErrors();
-        if (!mayBlock || !(isUnrepairable || (isInexact && !isBlocking && RowConversion.isRowError(error)))) {
-            return null;
+        if (!mayBlock || !(isUnrepairable || isDoubtful(error, open))) {
+            return previous != Replay.ONLINE && isDoubtful(error, open) ? Replay.ONLINE : null;
         }
         return times.hasAny() || isBlocking || recent == null ? Replay.BLOCK_ALL : Replay.BLOCK_RECENT;
     }
 
-    private TarnException giveUp(TarnException error, Cancellation cancellation) {
+    /** Returns whether a row that has failed may be valid with one time and dense sequences. */
+    private static boolean isDoubtful(TarnException error, @Nullable Transaction open) {
+        return open != null
+                && RowConversion.isRowError(error)
+                && open.migrations().migration().mayCauseErrors();
+    }
+
+    private TarnException giveUp(TarnException cause, Cancellation cancellation) {
         isRetrying = false;
         Transaction open = host.open();
+        TarnException error = host.onlineDdl() == OnlineDdl.REQUIRE && isActive() && isDoubtful(cause, open)
+                ? Migration.mustBlock(
+                        "Only a run with one value of now() and without gaps in its sequences can confirm this error: "
+                                + cause.primaryMessage() + ".")
+                : cause;
         if (open != null && open.pendingConflict() != null) {
             open.rollBackIfFailed(cancellation);
         }
@@ -537,7 +548,7 @@ public final class SessionMigration implements MigrationSession {
             isRestaging = false;
         }
         if (changed[0] != null) {
-            isUnrepeatable = true;
+            isRetrying = false; // Another replay would have the same result.
             throw new TarnException(
                             ErrorCode.SERIALIZATION_FAILURE,
                             "could not serialize access due to concurrent update",
@@ -793,6 +804,11 @@ public final class SessionMigration implements MigrationSession {
     /** See {@link TimeUses#onStored}. */
     public void onTimeStored(Catalog catalog, TableDef table, int ordinal) {
         times.onStored(catalog, table, ordinal);
+    }
+
+    /** See {@link TimeUses#onCompared}. */
+    public void onCompared(Catalog catalog, TableDef table, int ordinal) {
+        times.onCompared(catalog, table, ordinal);
     }
 
     /** See {@link TimeUses#afterWrite}. */

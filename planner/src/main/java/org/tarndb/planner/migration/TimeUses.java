@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
@@ -23,6 +24,7 @@ import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.prepare.PlannedStatement;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.Privilege;
@@ -98,8 +100,29 @@ final class TimeUses {
         return stored.getOrDefault(columnOf(catalog, table, ordinal), Set.of());
     }
 
-    private void store(ObjectAddress column, Use use) {
-        stored.computeIfAbsent(column, key -> new HashSet<>()).add(use);
+    private void store(Catalog catalog, TableDef table, int ordinal, Use use) {
+        stored.computeIfAbsent(columnOf(catalog, table, ordinal), key -> new HashSet<>())
+                .add(use);
+        use.isCompared |= table.columns().stream()
+                .filter(ColumnDef::isGenerated)
+                .flatMap(column -> Objects.requireNonNull(column.expression()).columns(table).stream())
+                .anyMatch(table.columns().get(ordinal)::equals);
+    }
+
+    /** Reports that a value or a row's existence depends on a column in another way than by copying it. */
+    void onCompared(Catalog catalog, TableDef table, int ordinal) {
+        storedIn(catalog, table, ordinal).forEach(use -> use.isCompared = true);
+    }
+
+    /** Reports the keys that ON CONFLICT compares, after the statement's own times have been stored. */
+    private void compareKeys(Catalog catalog, TableModify plan) {
+        for (int ordinal = 0;
+                plan.onConflict() != null && ordinal < plan.table().columns().size();
+                ordinal++) {
+            if (plan.table().isKeyColumn(ordinal)) {
+                onCompared(catalog, plan.table(), ordinal);
+            }
+        }
     }
 
     /** Reports a read of the time. Those of a stage's checks and conversions do not count. */
@@ -123,7 +146,7 @@ final class TimeUses {
         if (use != null && !storedIn(catalog, table, ordinal).contains(use)) {
             ObjectAddress column = columnOf(catalog, table, ordinal);
             use.isCompared |= stage != null && uses.indexOf(lastReaders.get(column)) > uses.indexOf(use);
-            store(column, use);
+            store(catalog, table, ordinal, use);
         }
     }
 
@@ -171,6 +194,9 @@ final class TimeUses {
             if (!stored.isEmpty() && (hasRead || !isQuery || plans.size() > 1)) {
                 storedFor(planned).forEach(use -> use.isCompared = true);
             }
+            if (planned.executable() instanceof TableModify plan) {
+                compareKeys(planned.catalog(), plan);
+            }
             for (int i = 0; hasRead && ordinary != null && i < planned.sizes().size(); i++) {
                 List<Use> others =
                         selectorsOf(planned.catalog(), planned.sizes().get(i).table());
@@ -205,7 +231,7 @@ final class TimeUses {
                     lastReaders.put(columnOf(catalog, reference.table, ordinal), use);
                 }
                 if (reference.compares(ordinal)) {
-                    storedIn(catalog, reference.table, ordinal).forEach(source -> source.isCompared = true);
+                    onCompared(catalog, reference.table, ordinal);
                 }
             }
         }
@@ -231,8 +257,8 @@ final class TimeUses {
             }
             sources.put(ordinal, found);
         });
-        sources.forEach((ordinal, found) ->
-                found.forEach(source -> store(columnOf(catalog, plan.table(), ordinal), source)));
+        sources.forEach((ordinal, found) -> found.forEach(source -> store(catalog, plan.table(), ordinal, source)));
+        compareKeys(catalog, plan);
         return use;
     }
 

@@ -383,6 +383,13 @@ final class CommandSession implements SessionControl {
     }
 
     @Override
+    public void onCompared(Catalog catalog, TableDef table, int ordinal) {
+        if (session.transaction().migration() != null) {
+            session.migration().onCompared(catalog, table, ordinal);
+        }
+    }
+
+    @Override
     public @Nullable SchemaObject findRoutine() {
         return session.migration().choice().findRoutine(prepared);
     }

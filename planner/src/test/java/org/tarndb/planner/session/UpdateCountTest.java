@@ -73,6 +73,10 @@ class UpdateCountTest {
                 first.run("COMMIT");
             } else {
                 first.fails(ErrorCode.SERIALIZATION_FAILURE, "COMMIT");
+                // The failure must not keep the next transaction from replaying its first statement.
+                List.of("BEGIN", "SELECT count(*) FROM t").forEach(first::run);
+                db.connect().run("UPDATE t SET v = 2");
+                List.of(ALTER, "COMMIT").forEach(first::run);
             }
         }
     }

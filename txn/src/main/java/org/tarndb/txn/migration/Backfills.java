@@ -656,6 +656,7 @@ public final class Backfills {
         // A second round lets earlier stages take the values that later ones have released.
         Round round = migration.draws().hasUnusedValues() ? round(statement, statement.tip(), false) : last;
         assert stages().stream().allMatch(stage -> stage.verify(round));
+        Numbering.requireDenseReads(stages());
         Map<Long, @Nullable Long> currentValues = new HashMap<>();
         stages().stream()
                 .map(Stage::numbering)

@@ -219,6 +219,10 @@ final class DataStage extends Stage {
         return data == inputOf(tableId) || (data == result && isNearInput);
     }
 
+    List<Source> sources() {
+        return sources;
+    }
+
     /** Returns a watched table as it is before the statement. */
     TableVersion inputOf(long tableId) {
         return Objects.requireNonNull(lastInputs.get(tableId));

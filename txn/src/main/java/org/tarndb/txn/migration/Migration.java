@@ -133,7 +133,8 @@ public final class Migration implements MigrationHooks {
 
     /** Takes a new time if a version has newer rows of a table, so that no row is newer than {@code now()}. */
     void follow(DatabaseVersion version, long tableId) {
-        if (version.rowsCsn(tableId) > Math.max(timeCsn, session().startCsn())) {
+        if (version.table(tableId) != null
+                && version.rowsCsn(tableId) > Math.max(timeCsn, session().startCsn())) {
             timeCsn = version.csn();
             time = transaction.context().env.clock().now();
         }

@@ -111,6 +111,34 @@ final class Numbering implements SandboxListener {
         }
     }
 
+    /**
+     * Throws if a stage has read a table whose values have gaps, which only the values of the stages after it fill. A
+     * repair leaves such gaps if it draws after those stages.
+     */
+    static void requireDenseReads(List<Stage> stages) {
+        Map<Range, Long> lowestRanks = new HashMap<>();
+        // The lowest ranks among the stages that follow the next reader of each table.
+        Map<Long, Map<Range, Long>> afterReader = new HashMap<>();
+        for (int i = stages.size() - 1; i >= 0; i--) {
+            Stage stage = stages.get(i);
+            Numbering own = stage.numbering();
+            Map<Range, Long> unseen = afterReader.getOrDefault(stage.tableId(), Map.of());
+            if (stage instanceof DataStage data) {
+                data.sources().forEach(source -> afterReader.put(source.table().id(), Map.copyOf(lowestRanks)));
+            }
+            for (Range range : own == null ? List.<Range>of() : own.ranges.values()) {
+                Cursor<byte[]> first = Objects.requireNonNull(own).above(range, Long.MIN_VALUE, false);
+                if (range.isDense && first.next()) {
+                    if (own.above(range, unseen.getOrDefault(range, Long.MAX_VALUE - 1), false)
+                            .next()) {
+                        throw range.gapError();
+                    }
+                    lowestRanks.merge(range, own.valueOf(first.key()).rank, Math::min);
+                }
+            }
+        }
+    }
+
     /** Reports that the statement has to block after all. Returns whether that leaves values unused. */
     boolean abandon() {
         ranges.values().forEach(range -> range.hasGaps = true);

@@ -9,6 +9,7 @@ import java.util.TreeSet;
 import java.util.function.LongSupplier;
 import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.SequencePosition;
 import org.tarndb.txn.ddl.BlockingRequiredException;
@@ -31,7 +32,7 @@ final class OnlineDraws {
     final class Range {
         final SequenceDef sequence;
         /** Whether the values must be as dense as in a serial execution, because nobody else uses the counter. */
-        private final boolean isDense;
+        final boolean isDense;
 
         private final SequencePosition start;
         private final long startCount;
@@ -88,6 +89,10 @@ final class OnlineDraws {
 
         private boolean lacksDensity() {
             return isDense && (hasGaps || (!free.isEmpty() && free.first() <= lastDenseRank()));
+        }
+
+        TarnException gapError() {
+            return Migration.mustBlock("The values drawn from " + sequence.describe() + " have gaps.");
         }
 
         private SequencePosition end() {
@@ -222,7 +227,7 @@ final class OnlineDraws {
     void requireDense() {
         for (Range range : ranges.values()) {
             if (range.lacksDensity()) {
-                throw Migration.mustBlock("The values drawn from " + range.sequence.describe() + " have gaps.");
+                throw range.gapError();
             }
         }
     }

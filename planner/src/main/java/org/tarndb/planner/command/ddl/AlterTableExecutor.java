@@ -449,6 +449,11 @@ final class AlterTableExecutor {
                     && conversion.isFill(sequences)
                     && !context.session().services().isSeeded();
             boolean runsAsJob = fill || (!needsStage && conversion.isReproducible());
+            boolean keepsTime =
+                    !conversion.mayReadTime() && conversion.columns().equals(List.of(current.ordinalOf(column.name())));
+            if (!keepsTime && !ddl.schema().explains()) {
+                conversion.columns().forEach(input -> ddl.session().onCompared(ddl.catalog(), current, input));
+            }
             if (needsStage) {
                 onTimeStored(column);
             }
