@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
@@ -35,8 +36,20 @@ final class DataMigrations implements AutoCloseable {
                 AS 'BEGIN INSERT INTO audit VALUES (new.id, new.n); RETURN NULL; END';
             CREATE TRIGGER record AFTER INSERT ON t FOR EACH ROW EXECUTE FUNCTION record()""";
 
-    /** A migration with one statement per line, and the table whose rows it changes. */
-    private record Script(String name, String table, String sql) {}
+    /** Stays online until a round meets the fifth row, for which the function writes another table. */
+    private static final String FALLBACK = """
+            CREATE FUNCTION negate(i int) RETURNS int LANGUAGE plpgsql \
+            AS 'BEGIN IF i > 4 THEN UPDATE audit SET n = -n WHERE id = i; END IF; RETURN 0; END'
+            CREATE INDEX migrated ON t (n)
+            UPDATE audit SET n = -n WHERE id <= 4
+            UPDATE t SET n = n + negate(id)""";
+
+    /** A migration with one statement per line, the table whose rows it changes, and its first interruption. */
+    private record Script(String name, String table, int firstPosition, String sql) {
+        Script(String name, String table, String sql) {
+            this(name, table, 1, sql);
+        }
+    }
 
     private static final List<Script> SCRIPTS = List.of(
             new Script("swap", "t", """
@@ -61,7 +74,9 @@ final class DataMigrations implements AutoCloseable {
                     CREATE SEQUENCE tickets
                     ALTER TABLE t ALTER ticket SET DEFAULT nextval('tickets')
                     SELECT setval('tickets', nextval('t_ticket_seq'))
-                    CREATE INDEX migrated ON t (n)"""));
+                    CREATE INDEX migrated ON t (n)"""),
+            new Script("fallback", "audit", 4, FALLBACK),
+            new Script("savepoint", "audit", 6, FALLBACK + "\nSAVEPOINT s\nUPDATE t SET n = 0\nROLLBACK TO s"));
 
     private enum Outcome {
         COMMITTED,
@@ -83,7 +98,9 @@ final class DataMigrations implements AutoCloseable {
         this.cluster = cluster;
         this.leader = cluster.leader();
         for (Script script : SCRIPTS) {
-            for (int position = 1; position <= script.sql.lines().count() + 1; position++) {
+            for (int position = script.firstPosition;
+                    position <= script.sql.lines().count() + 1;
+                    position++) {
                 migrations.add(new Migration(script, position));
             }
         }
@@ -93,6 +110,7 @@ final class DataMigrations implements AutoCloseable {
     void pauseAfterEachStatement() throws Exception {
         inParallel(migration -> migration.begin(migration.position));
         assertTrue(migrations.stream().anyMatch(migration -> !migration.insert.isDone()), "no writer waits");
+        assertTrue(migrations.stream().anyMatch(migration -> migration.hasReplayed), "no migration has replayed");
     }
 
     /** Starts one commit per script, and returns when they all wait for a quorum. */
@@ -224,6 +242,7 @@ final class DataMigrations implements AutoCloseable {
         Future<Outcome> insert = CompletableFuture.completedFuture(Outcome.COMMITTED);
         Future<Outcome> commit = CompletableFuture.completedFuture(Outcome.ROLLED_BACK);
         boolean committed;
+        boolean hasReplayed;
         int lastId;
         int lastIdBeforeCommit;
 
@@ -252,7 +271,11 @@ final class DataMigrations implements AutoCloseable {
             TestCluster.run(migrator, "SET online_dml = on; SET online_ddl = prefer");
             for (String sql :
                     ("BEGIN\n" + script.sql).lines().limit(statements + 1L).toList()) {
-                TestCluster.run(migrator, sql);
+                try (Statement statement = migrator.createStatement()) {
+                    statement.execute(sql);
+                    hasReplayed |= !sql.contains("negate")
+                            && String.valueOf(statement.getWarnings()).contains("negate");
+                }
                 if (insert.isDone()) {
                     insert(writer);
                 }

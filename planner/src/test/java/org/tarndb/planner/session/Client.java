@@ -24,6 +24,7 @@ final class Client implements AutoCloseable {
 
     private final DefaultSession session;
     private volatile Cancellation cancellation;
+    private @Nullable String lastError;
 
     Client(SqlEngine engine) {
         this.session = engine.openSession();
@@ -79,11 +80,18 @@ final class Client implements AutoCloseable {
                     ? Long.toString(result.updateCount())
                     : readAll(result.rows()).toString();
         } catch (TarnException e) {
+            lastError = e.getMessage();
             return ERROR
                     + (e.code() == ErrorCode.DEPENDENCY_ROLLED_BACK
                             ? "40000"
                             : e.code().sqlState());
         }
+    }
+
+    /** Returns the message of the latest error that {@link #outcome} has returned. */
+    @Nullable
+    String lastError() {
+        return lastError;
     }
 
     /** Cancels the most recent statement. */

@@ -54,7 +54,13 @@ class DataMigrationCrashTest {
         sweep(Sweep.count(1, 4), Kind.PARTITIONS);
     }
 
+    @Test
+    void recoversFallbacks() {
+        sweep(Sweep.count(1, 6), Kind.FALLBACKS);
+    }
+
     private enum Kind {
+        FALLBACKS,
         MIXED,
         PARTITIONS,
         BACKFILLS,
@@ -81,22 +87,24 @@ class DataMigrationCrashTest {
 
         private final List<Attempt> interrupted = new ArrayList<>();
         private final List<String> log = new ArrayList<>();
-        private final DataMigrationWorkload workload;
+        private final MigrationSchedule.Workload workload;
         private final SimulatedFileSystem image;
         private final long changes;
 
         Run(long seed, long cut, Kind kind) {
             log.add("seed " + seed + ", cut " + cut);
             Random random = new Random(seed);
-            workload = kind == Kind.MIXED
-                    ? new DataMigrationWorkload(random, true, random.nextBoolean())
-                    : kind == Kind.PARTITIONS
-                            ? DataMigrationWorkload.ofPartitions(random, DataMigrationWorkload.partitionedSetup(false))
-                            : DataMigrationWorkload.ofBackfills(random);
+            workload = switch (kind) {
+                case FALLBACKS -> new FallbackWorkload(random);
+                case MIXED -> new DataMigrationWorkload(random, true, random.nextBoolean());
+                case PARTITIONS ->
+                    DataMigrationWorkload.ofPartitions(random, DataMigrationWorkload.partitionedSetup(false));
+                case BACKFILLS, FULL_DISK -> DataMigrationWorkload.ofBackfills(random);
+            };
             try (DeterministicScheduler scheduler = new DeterministicScheduler(seed)) {
                 List<Client> clients = new ArrayList<>();
                 Call<?> setup = scheduler.actor("setup").submit(() -> {
-                    Env env = InMemoryDatabase.env(scheduler).withFiles(files);
+                    Env env = MigrationSchedule.env(scheduler).withFiles(files);
                     SqlEngine engine = new SqlEngine(
                             Database.open(
                                     DIRECTORY, env, TestStorage.forSeed(seed).optionsWithShadowTables()),
@@ -104,7 +112,7 @@ class DataMigrationCrashTest {
                     workload.programs().forEach(program -> clients.add(new Client(engine)));
                     workload.setup().forEach(clients.get(0)::run);
                     clients.get(0).run("SET online_ddl = prefer");
-                    clients.get(0).run("SET online_dml = on");
+                    clients.get(0).run("SET online_dml = " + workload.onlineDml());
                 });
                 scheduler.runUntilIdle();
                 setup.result();
@@ -199,8 +207,8 @@ class DataMigrationCrashTest {
                         () -> this + "\n" + recovered + "\nis not in\n" + replay(acknowledged));
                 // A sequence that is behind would repeat a key, and a remaining job would reject the DDL.
                 client.run("INSERT INTO orders (id) SELECT -n FROM generate_series(1, 20) n");
-                for (String table : List.of("users", "orders", "notes", "drafts")) {
-                    assertEquals("0", client.outcome("ALTER TABLE " + table + " ADD later int"), this::toString);
+                for (String table : MigrationSchedule.tables(client::outcome)) {
+                    assertEquals("0", client.outcome("ALTER TABLE " + table + " ADD CHECK (true)"), this::toString);
                 }
                 MigrationSchedule.assertConsistent(client);
                 assertEquals(

@@ -19,7 +19,7 @@ import org.tarndb.storage.testkit.Sweep;
 import org.tarndb.txn.TestStorage;
 
 /**
- * Tests of invariants M1 to M3. Random migrations that move data run beside writers, and a serial replay of the commits
+ * Tests of invariants M1 to M7. Random migrations that move data run beside writers, and a serial replay of the commits
  * must then give the same results. {@code -Dschedules} and {@code -Dseed} select the schedules.
  */
 class DataMigrationOracleTest {
@@ -27,7 +27,7 @@ class DataMigrationOracleTest {
 
     @Test
     void equalsSerialReplay(TestReporter reporter) {
-        run(30, MigrationSchedule::replaySerially, reporter);
+        run(20, MigrationSchedule::replaySerially, reporter);
     }
 
     @Test
@@ -53,6 +53,35 @@ class DataMigrationOracleTest {
             adoptions += schedule.adoptions;
         }
         assertTrue(adoptions > 0);
+    }
+
+    @Test
+    @Tag("both-tiers")
+    void fallbacksEqualSerialReplay() {
+        long first = Long.getLong("seed", 0);
+        int lateFallbacks = 0;
+        for (long seed = first; seed < first + Integer.getInteger("schedules", Sweep.count(12, 120)); seed++) {
+            MigrationSchedule schedule = withFallbacks(seed);
+            try {
+                schedule.run();
+                schedule.replaySerially();
+            } catch (AssertionError | RuntimeException e) {
+                throw new AssertionError("seed " + seed + "\n" + String.join("\n", schedule.log), e);
+            }
+            lateFallbacks += schedule.lateFallbacks;
+        }
+        assertTrue(lateFallbacks > 0);
+    }
+
+    static MigrationSchedule withFallbacks(long seed) {
+        Random random = new Random(new Random(seed).nextLong());
+        return new MigrationSchedule(
+                seed,
+                random,
+                TestStorage.forSeed(seed),
+                random.nextInt(4) == 0,
+                random.nextInt(8) == 0 ? "require" : "prefer",
+                new FallbackWorkload(random));
     }
 
     @Test

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.tarndb.planner.session.MigrationWorkload.Program;
 import org.tarndb.planner.session.MigrationWorkload.Unit;
 
@@ -251,10 +250,7 @@ final class DataMigrationWorkload implements MigrationSchedule.Workload {
 
     @Override
     public List<String> contents(UnaryOperator<String> connection) {
-        String tables = connection.apply("SELECT tablename::text FROM pg_tables WHERE schemaname = current_schema()");
-        return Stream.of(tables.split("\\W+"))
-                .filter(table -> !table.isEmpty())
-                .sorted()
+        return MigrationSchedule.tables(connection).stream()
                 .map(table -> table
                         + connection.apply(
                                 "SELECT (to_jsonb(r) - 'n' - 'token')::text FROM " + table + " r ORDER BY 1"))

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.tarndb.planner.session.Client.ERROR;
 
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -15,12 +17,17 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.tarndb.planner.session.MigrationWorkload.Attempt;
 import org.tarndb.planner.session.MigrationWorkload.Program;
+import org.tarndb.storage.env.Clock;
+import org.tarndb.storage.env.Env;
 import org.tarndb.storage.journal.ControlledJournal;
 import org.tarndb.storage.testkit.Actor;
 import org.tarndb.storage.testkit.DeterministicScheduler;
@@ -38,6 +45,7 @@ final class MigrationSchedule {
     private static final String SEQUENCES =
             "SELECT sequencename::text, coalesce(last_value, 0) FROM pg_sequences WHERE schemaname = current_schema()";
     private static final Pattern POSITION = Pattern.compile("\\[(\\w+), (\\d+)]");
+    private static final Pattern TARGET = Pattern.compile("(?:UPDATE|DELETE FROM|INSERT INTO) (\\w+)");
 
     /** The SQL of a schedule. */
     interface Workload {
@@ -54,6 +62,11 @@ final class MigrationSchedule {
 
         /** Returns whether ONLINE statements are used, whose jobs reject writers before they take effect. */
         boolean startsJobs();
+
+        /** Returns the migration's setting of {@code online_dml}. */
+        default boolean onlineDml() {
+            return true;
+        }
     }
 
     final List<String> log = new ArrayList<>();
@@ -62,6 +75,10 @@ final class MigrationSchedule {
 
     /** The number of prepared commits that have adopted a shadow table. */
     int adoptions;
+    /** The number of warnings that a statement blocks writers. */
+    int fallbacks;
+    /** The number of those that came after the statement's first run. */
+    int lateFallbacks;
 
     private final long seed;
     private final TestStorage storage;
@@ -76,6 +93,9 @@ final class MigrationSchedule {
     private final Map<Long, Integer> positions = new HashMap<>();
     /** The first and last position in that list at which each transaction may have taken effect. */
     private final Map<Attempt, int[]> windows = new LinkedHashMap<>();
+
+    /** The first position at which each transaction may have run its latest statement. */
+    private final Map<Attempt, Integer> lastSteps = new HashMap<>();
 
     private final Set<Attempt> rejectedByJob = new HashSet<>();
     private List<String> contents = List.of();
@@ -96,6 +116,39 @@ final class MigrationSchedule {
         return contents;
     }
 
+    /**
+     * Returns an environment in which each reading of the wall clock is later than the previous one, and earlier than
+     * those of a new scheduler that recovers the database.
+     */
+    static Env env(DeterministicScheduler scheduler) {
+        AtomicLong readings = new AtomicLong();
+        Clock clock = new Clock() {
+            @Override
+            public long nanoTime() {
+                return scheduler.nanoTime();
+            }
+
+            @Override
+            public Instant now() {
+                return scheduler.now().minus(1, ChronoUnit.DAYS).plus(readings.incrementAndGet(), ChronoUnit.MICROS);
+            }
+        };
+        return new Env(
+                Env.system().files(), clock, scheduler, scheduler, Env.system().entropy());
+    }
+
+    static boolean isDdl(String sql) {
+        return sql.matches("(ALTER|CREATE(?! TEMP)|DROP|TRUNCATE).*");
+    }
+
+    static List<String> tables(UnaryOperator<String> connection) {
+        String names = connection.apply("SELECT tablename::text FROM pg_tables WHERE schemaname = current_schema()");
+        return Stream.of(names.split("\\W+"))
+                .filter(name -> !name.isEmpty())
+                .sorted()
+                .toList();
+    }
+
     void run() {
         ControlledJournal journal = new ControlledJournal();
         journal.setAutomatic(true);
@@ -103,7 +156,7 @@ final class MigrationSchedule {
             InMemoryDatabase db = new InMemoryDatabase(
                     Database.withJournal(
                             "migrations",
-                            InMemoryDatabase.env(scheduler),
+                            env(scheduler),
                             storage.optionsWithShadowTables(),
                             JobOptions.DEFAULT,
                             journal),
@@ -144,7 +197,8 @@ final class MigrationSchedule {
             clients.get(clients.size() - 1).run("SET default_transaction_isolation = '" + program.isolation + "'");
         }
         clients.get(0).run("SET online_ddl = " + onlineDdl);
-        clients.get(0).run("SET online_dml = on");
+        clients.get(0).run("SET online_dml = " + workload.onlineDml());
+        log.add("online_ddl = " + onlineDdl + ", online_dml = " + workload.onlineDml());
         journal.onAppend((record, csn) -> {
             positions.put(csn, prepared.size());
             prepared.add(attemptOf(CommitRecord.decode(record, "record"), programsByThread));
@@ -211,7 +265,9 @@ final class MigrationSchedule {
         int firstPending =
                 journal.pendingCsns().stream().findFirst().map(positions::get).orElse(prepared.size());
         int[] window = windows.computeIfAbsent(program.next(), attempt -> new int[] {firstPending, 0});
+        lastSteps.put(program.current(), firstPending);
         program.step(sql -> {
+            client.session().setNoticeListener(notice -> onNotice(notice.message(), sql));
             String name = Thread.currentThread().getName();
             log.add(name + " (" + program.isolation + "): " + sql);
             long endedJobs = jobs.statuses().stream().filter(JobStatus::isEnded).count();
@@ -222,14 +278,14 @@ final class MigrationSchedule {
                     && jobs.statuses().size() > endedJobs) {
                 rejectedByJob.add(program.current());
             }
-            log.add(name + " -> " + outcome);
+            log.add(name + " -> " + outcome + (outcome.startsWith(ERROR) ? " " + client.lastError() : ""));
             assertFalse(
                     outcome.equals(ERROR + "40P01")
                             && program == workload.programs().get(0)
                             && !onlineDdl.equals("off")
                             && !workload.startsJobs()
                             && Stream.concat(program.current().statements.stream(), Stream.of(sql))
-                                    .anyMatch(statement -> statement.matches("(ALTER|CREATE|DROP|TRUNCATE).*")),
+                                    .anyMatch(MigrationSchedule::isDdl),
                     "a migration has lost a deadlock");
             assertTrue(
                     !outcome.equals(ERROR + "40001")
@@ -239,6 +295,15 @@ final class MigrationSchedule {
             return outcome;
         });
         window[1] = prepared.size();
+    }
+
+    private void onNotice(String message, String sql) {
+        if (message.contains("blocks writers")) {
+            log.add(message);
+            fallbacks++;
+            lateFallbacks +=
+                    message.contains(sql.substring(0, Math.min(sql.length(), 100))) && !sql.equals("COMMIT") ? 0 : 1;
+        }
     }
 
     /** Replays the schedule on a new Tarn database, without concurrency or {@code online_ddl}. */
@@ -252,10 +317,20 @@ final class MigrationSchedule {
 
     /**
      * Repeats the commits on one connection, after the setup. A transaction that failed or changed nothing must
-     * have the same outcome at some point between its start and its end.
+     * have the same outcome at some point between its start and its end. A migration that failed with 40001 must have
+     * another result, or an error, at some point during its last statement (invariant M4).
      */
     void replaySerially(UnaryOperator<String> connection) {
-        windows.keySet().removeIf(attempt -> prepared.contains(attempt) || attempt.failure.startsWith("40"));
+        windows.keySet()
+                .removeIf(attempt ->
+                        prepared.contains(attempt) || (attempt.failure.startsWith("40") && !hasConflicted(attempt)));
+        windows.forEach((attempt, window) -> window[0] = hasConflicted(attempt) ? lastSteps.get(attempt) : window[0]);
+        // Before its first DDL, a transaction has one time, and a check can reject that for a newer row.
+        windows.keySet()
+                .removeIf(attempt -> attempt.failure.equals("23514")
+                        && workload instanceof FallbackWorkload
+                        && workload.programs().get(0).attempts.contains(attempt)
+                        && attempt.statements.stream().noneMatch(MigrationSchedule::isDdl));
         // An ONLINE job rejects the rows that its target would, even if it then fails or takes effect much later.
         windows.keySet().removeIf(rejectedByJob::contains);
         windows.keySet()
@@ -266,14 +341,15 @@ final class MigrationSchedule {
             windows.entrySet()
                     .removeIf(open -> open.getValue()[0] <= position
                             && position <= open.getValue()[1]
-                            && explains(probe(connection, open.getKey()), open.getKey()));
+                            && explains(connection, open.getKey()));
             if (i < prepared.size()
                     && prepared.get(i).failure.isEmpty()
                     && !prepared.get(i).statements.isEmpty()) {
                 Attempt commit = prepared.get(i);
+                verifyUndoneQueries(connection, commit);
                 assertEquals(
-                        comparable(commit, replay(connection, commit, "COMMIT")),
-                        comparable(commit, commit.outcomes),
+                        comparable(commit.statements, replay(connection, commit.statements, "COMMIT"), commit),
+                        comparable(commit.statements, commit.outcomes, commit),
                         commit::toString);
             }
         }
@@ -281,18 +357,53 @@ final class MigrationSchedule {
         assertEquals(List.of(), List.copyOf(windows.keySet()), "outcomes that no serial order explains");
 
         // Rollbacks leave gaps, so a sequence may only be ahead of its serial position.
-        Map<String, Long> serial = positions(connection.apply(SEQUENCES));
+        Map<String, Long> serial = positions(connection);
         Map<String, Long> actual = positions(sequences);
         assertEquals(serial.keySet(), actual.keySet());
         serial.forEach((name, value) -> assertTrue(
                 actual.getOrDefault(name, 0L) >= value, () -> "sequences " + actual + " are behind " + serial));
     }
 
-    /** A repair can report the violation of an earlier statement, which a writer has caused meanwhile. */
-    private boolean explains(List<String> serial, Attempt attempt) {
-        return comparable(attempt, serial).equals(comparable(attempt, attempt.outcomes))
+    /** Checks the rows that a migration has received before it rolled back to a savepoint. */
+    private void verifyUndoneQueries(UnaryOperator<String> connection, Attempt commit) {
+        List<String> received = queryResults(commit.received);
+        if (isMigration(commit)
+                && received.size() > queryResults(commit.outcomes).size()) {
+            List<String> serial = queryResults(probe(connection, commit.sent));
+            // Undone DDL may fail by now, and then skips the queries after it.
+            assertEquals(serial.size() == received.size() ? serial : received, received, commit.sent::toString);
+        }
+    }
+
+    private static List<String> queryResults(List<String> outcomes) {
+        return outcomes.stream().filter(outcome -> outcome.startsWith("[")).toList();
+    }
+
+    /** Returns whether a migration has failed with 40001. Before its first DDL, a read snapshot may conflict as usual. */
+    private boolean hasConflicted(Attempt attempt) {
+        return attempt.failure.equals("40001")
+                && !onlineDdl.equals("off")
+                && !workload.startsJobs()
+                && workload.programs().get(0).attempts.contains(attempt)
+                && (workload.programs().get(0).isolation.equals("READ COMMITTED")
+                        || attempt.sent.stream().anyMatch(MigrationSchedule::isDdl));
+    }
+
+    private boolean explains(UnaryOperator<String> connection, Attempt attempt) {
+        if (hasConflicted(attempt)) {
+            List<String> serial = comparable(attempt.sent, probe(connection, attempt.sent), attempt);
+            List<String> received = comparable(attempt.sent, attempt.received, attempt);
+            return IntStream.range(0, serial.size())
+                    .anyMatch(i -> received.get(i).equals(ERROR + "40001")
+                            ? serial.get(i).startsWith(ERROR)
+                            : !serial.get(i).equals(received.get(i)));
+        }
+        List<String> serial = probe(connection, attempt.statements);
+        // A repair can report the violation of an earlier statement, which a writer has caused meanwhile.
+        return comparable(attempt.statements, serial, attempt)
+                        .equals(comparable(attempt.statements, attempt.outcomes, attempt))
                 || (isMigration(attempt)
-                        && attempt.failure.matches("2[23]...")
+                        && attempt.failure.matches("2[23]...|P0001")
                         && serial.stream()
                                 .filter(outcome -> outcome.startsWith("error"))
                                 .findFirst()
@@ -304,12 +415,31 @@ final class MigrationSchedule {
                 && attempt.statements.stream().anyMatch(sql -> sql.matches("(?s)(ALTER|CREATE|DO|DROP|TRUNCATE) .*"));
     }
 
-    /** Removes the update counts of a migration, which may come from an earlier state (invariant M2). */
-    private List<String> comparable(Attempt attempt, List<String> outcomes) {
-        boolean isMigration = isMigration(attempt);
-        return outcomes.stream()
-                .map(outcome -> isMigration && outcome.matches("\\d+") ? "count" : outcome)
+    /** Removes the update counts that may come from an earlier state (invariant M7). */
+    private List<String> comparable(List<String> statements, List<String> outcomes, Attempt attempt) {
+        return IntStream.range(0, outcomes.size())
+                .mapToObj(i -> outcomes.get(i).matches("\\d+") && !hasTrueCount(statements.get(i), attempt)
+                        ? "count"
+                        : outcomes.get(i))
                 .toList();
+    }
+
+    private boolean hasTrueCount(String sql, Attempt attempt) {
+        if (!isMigration(attempt) || workload.onlineDml()) {
+            return !isMigration(attempt);
+        }
+        // Until the commit, a replay does not know which tables the transaction will redefine.
+        Matcher target = TARGET.matcher(sql);
+        return hasConflicted(attempt)
+                || (!isDdl(sql)
+                        && target.find()
+                        && attempt.statements.stream()
+                                .noneMatch(
+                                        ddl -> isDdl(ddl) && ddl.matches(".*(TABLE|ON) " + target.group(1) + " .*")));
+    }
+
+    static Map<String, Long> positions(UnaryOperator<String> connection) {
+        return positions(connection.apply(SEQUENCES));
     }
 
     private static Map<String, Long> positions(String outcome) {
@@ -319,25 +449,25 @@ final class MigrationSchedule {
     }
 
     /** Returns the outcomes of a transaction, and leaves the tables and sequences as they were. */
-    private static List<String> probe(UnaryOperator<String> connection, Attempt attempt) {
+    private static List<String> probe(UnaryOperator<String> connection, List<String> statements) {
         Runnable restore = saveSequences(connection);
-        List<String> outcomes = replay(connection, attempt, "ROLLBACK");
+        List<String> outcomes = replay(connection, statements, "ROLLBACK");
         restore.run();
         return outcomes;
     }
 
     /** Returns an action that restores the current positions of the sequences. */
     static Runnable saveSequences(UnaryOperator<String> connection) {
-        Map<String, Long> saved = positions(connection.apply(SEQUENCES));
+        Map<String, Long> saved = positions(connection);
         return () -> saved.forEach((name, value) -> {
             String unused =
                     connection.apply("SELECT setval('%s', %d, %b)".formatted(name, Math.max(value, 1), value > 0));
         });
     }
 
-    private static List<String> replay(UnaryOperator<String> connection, Attempt attempt, String end) {
+    private static List<String> replay(UnaryOperator<String> connection, List<String> statements, String end) {
         assertEquals("0", connection.apply("BEGIN"));
-        List<String> outcomes = attempt.statements.stream()
+        List<String> outcomes = statements.stream()
                 .map(sql -> connection.apply(sql.replace(MigrationWorkload.ONLINE, "")))
                 .toList();
         assertEquals("0", connection.apply(end));

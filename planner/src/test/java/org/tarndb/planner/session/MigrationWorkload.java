@@ -1,7 +1,9 @@
 package org.tarndb.planner.session;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -13,6 +15,9 @@ import java.util.stream.Stream;
  */
 final class MigrationWorkload implements MigrationSchedule.Workload {
     static final String ONLINE = " ONLINE";
+    /** The statement with which a connection continues after an error. */
+    static final String RECOVERY = "ROLLBACK TO failed";
+
     private static final int WRITERS = 3;
 
     private static final List<String> SETUP = List.of(
@@ -42,6 +47,10 @@ final class MigrationWorkload implements MigrationSchedule.Workload {
     static final class Attempt {
         final List<String> statements = new ArrayList<>();
         final List<String> outcomes = new ArrayList<>();
+        /** All statements, including savepoints and what they have undone, and their outcomes. */
+        final List<String> sent = new ArrayList<>();
+
+        final List<String> received = new ArrayList<>();
         String failure = "";
         boolean ended;
 
@@ -56,8 +65,8 @@ final class MigrationWorkload implements MigrationSchedule.Workload {
         final String isolation;
         final List<Attempt> attempts = new ArrayList<>();
         private final List<Unit> units;
+        private final Map<String, Integer> savepoints = new HashMap<>();
         private int position;
-        private int savepoint;
 
         Program(String isolation, List<Unit> units) {
             this.isolation = isolation;
@@ -94,16 +103,23 @@ final class MigrationWorkload implements MigrationSchedule.Workload {
             }
             String sql = position < unit.statements.size() ? unit.statements.get(position++) : "COMMIT";
             String outcome = connection.apply(sql);
+            if (!sql.equals("COMMIT")) {
+                attempt.sent.add(sql);
+                attempt.received.add(outcome);
+            }
             if (sql.startsWith("SAVEPOINT")) {
-                savepoint = attempt.statements.size();
+                savepoints.put(sql.substring("SAVEPOINT".length()), attempt.statements.size());
             } else if (sql.startsWith("ROLLBACK TO")) {
+                int savepoint = savepoints.get(sql.substring("ROLLBACK TO".length()));
                 attempt.statements.subList(savepoint, attempt.statements.size()).clear();
                 attempt.outcomes.subList(savepoint, attempt.outcomes.size()).clear();
             } else if (!sql.equals("COMMIT")) {
                 attempt.statements.add(sql);
                 attempt.outcomes.add(outcome);
             }
-            if (outcome.startsWith(Client.ERROR)) {
+            boolean recovers = outcome.equals(Client.ERROR + "22012")
+                    && unit.statements.stream().skip(position).limit(1).anyMatch(RECOVERY::equals);
+            if (outcome.startsWith(Client.ERROR) && !recovers) {
                 attempt.failure = outcome.substring(Client.ERROR.length());
                 if (unit.inBlock) {
                     String unused = connection.apply("ROLLBACK");
