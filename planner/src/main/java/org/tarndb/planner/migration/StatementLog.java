@@ -21,6 +21,7 @@ import org.tarndb.planner.api.Result;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.version.SequencePosition;
 import org.tarndb.txn.MigrationRunner;
@@ -312,7 +313,10 @@ final class StatementLog {
             result = entry.action.apply(cancellation);
         } catch (TarnException e) {
             // A client that sets savepoints might have recovered from the error.
-            if ((entry.sqlState == null && savepoints.isEmpty()) || e.isDeferred() || !DataStatement.dependsOnRow(e)) {
+            if ((entry.sqlState == null && savepoints.isEmpty())
+                    || e.isDeferred()
+                    || e.code() == ErrorCode.FEATURE_NOT_SUPPORTED
+                    || !DataStatement.dependsOnRow(e)) {
                 throw e;
             }
             return e.sqlState().equals(entry.sqlState);

@@ -60,7 +60,9 @@ class DataMigrationOracleTest {
     void fallbacksEqualSerialReplay() {
         long first = Long.getLong("seed", 0);
         int lateFallbacks = 0;
-        for (long seed = first; seed < first + Integer.getInteger("schedules", Sweep.count(12, 120)); seed++) {
+        LongStream seeds = LongStream.range(first, first + Integer.getInteger("schedules", Sweep.count(12, 120)));
+        // In seed 15990, a replay with a savepoint meets 0A000.
+        for (long seed : LongStream.concat(seeds, LongStream.of(15990)).toArray()) {
             MigrationSchedule schedule = withFallbacks(seed);
             try {
                 schedule.run();
