@@ -265,6 +265,11 @@ public final class SessionMigration implements MigrationSession {
                     && isActive()
                     && (statement.planned().privileges().callsRoutines() || times.readsStored(statement.planned()))) {
                 result = Result.ofRows(host.materialize(rows)); // A later fetch could not fall back.
+            } else if (rows != null
+                    && rows.isStreaming()
+                    && !isActive()
+                    && !statement.planned().sizes().isEmpty()) {
+                times.onStreamed();
             }
         } finally {
             times.afterStatement(isQuery);

@@ -57,6 +57,8 @@ final class TimeUses {
 
     private @Nullable Use ordinary;
     private long reads;
+    /** Whether a query before the migration has streamed its rows, whose reads of the time are not reported. */
+    private boolean hasStreamed;
 
     // The client's running statement, apart from its stages
     private final Set<PlannedStatement> plans = Collections.newSetFromMap(new IdentityHashMap<>(2));
@@ -76,6 +78,7 @@ final class TimeUses {
     void truncate(int count) {
         uses.subList(count, uses.size()).clear();
         ordinary = null;
+        hasStreamed &= count > 0;
         plans.clear();
         hasRead = false;
         if (count == 0) {
@@ -164,6 +167,10 @@ final class TimeUses {
         if (hasRead && ordinary != null) {
             ordinary.isCompared = true;
         }
+    }
+
+    void onStreamed() {
+        hasStreamed = true;
     }
 
     /** Reports a statement that is not a stage. */
@@ -278,7 +285,7 @@ final class TimeUses {
 
     /** Returns whether a statement has read a time that the migration has replaced with {@code now}. */
     boolean hasStale(@Nullable Instant now) {
-        return uses.stream().anyMatch(use -> isStale(use, now));
+        return (hasStreamed && now != null) || uses.stream().anyMatch(use -> isStale(use, now));
     }
 
     boolean hasAny() {
