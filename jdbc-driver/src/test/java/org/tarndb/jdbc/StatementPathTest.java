@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class StatementPathTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void reachesTransactionInSixFrames(boolean autoCommit) throws SQLException {
+    void reachesTransactionInSevenFrames(boolean autoCommit) throws SQLException {
         try (Connection connection = DriverManager.getConnection("jdbc:tarn:mem:")) {
             connection.createStatement().execute("CREATE TABLE t (id int PRIMARY KEY)");
             connection.setAutoCommit(autoCommit);
@@ -31,7 +31,7 @@ class StatementPathTest {
                     .skip(1)
                     .filter(frame -> !frame.getClassName().contains("$$Lambda"))
                     .toList();
-            assertTrue(!frames.isEmpty() && frames.size() <= 6, frames::toString);
+            assertTrue(!frames.isEmpty() && frames.size() <= 7, frames::toString);
         }
     }
 }

@@ -18,6 +18,7 @@ class ArchitectureTest extends ArchitectureSuite {
             "contrib",
             "registry",
             "session",
+            "portal",
             "migration",
             "settings",
             "prepare",

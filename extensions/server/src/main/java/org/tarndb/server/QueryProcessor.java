@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.CopyFormat;
 import org.tarndb.planner.api.NamedStatement;
@@ -37,7 +37,6 @@ final class QueryProcessor {
     private static final String MESSAGE_TYPES = "BESDPQCHXFdcf";
 
     private static final int UNKNOWN_OID = TypeOids.of(SqlType.UNKNOWN);
-    private static final Pattern COMMIT = Pattern.compile("(?i)COMMIT|END");
     private static final IntPredicate ALL_TEXT = column -> false;
 
     private final RemoteSession remote;
@@ -239,7 +238,8 @@ final class QueryProcessor {
         // Check the syntax first, because a later syntax error cannot undo a COMMIT.
         if (texts.size() > 1
                 && texts.subList(0, texts.size() - 1).stream()
-                        .anyMatch(text -> COMMIT.matcher(text.sql()).lookingAt())) {
+                        .anyMatch(text -> Stream.of("COMMIT", "END")
+                                .anyMatch(verb -> text.sql().regionMatches(true, 0, verb, 0, verb.length())))) {
             for (StatementText text : texts) {
                 statementOffset = text.offset();
                 ParseQueue.checkSyntax(remote, text.sql());

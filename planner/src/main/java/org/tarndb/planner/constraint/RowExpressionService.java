@@ -152,11 +152,11 @@ public final class RowExpressionService implements RowExpressionCompiler {
     }
 
     /** The services that replace a session for the functions of {@link Input#LEADER}. */
-    private record FillServices(Env env, Map<String, SequenceDef> sequences, ToLongFunction<SequenceDef> counters)
+    private record FillServices(Env env, Map<String, SequenceDef> sequencesByName, ToLongFunction<SequenceDef> counters)
             implements SessionServices {
         @Override
         public long nextValue(String name, Cancellation cancellation) {
-            return counters.applyAsLong(Objects.requireNonNull(sequences.get(name)));
+            return counters.applyAsLong(Objects.requireNonNull(sequencesByName.get(name)));
         }
 
         @Override

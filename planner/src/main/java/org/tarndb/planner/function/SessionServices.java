@@ -184,9 +184,13 @@ public interface SessionServices {
         throw noSession();
     }
 
+    default SessionSequences sequences() {
+        throw noSession();
+    }
+
     /** Advances the sequence with a name, and returns its new value. */
     default long nextValue(String sequence, Cancellation cancellation) {
-        return catalog().nextValue(sequence, cancellation);
+        return sequences().nextValue(sequence, cancellation);
     }
 
     /** Returns the current privileges of the session's current user. */

@@ -11,6 +11,13 @@ import org.tarndb.storage.error.TarnException;
  * Sizes are estimates. Thread-safe.
  */
 public final class RetainedMemory {
+    private static final long MAX_NAMED_BYTES = Runtime.getRuntime().maxMemory() / 8;
+
+    private static final long ENTRY_BYTES = 1024;
+
+    /** Smaller unnamed objects are not counted, so ordinary queries do not contend for the shared counter. */
+    private static final long MIN_UNNAMED_BYTES = 64 << 10;
+
     private final long limitBytes;
 
     /** The size up to which a session is exempt, so that large sessions cannot starve small ones. */
@@ -65,6 +72,8 @@ public final class RetainedMemory {
     /** The reservations of one session. Growth beyond the limit fails with OUT_OF_MEMORY. Not thread-safe. */
     public final class Account {
         private long heldBytes;
+        private long namedBytes;
+        private final IdentityHashMap<Object, Footprint> reservations = new IdentityHashMap<>();
 
         public void reserve(Footprint size) {
             add(size, heldBytes + size.totalBytes() <= allowanceBytes);
@@ -74,6 +83,33 @@ public final class RetainedMemory {
         public void release(Footprint size) {
             remove(size);
             heldBytes -= size.totalBytes();
+        }
+
+        /** Reserves memory for a prepared statement or a portal, whose name may be empty. */
+        public void reserve(String name, Object object, Footprint content) {
+            if (name.isEmpty() && content.totalBytes() < MIN_UNNAMED_BYTES) {
+                return;
+            }
+            Footprint size = content.plus(ENTRY_BYTES + name.length());
+            long total = namedBytes + (name.isEmpty() ? 0 : size.totalBytes());
+            if (total > MAX_NAMED_BYTES) {
+                throw new TarnException(
+                                ErrorCode.LIMIT_EXCEEDED,
+                                "prepared statements and cursors of this session use too much memory")
+                        .withHint("Release some with DEALLOCATE or CLOSE.");
+            }
+            reserve(size);
+            reservations.put(object, size);
+            namedBytes = total;
+        }
+
+        public void release(String name, Object object) {
+
+            Footprint size = reservations.remove(object);
+            if (size != null) {
+                release(size);
+                namedBytes -= name.isEmpty() ? 0 : size.totalBytes();
+            }
         }
 
         /** Acts like {@link #resize}, but returns false if that exceeds the limit. */

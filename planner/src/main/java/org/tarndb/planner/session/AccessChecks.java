@@ -5,6 +5,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.RequiredPrivileges;
+import org.tarndb.planner.portal.Portals;
 import org.tarndb.planner.security.ErrorRedaction;
 import org.tarndb.planner.security.StatementRules;
 import org.tarndb.planner.settings.SessionIdentity;
@@ -26,7 +27,7 @@ final class AccessChecks {
     private final Database database;
     private final SessionSettings settings;
     private final SessionReadViews views;
-    private final SessionObjects objects;
+    private final Portals portals;
     private final DefaultSessionCatalog catalog;
     private final SessionIdentity identity;
     private boolean restricted;
@@ -35,12 +36,12 @@ final class AccessChecks {
             Database database,
             SessionSettings settings,
             SessionReadViews views,
-            SessionObjects objects,
+            Portals portals,
             DefaultSessionCatalog catalog) {
         this.database = database;
         this.settings = settings;
         this.views = views;
-        this.objects = objects;
+        this.portals = portals;
         this.catalog = catalog;
         this.identity = settings.identity();
     }
@@ -51,7 +52,7 @@ final class AccessChecks {
         SettingChanges.Snapshot before = settings.changes().snapshot();
         restricted = true;
         try {
-            objects.withOwnPortals(action);
+            portals.withOwnPortals(action);
         } finally {
             restricted = outer;
             settings.changes().rollbackTo(before);

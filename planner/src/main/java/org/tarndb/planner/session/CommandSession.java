@@ -296,7 +296,7 @@ final class CommandSession implements SessionControl {
         return scope -> {
             context.setView(scope.view());
             scope.setTablesInUse(
-                    id -> context.isUsedByCaller(id) || session.objects().usesTable(id));
+                    id -> context.isUsedByCaller(id) || session.portals().usesTable(id));
             if (session.identity().isAdministrator()) {
                 body.accept(scope);
             } else {

@@ -1,7 +1,11 @@
 package org.tarndb.planner.session;
 
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.statement.Copy;
+import org.tarndb.parser.ast.statement.SessionStatement;
 import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.parser.script.Highlighter;
 import org.tarndb.parser.script.TokenClass;
@@ -11,18 +15,26 @@ import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.Result;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.StatementKind;
+import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.EagerQueryPlan;
 import org.tarndb.planner.exec.statement.QueryPlan;
+import org.tarndb.planner.portal.PortalStatement;
+import org.tarndb.planner.prepare.PlannedStatement;
 import org.tarndb.planner.prepare.RetainedMemory.Footprint;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.TypeDef;
 import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
 import org.tarndb.storage.type.TypeOids;
+import org.tarndb.txn.statement.RowTracker;
 
 /** The implementation of {@link NamedStatement}, created by PREPARE or by the protocol's Parse message. */
-final class DefaultNamedStatement implements NamedStatement {
+final class DefaultNamedStatement implements PortalStatement {
     /** A rough estimate of the syntax tree and plan, per character of SQL outside string literals. */
     private static final long BYTES_PER_CHARACTER = 32;
 
@@ -62,12 +74,13 @@ final class DefaultNamedStatement implements NamedStatement {
         return new DefaultNamedStatement(prepared == null ? null : prepared.forCursor(cancellation));
     }
 
-    @Nullable
-    Statement syntax() {
+    @Override
+    public @Nullable Statement syntax() {
         return prepared == null ? null : prepared.parsed().statement();
     }
 
-    boolean mayWriteAndReturnRows() {
+    @Override
+    public boolean mayWriteAndReturnRows() {
         return prepared != null
                 && (prepared.planned().plan() instanceof EagerQueryPlan
                         || (!(prepared.planned().plan() instanceof QueryPlan)
@@ -82,7 +95,8 @@ final class DefaultNamedStatement implements NamedStatement {
     }
 
     /** Returns the estimated size. Sessions share the syntax tree and plan of a cached statement. */
-    Footprint footprint() {
+    @Override
+    public Footprint footprint() {
         if (planBytes == 0) {
             planBytes = estimatePlanBytes(sql());
         }
@@ -106,8 +120,8 @@ final class DefaultNamedStatement implements NamedStatement {
                 .sum();
     }
 
-    /** Executes the statement. The caller applies the statement timeout. */
-    Result execute(Parameters arguments, Cancellation cancellation, boolean onDemand) {
+    @Override
+    public Result execute(Parameters arguments, Cancellation cancellation, boolean onDemand) {
         if (prepared == null) {
             return Result.ofCount(0);
         }
@@ -116,7 +130,9 @@ final class DefaultNamedStatement implements NamedStatement {
         } else {
             customPlans++;
         }
-        StatementExecutor.Mode mode = new StatementExecutor.Mode(false, onDemand);
+        // Lazy locks and side effects need a transaction that lasts until the last row is fetched.
+        StatementExecutor.Mode mode = new StatementExecutor.Mode(
+                false, onDemand && !prepared.session().transaction().commitsEachStatement());
         return prepared.session()
                 .executor()
                 .execute(prepared, arguments, StatementExecutor.NO_TIMEOUT, cancellation, mode, null, 0);
@@ -175,5 +191,65 @@ final class DefaultNamedStatement implements NamedStatement {
     @Override
     public @Nullable CopyFormat copyFormat() {
         return prepared == null ? null : prepared.planned().plan().copyFormat();
+    }
+
+    @Override
+    public @Nullable PlannedStatement query() {
+        return prepared != null && prepared.isSelect() ? prepared.planned() : null;
+    }
+
+    @Override
+    public @Nullable RowTracker tracker() {
+        return prepared == null ? null : prepared.tracker();
+    }
+
+    @Override
+    public boolean isCommand() {
+        return prepared != null && prepared.planned().plan() instanceof CommandPlan;
+    }
+
+    @Override
+    public TarnException redact(TarnException error) {
+        return Objects.requireNonNull(prepared).session().checks().redact(error, prepared);
+    }
+
+    /** Checks the statement of a cursor. EXECUTE cannot start a cycle, because it checks its own target. */
+    @Override
+    public void requireFetchable() {
+        if (!(syntax() instanceof SessionStatement.Execute)) {
+            requireNotNested();
+        }
+    }
+
+    /** Prevents cycles, which the protocol could create by naming an EXECUTE or FETCH. */
+    void requireNotNested() {
+        if (syntax() instanceof SessionStatement || syntax() instanceof Copy) {
+            throw new TarnException(
+                    ErrorCode.FEATURE_NOT_SUPPORTED, "EXECUTE or FETCH of this utility statement is not supported");
+        }
+    }
+
+    @Override
+    public void requireCurrentTypes() {
+        for (ResultColumn column : columns()) {
+            for (SqlType type : column.type().withNestedTypes().toList()) {
+                SqlType now = TypeDef.refresh(
+                        type, Objects.requireNonNull(prepared).session().views().latestCatalog());
+                if (type.kind() == TypeKind.ENUM
+                        ? !now.enumDef().includes(type.enumDef())
+                        : type.compositeDef() != null && !numbersOf(type).equals(numbersOf(now))) {
+                    throw new TarnException(
+                                    ErrorCode.FEATURE_NOT_SUPPORTED,
+                                    "cannot fetch from a held cursor after type " + now + " has changed")
+                            .withHint("Declare the cursor again.");
+                }
+            }
+        }
+    }
+
+    private static List<Integer> numbersOf(SqlType row) {
+        return IntStream.range(0, row.fields().size())
+                .mapToObj(Objects.requireNonNull(row.compositeDef())::numberOf)
+                .toList();
     }
 }

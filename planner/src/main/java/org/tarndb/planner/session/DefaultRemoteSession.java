@@ -26,6 +26,8 @@ import org.tarndb.planner.api.Session;
 import org.tarndb.planner.catalog.PgType;
 import org.tarndb.planner.exec.statement.DmlPlan;
 import org.tarndb.planner.function.ClientConnection;
+import org.tarndb.planner.portal.DefaultPortal;
+import org.tarndb.planner.portal.Portals;
 import org.tarndb.planner.prepare.ParsedStatement;
 import org.tarndb.planner.prepare.PlannedStatement;
 import org.tarndb.planner.session.SessionTransaction.CommitUnit;
@@ -53,7 +55,7 @@ public final class DefaultRemoteSession implements RemoteSession, ClientConnecti
 
     private final DefaultSession session;
     private final SessionTransaction transaction;
-    private final SessionObjects objects;
+    private final Portals portals;
     private final UserDef user;
     private final DatabaseDef database;
     private final InetSocketAddress client;
@@ -85,7 +87,7 @@ public final class DefaultRemoteSession implements RemoteSession, ClientConnecti
     private DefaultRemoteSession(DefaultSession session, InetSocketAddress client, InetSocketAddress server) {
         this.session = session;
         this.transaction = session.transaction();
-        this.objects = session.objects();
+        this.portals = session.portals();
         this.user = session.identity().sessionUser();
         this.database = session.definition();
         this.client = client;
@@ -187,7 +189,7 @@ public final class DefaultRemoteSession implements RemoteSession, ClientConnecti
     @Override
     public NamedStatement parse(String name, String sql, int[] parameterOids) {
         if (name.isEmpty()) {
-            objects.closeStatement(name);
+            session.statements().closeStatement(name);
         }
         int count = split(sql).size();
         if (count > 1) {
@@ -214,7 +216,7 @@ public final class DefaultRemoteSession implements RemoteSession, ClientConnecti
         if (prepared != null) {
             requireDescribedTypes(prepared.planned());
         }
-        objects.add(name, statement, sql, false);
+        session.statements().add(name, statement, sql, false);
         return statement;
     }
 
@@ -286,7 +288,7 @@ public final class DefaultRemoteSession implements RemoteSession, ClientConnecti
 
     @Override
     public NamedStatement statement(String name) {
-        DefaultNamedStatement statement = objects.statement(name);
+        DefaultNamedStatement statement = session.statements().statement(name);
         requireRunnable(statement.syntax());
         DefaultPreparedSql prepared = statement.prepared();
         FixedParameters fixed = prepared == null ? null : prepared.fixedParameters();
@@ -311,25 +313,25 @@ public final class DefaultRemoteSession implements RemoteSession, ClientConnecti
 
     @Override
     public void closeStatement(String name) {
-        objects.closeStatement(name);
+        session.statements().closeStatement(name);
     }
 
     @Override
     public Portal bind(String name, NamedStatement statement, Parameters parameters, IntPredicate binaryColumns) {
         DefaultPortal portal = new DefaultPortal(
                 (DefaultNamedStatement) statement, parameters, binaryColumns, session.newCancellation());
-        objects.add(name, portal, statement.sql(), false);
+        portals.add(name, portal, statement.sql(), false);
         return portal;
     }
 
     @Override
     public Portal portal(String name) {
-        return objects.portal(name);
+        return portals.portal(name);
     }
 
     @Override
     public void closePortal(String name) {
-        objects.closePortal(name);
+        portals.closePortal(name);
     }
 
     @Override
@@ -421,7 +423,7 @@ public final class DefaultRemoteSession implements RemoteSession, ClientConnecti
 
     @Override
     public void abort(TarnException error) {
-        objects.closePortal("");
+        portals.closePortal("");
         boolean inBlock = transaction.isInBlock();
         transaction.afterError(error);
         if (inBlock) {

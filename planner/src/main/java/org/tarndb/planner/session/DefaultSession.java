@@ -39,6 +39,7 @@ import org.tarndb.planner.function.AvailableExtension;
 import org.tarndb.planner.function.SessionInfo;
 import org.tarndb.planner.function.builtin.BuiltinFunctions;
 import org.tarndb.planner.migration.SessionMigration;
+import org.tarndb.planner.portal.Portals;
 import org.tarndb.planner.prepare.RetainedMemory;
 import org.tarndb.planner.session.Savepoints.TransactionSavepoint;
 import org.tarndb.planner.session.StatementExecutor.Mode;
@@ -82,7 +83,8 @@ public final class DefaultSession implements Session {
     private final SqlEngine engine;
     private int processId;
     private final FunctionServices services = new FunctionServices(this);
-    private final SessionObjects objects;
+    private final Portals portals;
+    private final NamedStatements statements;
     private final SessionTransaction transaction;
     /** The modes with which AND CHAIN started the current block, or null. */
     private @Nullable Modes inheritedModes;
@@ -90,6 +92,8 @@ public final class DefaultSession implements Session {
     private final SessionSettings settings;
     private final StatementPreparer preparer;
     private final StatementExecutor executor;
+    private final DefaultSessionCatalog functionCatalog;
+    private final DefaultSessionSequences sequences;
     private final StatementStack stack;
     private final RoutineStatements nested;
     private final PlanValidator validator;
@@ -133,7 +137,8 @@ public final class DefaultSession implements Session {
         this.notifications = new SessionNotifications(
                 engine.database(), this::processId, () -> nested().joinTransaction(), sessionCancellation);
         this.retained = engine.server().retainedMemory.newAccount();
-        this.objects = new SessionObjects(retained, engine.database().env().clock());
+        this.portals = new Portals(retained, memory, engine.database().env().clock());
+        this.statements = new NamedStatements(retained, engine.database().env().clock());
         this.transaction = new SessionTransaction(
                 engine.database(),
                 processId,
@@ -152,9 +157,11 @@ public final class DefaultSession implements Session {
                 this::setAutoCommit);
         engine.server().parameters.forEach(settings::defineReadOnly);
         this.identity = settings.identity();
-        this.checks = new AccessChecks(engine.database(), settings, views(), objects, services.catalog());
+        this.functionCatalog = new DefaultSessionCatalog(engine, transaction, settings);
+        this.checks = new AccessChecks(engine.database(), settings, views(), portals, functionCatalog);
         this.stack = new StatementStack(
-                transaction, settings, objects, sentNotices, memory, access, caller -> nested().of(caller));
+                transaction, settings, portals, sentNotices, memory, access, caller -> nested().of(caller));
+        this.sequences = new DefaultSessionSequences(transaction, settings, stack, this::migrationInUse);
         this.routines = new RoutineCalls(engine, transaction, settings, stack);
         this.triggers = new SessionTriggers(settings, stack, routines, checks);
         this.indexes = new SessionIndexes(transaction, settings, stack, triggers, routines);
@@ -237,6 +244,14 @@ public final class DefaultSession implements Session {
 
     private RowEvaluator rowEvaluator() {
         return rowEvaluator;
+    }
+
+    DefaultSessionCatalog functionCatalog() {
+        return functionCatalog;
+    }
+
+    DefaultSessionSequences sequences() {
+        return sequences;
     }
 
     StatementExecutor executor() {
@@ -533,13 +548,13 @@ public final class DefaultSession implements Session {
             if (transaction.hasDeferredTriggers()) {
                 executor.runInternal("COMMIT", cancellation, StatementScope::fireDeferredTriggers);
             }
-        } while (objects.bufferHeldCursors(rows -> materialize(rows, 0), cancellation));
+        } while (portals.bufferHeldCursors(cancellation));
     }
 
     private void afterTransaction(boolean committed) {
         inheritedModes = null;
         transaction.activity().endTransaction(committed);
-        objects.endTransaction(committed);
+        portals.endTransaction(committed);
         settings.changes().endTransaction(committed);
     }
 
@@ -557,7 +572,7 @@ public final class DefaultSession implements Session {
         nested.requireNotNested();
         SessionMigration migration = migrationInUse();
         TransactionSavepoint savepoint =
-                transaction.savepoints().set(name, settings.changes().snapshot(), objects.lastPortalNumber());
+                transaction.savepoints().set(name, settings.changes().snapshot(), portals.lastPortalNumber());
         if (migration != null) {
             migration.afterSavepoint(savepoint.id());
         }
@@ -569,7 +584,7 @@ public final class DefaultSession implements Session {
         requireOpen();
         transaction.savepoints().rollbackTo(savepoint);
         TransactionSavepoint target = (TransactionSavepoint) savepoint;
-        objects.closePortalsAfter(target.lastPortalNumber());
+        portals.closePortalsAfter(target.lastPortalNumber());
         settings.changes().rollbackTo(target.settings());
     }
 
@@ -823,8 +838,12 @@ public final class DefaultSession implements Session {
         return services;
     }
 
-    SessionObjects objects() {
-        return objects;
+    NamedStatements statements() {
+        return statements;
+    }
+
+    Portals portals() {
+        return portals;
     }
 
     /** Returns the cluster to administer. The session then survives a step-down, which it may be about to cause. */
@@ -874,7 +893,8 @@ public final class DefaultSession implements Session {
         try {
             stop();
             engine.removeSession(this);
-            objects.close();
+            statements.close();
+            portals.close();
             settings.releaseMemory();
             memory.close();
             transaction.rollback();

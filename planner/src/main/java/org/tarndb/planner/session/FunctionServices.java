@@ -11,6 +11,8 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.Notice;
 import org.tarndb.planner.function.ClientConnection;
 import org.tarndb.planner.function.LargeObjects;
+import org.tarndb.planner.function.SessionCatalog;
+import org.tarndb.planner.function.SessionSequences;
 import org.tarndb.planner.function.SessionServices;
 import org.tarndb.planner.function.SessionServices.Prepared;
 import org.tarndb.planner.function.SessionServices.SettingInfo;
@@ -38,23 +40,17 @@ import org.tarndb.txn.view.ReadView;
 /** The adapter through which SQL functions access their session. Not thread-safe. */
 class FunctionServices implements SessionServices {
     private final DefaultSession session;
-    private final DefaultSessionCatalog catalog;
     private @Nullable Random random;
     private boolean seeded;
     private long lastMicros;
 
     FunctionServices(DefaultSession session) {
-        this(session, new DefaultSessionCatalog(session));
-    }
-
-    private FunctionServices(DefaultSession session, DefaultSessionCatalog catalog) {
         this.session = session;
-        this.catalog = catalog;
     }
 
     /** Returns services that keep the current settings, users and transaction time, whatever the session does next. */
     SessionServices freeze() {
-        return new Frozen(session, catalog);
+        return new Frozen(session);
     }
 
     @Override
@@ -129,7 +125,8 @@ class FunctionServices implements SessionServices {
     @Override
     public Map<Long, Database> openDatabases() {
         Map<Long, Database> open = new TreeMap<>();
-        for (long oid : catalog.catalog().access().shared().databases().keySet()) {
+        for (long oid :
+                session.views().latestCatalog().access().shared().databases().keySet()) {
             Database database = oid == session.definition().oid()
                     ? database()
                     : session.engine().server().databases.find(oid);
@@ -147,12 +144,12 @@ class FunctionServices implements SessionServices {
 
     @Override
     public Collection<Prepared> preparedStatements() {
-        return session.objects().listStatements();
+        return session.statements().listStatements();
     }
 
     @Override
     public Collection<Cursor> cursors() {
-        return session.objects().listCursors();
+        return session.portals().listCursors();
     }
 
     @Override
@@ -172,8 +169,13 @@ class FunctionServices implements SessionServices {
     }
 
     @Override
-    public DefaultSessionCatalog catalog() {
-        return catalog;
+    public SessionCatalog catalog() {
+        return session.functionCatalog();
+    }
+
+    @Override
+    public SessionSequences sequences() {
+        return session.sequences();
     }
 
     @Override
@@ -231,14 +233,14 @@ class FunctionServices implements SessionServices {
 
     @Override
     public void onTimeStored(TableDef table, int ordinal) {
-        session.migration().onTimeStored(catalog.catalog(), table, ordinal);
+        session.migration().onTimeStored(session.views().latestCatalog(), table, ordinal);
     }
 
     @Override
     public void afterWrite(TableDef table, Write write) {
         SessionMigration migration = session.transaction().migration();
         if (migration != null && migration.timeReads() > 0) {
-            migration.afterWrite(catalog.catalog(), table, write::mayStoreTime);
+            migration.afterWrite(session.views().latestCatalog(), table, write::mayStoreTime);
         }
     }
 
@@ -338,8 +340,8 @@ class FunctionServices implements SessionServices {
         private final UserDef sessionUser;
         private final @Nullable Instant transactionStart;
 
-        Frozen(DefaultSession session, DefaultSessionCatalog catalog) {
-            super(session, catalog);
+        Frozen(DefaultSession session) {
+            super(session);
             this.live = session.services();
             this.settings = session.settings().freeze();
             this.user = session.identity().current();

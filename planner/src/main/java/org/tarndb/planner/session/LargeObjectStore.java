@@ -22,7 +22,8 @@ import org.tarndb.planner.catalog.PgObjects;
 import org.tarndb.planner.command.copy.CopyFiles;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.function.LargeObjects;
-import org.tarndb.planner.session.LargeObjectDescriptors.Descriptor;
+import org.tarndb.planner.portal.LargeObjectDescriptors;
+import org.tarndb.planner.portal.LargeObjectDescriptors.Descriptor;
 import org.tarndb.storage.catalog.Acl;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.Privilege;
@@ -58,7 +59,7 @@ final class LargeObjectStore implements LargeObjects {
     LargeObjectStore(DefaultSession session) {
         this.session = session;
         this.caller = session.stack().currentContext();
-        this.descriptors = session.objects().largeObjects();
+        this.descriptors = session.portals().largeObjects();
     }
 
     @Override
@@ -121,7 +122,7 @@ final class LargeObjectStore implements LargeObjects {
                     .sequences()
                     .set(oids, new SequencePosition(start, false), caller.cancellation());
         }
-        return session.services().catalog().drawUnnoticed(oids, caller.cancellation());
+        return session.sequences().drawUnnoticed(oids, caller.cancellation());
     }
 
     @Override
@@ -180,7 +181,7 @@ final class LargeObjectStore implements LargeObjects {
                 require(oid, require(snapshot, oid), Privilege.SELECT);
             }
             return descriptors.add(
-                    new Descriptor(oid, snapshot, pin, session.objects().nextPortalNumber()));
+                    new Descriptor(oid, snapshot, pin, session.portals().nextPortalNumber()));
         } catch (RuntimeException e) {
             pin.close();
             throw e;

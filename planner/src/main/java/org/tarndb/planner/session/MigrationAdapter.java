@@ -135,7 +135,7 @@ record MigrationAdapter(DefaultSession session) implements MigrationHost {
 
     @Override
     public void setCurrentValue(long sequenceId, @Nullable Long value) {
-        session.services().catalog().setCurrentValue(sequenceId, value);
+        session.sequences().setCurrentValue(sequenceId, value);
     }
 
     @Override

@@ -29,6 +29,8 @@ import org.tarndb.planner.function.RoutineLanguage;
 import org.tarndb.planner.function.SessionInfo;
 import org.tarndb.planner.function.Variables;
 import org.tarndb.planner.migration.SessionMigration;
+import org.tarndb.planner.portal.DefaultPortal;
+import org.tarndb.planner.portal.PortalCursor;
 import org.tarndb.planner.session.StatementExecutor.Mode;
 import org.tarndb.planner.session.StatementStack.Phase;
 import org.tarndb.planner.settings.SessionSettings;
@@ -83,7 +85,7 @@ final class RoutineStatements {
         Runnable undo = undoNested;
         undoNested = null;
         if (!statementCursors.isEmpty()) {
-            statementCursors.forEach(session.objects()::closePortal);
+            statementCursors.forEach(session.portals()::closePortal);
             statementCursors.clear();
         }
         if (transaction.commitsAfterNested()) {
@@ -135,7 +137,7 @@ final class RoutineStatements {
         Savepoint start = current == null ? null : current.savepoint();
         long joinsBefore = joins;
         int lockCount = transaction.locks().transactionLockCount();
-        long lastPortal = session.objects().lastPortalNumber();
+        long lastPortal = session.portals().lastPortalNumber();
         SettingChanges.Snapshot settingsBefore = settings.changes().snapshot();
         return () -> {
             if (current != null) {
@@ -149,7 +151,7 @@ final class RoutineStatements {
                         ErrorCode.FEATURE_NOT_SUPPORTED,
                         "a non-volatile function cannot undo the statements of a volatile one");
             }
-            session.objects().closePortalsAfter(lastPortal);
+            session.portals().closePortalsAfter(lastPortal);
             settings.changes().rollbackTo(settingsBefore);
         };
     }
@@ -195,7 +197,7 @@ final class RoutineStatements {
             Result result = joinAndRun(() -> prepared, values, readOnly, maxRows);
             Rows rows = result.rows();
             return maxRows == ON_DEMAND && rows != null && prepared.isSelect()
-                    ? Result.ofRows(session.objects().asLoop(rows, prepared.planned()))
+                    ? Result.ofRows(session.portals().asLoop(rows, prepared.planned()))
                     : result;
         }
 
@@ -336,8 +338,8 @@ final class RoutineStatements {
             DefaultPreparedSql prepared = ((DefaultPreparedSql) query).forCursor(caller.cancellation());
             DefaultPortal portal = new DefaultPortal(
                     new DefaultNamedStatement(prepared), values, column -> false, session.newCancellation());
-            String key = name == null || name.isEmpty() ? session.objects().newPortalName() : name;
-            session.objects().add(key, portal, prepared.sql(), true);
+            String key = name == null || name.isEmpty() ? session.portals().newPortalName() : name;
+            session.portals().add(key, portal, prepared.sql(), true);
             try (Cancellation.Registration link = portal.cancellation().follow(caller.cancellation())) {
                 Result result = run(() -> prepared, values, new Mode(readOnly, true), 0, portal.cancellation());
                 Rows rows = Objects.requireNonNull(result.rows());
@@ -345,10 +347,10 @@ final class RoutineStatements {
                 if (!Objects.requireNonNull(prepared.parsed().variables())
                         .tables()
                         .isEmpty()) {
-                    portal.buffer(rest -> session.materialize(rest, 0)); // Transition tables end with their trigger.
+                    session.portals().buffer(portal); // Transition tables end with their trigger.
                 }
             } catch (RuntimeException e) {
-                session.objects().closePortal(key);
+                session.portals().closePortal(key);
                 throw e;
             }
             if (transaction.commitsEachStatement()) {
@@ -359,9 +361,9 @@ final class RoutineStatements {
 
         @Override
         public Cursor cursor(String name) {
-            DefaultPortal portal = session.objects().portal(name);
-            return new PortalCursor(session.objects(), name, portal, caller.cancellation(), () -> {
-                if (!session.objects().isOpenedAfter(portal, stack.lastEarlierPortal())) {
+            DefaultPortal portal = session.portals().portal(name);
+            return new PortalCursor(session.portals(), name, portal, caller.cancellation(), () -> {
+                if (!session.portals().isOpenedAfter(portal, stack.lastEarlierPortal())) {
                     transaction.onSideEffect(false); // A restart would not move the cursor back.
                 }
             });

@@ -12,7 +12,6 @@ import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.query.Select;
 import org.tarndb.parser.ast.statement.Commit;
-import org.tarndb.parser.ast.statement.Copy;
 import org.tarndb.parser.ast.statement.ReleaseSavepoint;
 import org.tarndb.parser.ast.statement.Rollback;
 import org.tarndb.parser.ast.statement.Savepoint;
@@ -44,8 +43,10 @@ import org.tarndb.planner.exec.statement.Command;
 import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.LockingPlan;
 import org.tarndb.planner.exec.statement.SessionControl;
+import org.tarndb.planner.portal.DefaultPortal;
+import org.tarndb.planner.portal.DefaultPortal.Lifetime;
+import org.tarndb.planner.portal.Portals;
 import org.tarndb.planner.prepare.ParsedStatement;
-import org.tarndb.planner.session.DefaultPortal.Lifetime;
 import org.tarndb.planner.settings.SessionSettings;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.error.Cancellation;
@@ -60,12 +61,12 @@ import org.tarndb.storage.type.SqlType;
  */
 final class SessionCommands {
     private final DefaultSession session;
-    private final SessionObjects objects;
+    private final Portals portals;
     private final SessionControl control;
 
     SessionCommands(SessionControl control) {
         this.session = CommandSession.sessionOf(control);
-        this.objects = session.objects();
+        this.portals = session.portals();
         this.control = control;
     }
 
@@ -197,7 +198,7 @@ final class SessionCommands {
 
     static CommandPlan planExecute(StatementPlanner planner, SessionStatement.Execute node) {
         DefaultNamedStatement statement =
-                planner.session().objects().statement(node.name().text());
+                planner.session().statements().statement(node.name().text());
         DefaultPreparedSql prepared = statement.prepared();
         checkArguments(planner, node, statement.parameterTypes());
         return new Delegation(
@@ -209,7 +210,7 @@ final class SessionCommands {
 
     static CommandPlan planCreateTableAsExecute(StatementPlanner planner, SessionStatement.CreateTableAsExecute node) {
         DefaultNamedStatement query =
-                planner.session().objects().statement(node.source().name().text());
+                planner.session().statements().statement(node.source().name().text());
         checkArguments(planner, node.source(), query.parameterTypes());
         return new Delegation(null, List.of(), true, commands -> commands.createTableAs(query, node));
     }
@@ -264,7 +265,7 @@ final class SessionCommands {
     }
 
     static CommandPlan planFetch(StatementPlanner planner, SessionStatement.Fetch node) {
-        DefaultPortal cursor = planner.session().objects().portal(node.name().text());
+        DefaultPortal cursor = planner.session().portals().portal(node.name().text());
         return new Delegation(
                 null,
                 node.move() ? List.of() : cursor.statement().columns(),
@@ -286,7 +287,7 @@ final class SessionCommands {
         }
         DefaultNamedStatement statement = prepare(session, node.statement(), types, control.cancellation());
         Objects.requireNonNull(statement.prepared()).fixLiterals(control.cancellation());
-        objects.add(node.name().text(), statement, sql, true);
+        session.statements().add(node.name().text(), statement, sql, true);
     }
 
     private static DefaultNamedStatement prepare(
@@ -298,7 +299,7 @@ final class SessionCommands {
 
     private Result execute(DefaultNamedStatement statement, SessionStatement.Execute node) {
         Cancellation cancellation = control.cancellation();
-        requireNotNested(statement);
+        statement.requireNotNested();
         List<SqlType> types = statement.parameterTypes();
         Parameters values = new Parameters(types.size());
         if (!types.isEmpty()) {
@@ -321,27 +322,12 @@ final class SessionCommands {
         return statement.execute(values, cancellation, false);
     }
 
-    /** Checks the statement of a cursor. EXECUTE cannot start a cycle, because it checks its own target. */
-    static void requireFetchable(DefaultNamedStatement statement) {
-        if (!(statement.syntax() instanceof SessionStatement.Execute)) {
-            requireNotNested(statement);
-        }
-    }
-
-    /** Prevents cycles, which the protocol could create by naming an EXECUTE or FETCH. */
-    private static void requireNotNested(DefaultNamedStatement statement) {
-        if (statement.syntax() instanceof SessionStatement || statement.syntax() instanceof Copy) {
-            throw new TarnException(
-                    ErrorCode.FEATURE_NOT_SUPPORTED, "EXECUTE or FETCH of this utility statement is not supported");
-        }
-    }
-
     void deallocate(SessionStatement.Deallocate node) {
         if (node.name() == null) {
-            objects.closeNamedStatements();
+            session.statements().closeNamedStatements();
         } else {
-            objects.statement(node.name().text());
-            objects.closeStatement(node.name().text());
+            session.statements().statement(node.name().text());
+            session.statements().closeStatement(node.name().text());
         }
     }
 
@@ -365,20 +351,20 @@ final class SessionCommands {
                 cursor.watchEffects(session.transaction()::effectCount);
             }
         }
-        objects.add(node.name().text(), cursor, sql, true);
+        portals.add(node.name().text(), cursor, sql, true);
         try (Cancellation.Registration link = cursor.cancellation().follow(control.cancellation())) {
             cursor.run(true);
             if (autoCommits) {
-                cursor.buffer(rows -> session.materialize(rows, 0));
+                portals.buffer(cursor);
             }
         } catch (RuntimeException e) {
-            objects.closePortal(node.name().text());
+            portals.closePortal(node.name().text());
             throw e;
         }
     }
 
     private Result fetch(DefaultPortal cursor, SessionStatement.Fetch node) {
-        requireFetchable(cursor.statement());
+        cursor.statement().requireFetchable();
         if (node.count() == 0) {
             throw StatementErrors.unsupported("fetching the current row again", node.name());
         }
@@ -397,9 +383,9 @@ final class SessionCommands {
 
     void close(SessionStatement.Close node) {
         if (node.name() == null) {
-            objects.closePortals();
+            portals.closePortals();
         } else {
-            objects.closeCursor(node.name().text());
+            portals.closeCursor(node.name().text());
         }
     }
 
@@ -427,15 +413,15 @@ final class SessionCommands {
             session.settings().dropTemporarySchema();
         }
         if (all || target == Discard.Target.SEQUENCES) {
-            session.services().catalog().discardSequenceValues();
+            session.sequences().discardSequenceValues();
         }
         if (all || target == Discard.Target.PLANS) {
-            objects.discardLiterals();
+            session.statements().discardLiterals();
             session.routines().discard();
         }
         if (all) {
-            objects.closePortals();
-            objects.closeNamedStatements();
+            portals.closePortals();
+            session.statements().closeNamedStatements();
             session.transaction().locks().releaseSessionLocks();
             session.settings().changes().discardAll();
             session.notifications().unlisten(null);

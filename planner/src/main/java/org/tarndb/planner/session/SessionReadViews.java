@@ -100,6 +100,13 @@ final class SessionReadViews {
         return transaction == null ? database.confirmedVersion().catalog() : transaction.sharedCatalog();
     }
 
+    /** Returns the read snapshot if the transaction is read-only and has one, and otherwise null. */
+    @Nullable
+    DatabaseVersion readOnlySnapshot() {
+        Transaction transaction = owner.writing();
+        return transaction != null && modes.readOnly() ? transaction.snapshot() : null;
+    }
+
     /** See {@link NestedStatements#concurrentDdl}. */
     @SuppressWarnings("ReferenceEquality") // Catalogs are compared by identity.
     @Nullable

@@ -5,6 +5,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.function.NestedStatements;
+import org.tarndb.planner.portal.Portals;
 import org.tarndb.planner.settings.SessionIdentity;
 import org.tarndb.planner.settings.SessionSettings;
 import org.tarndb.storage.error.Cancellation;
@@ -26,7 +27,7 @@ final class StatementStack {
 
     private final SessionTransaction transaction;
     private final SessionIdentity identity;
-    private final SessionObjects objects;
+    private final Portals portals;
     private final SentNotices sentNotices;
     private final ExternalAccess access;
     private final ExternalAccess readOnlyAccess;
@@ -46,14 +47,14 @@ final class StatementStack {
     StatementStack(
             SessionTransaction transaction,
             SessionSettings settings,
-            SessionObjects objects,
+            Portals portals,
             SentNotices sentNotices,
             SessionMemory memory,
             ExternalAccess access,
             Function<StatementContext, NestedStatements> nested) {
         this.transaction = transaction;
         this.identity = settings.identity();
-        this.objects = objects;
+        this.portals = portals;
         this.sentNotices = sentNotices;
         this.access = access;
         this.readOnlyAccess = access.asReadOnly();
@@ -81,7 +82,7 @@ final class StatementStack {
     }
 
     void push(StatementContext context) {
-        lastEarlierPortal = objects.lastPortalNumber();
+        lastEarlierPortal = portals.lastPortalNumber();
         running = context;
         if (context.isOutermost()) {
             phase = transaction.isOwnedByNextStatement() ? Phase.NON_ATOMIC : Phase.ATOMIC;
@@ -141,8 +142,8 @@ final class StatementStack {
     /** Rewinds the notices to a position, and closes the cursors that earlier attempts of the statement have opened. */
     void beforeAttempt(int notices) {
         sentNotices.rewind(notices);
-        if (objects.lastPortalNumber() != lastEarlierPortal) {
-            objects.closePortalsAfter(lastEarlierPortal);
+        if (portals.lastPortalNumber() != lastEarlierPortal) {
+            portals.closePortalsAfter(lastEarlierPortal);
         }
     }
 

@@ -533,7 +533,7 @@ final class PgRelationViews {
                 .column(
                         "last_value",
                         (s, scan) -> scan.services()
-                                .catalog()
+                                .sequences()
                                 .lastValue(Objects.requireNonNull(s.object()).id()));
     }
 }

@@ -10,6 +10,7 @@ import org.tarndb.planner.function.Declarations;
 import org.tarndb.planner.function.Function.Input;
 import org.tarndb.planner.function.FunctionLibrary;
 import org.tarndb.planner.function.SessionCatalog;
+import org.tarndb.planner.function.SessionSequences;
 import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.type.NamedOid;
@@ -40,17 +41,17 @@ final class CatalogFunctions implements FunctionLibrary {
         d.scalar(
                         "$next_identity(sequence text) -> bigint",
                         "Implements the default of an identity column.",
-                        a -> session(a).nextIdentity(a.print(0), a.context().cancellation()))
+                        a -> sequences(a).nextIdentity(a.print(0), a.context().cancellation()))
                 .volatileResult(Input.LEADER);
         d.scalar(
                         "currval(sequence T) -> bigint for text, regclass",
                         "The session's latest value of a sequence.",
-                        a -> session(a).currentValue(a.print(0)))
+                        a -> sequences(a).currentValue(a.print(0)))
                 .volatileResult();
         d.scalar(
                         "lastval() -> bigint",
                         "The session's latest result of `nextval`.",
-                        a -> session(a).currentValue(null))
+                        a -> sequences(a).currentValue(null))
                 .volatileResult();
         d.scalar(
                         "setval(sequence T, value bigint, is_called boolean = true) -> bigint for text, regclass",
@@ -60,14 +61,14 @@ final class CatalogFunctions implements FunctionLibrary {
         d.setReturning(
                         "pg_get_sequence_data(regclass) -> table(last_value bigint, is_called boolean)",
                         "Position of a sequence, or nulls if the user cannot read it.",
-                        a -> rowOf(session(a)
+                        a -> rowOf(sequences(a)
                                 .readablePosition(
                                         TypeOids.objectIdOf(((NamedOid) a.value(0)).oid()), Privilege.SELECT)))
                 .volatileResult();
         d.setReturning(
                         "_pg_read_sequence(text) -> table(last_value bigint, is_called boolean)",
                         "Implements a query on a sequence.",
-                        a -> rowOf(session(a).position(a.text(0))))
+                        a -> rowOf(sequences(a).position(a.text(0))))
                 .volatileResult();
         d.scalar(
                         "current_schema() -> name",
@@ -85,12 +86,16 @@ final class CatalogFunctions implements FunctionLibrary {
                 .stable();
     }
 
+    private static SessionSequences sequences(Arguments a) {
+        return SystemFunctions.services(a).sequences();
+    }
+
     private static SessionCatalog session(Arguments a) {
         return SystemFunctions.services(a).catalog();
     }
 
     private static long setValue(Arguments a) {
-        session(a)
+        sequences(a)
                 .setPosition(
                         a.print(0),
                         new SequencePosition(a.integer(1), a.bool(2)),

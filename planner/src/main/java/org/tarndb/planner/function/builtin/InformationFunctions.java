@@ -111,7 +111,7 @@ final class InformationFunctions implements FunctionLibrary {
                 a -> relation(a, 0)
                         .filter(relation -> relation.kind() == 'S')
                         .map(PgRelation::object)
-                        .map(sequence -> SystemFunctions.services(a).catalog().lastValue(sequence.id())));
+                        .map(sequence -> SystemFunctions.services(a).sequences().lastValue(sequence.id())));
         d.scalar(
                         "pg_export_snapshot() -> text",
                         "ID of the read snapshot, for `SET TRANSACTION SNAPSHOT`.",

@@ -1,4 +1,4 @@
-package org.tarndb.planner.session;
+package org.tarndb.planner.portal;
 
 import java.util.BitSet;
 import java.util.HashMap;
@@ -11,24 +11,24 @@ import org.tarndb.storage.run.Pin;
 import org.tarndb.txn.view.ReadView;
 
 /** The large objects that a transaction has open. They end with it, or with their savepoint. Not thread-safe. */
-final class LargeObjectDescriptors {
+public final class LargeObjectDescriptors {
     private static final long MAX_OPEN = Runtime.getRuntime().maxMemory() / 8 / 512;
 
     /** An open object. */
-    static final class Descriptor {
-        final long oid;
+    public static final class Descriptor {
+        public final long oid;
 
         /** The data that a read-only descriptor reads, or null if the descriptor can write. */
-        final @Nullable ReadView snapshot;
+        public final @Nullable ReadView snapshot;
 
         private final Pin pin;
 
         /** The place of the descriptor in the order of the session's portals. */
         private final long portalNumber;
 
-        long position;
+        public long position;
 
-        Descriptor(long oid, @Nullable ReadView snapshot, Pin pin, long portalNumber) {
+        public Descriptor(long oid, @Nullable ReadView snapshot, Pin pin, long portalNumber) {
             this.oid = oid;
             this.snapshot = snapshot;
             this.pin = pin;
@@ -40,10 +40,10 @@ final class LargeObjectDescriptors {
     private final BitSet numbers = new BitSet();
 
     /** Whether the transaction has changed a large object. */
-    boolean hasWritten;
+    public boolean hasWritten;
 
     /** Takes ownership of a descriptor, and returns its number, which is the lowest unused one. */
-    int add(Descriptor descriptor) {
+    public int add(Descriptor descriptor) {
         if (open.size() >= MAX_OPEN) {
             throw new TarnException(ErrorCode.LIMIT_EXCEEDED, "too many open large objects")
                     .withHint("Release some with lo_close.");
@@ -54,7 +54,7 @@ final class LargeObjectDescriptors {
         return number;
     }
 
-    Descriptor get(int number) {
+    public Descriptor get(int number) {
         Descriptor descriptor = open.get(number);
         if (descriptor == null) {
             throw new TarnException(ErrorCode.UNDEFINED_OBJECT, "invalid large-object descriptor: " + number);
@@ -62,13 +62,13 @@ final class LargeObjectDescriptors {
         return descriptor;
     }
 
-    void close(int number) {
+    public void close(int number) {
         get(number).pin.close();
         open.remove(number);
         numbers.clear(number);
     }
 
-    void closeIf(Predicate<Descriptor> test) {
+    public void closeIf(Predicate<Descriptor> test) {
         for (int number = numbers.nextSetBit(0); number >= 0; number = numbers.nextSetBit(number + 1)) {
             if (test.test(get(number))) {
                 close(number);

@@ -1,4 +1,4 @@
-package org.tarndb.planner.session;
+package org.tarndb.planner.portal;
 
 import java.time.Instant;
 import java.util.ArrayList;
@@ -7,37 +7,29 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.UnaryOperator;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.ForwardingRows;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.function.SessionServices;
+import org.tarndb.planner.portal.DefaultPortal.Lifetime;
 import org.tarndb.planner.prepare.PlannedStatement;
 import org.tarndb.planner.prepare.RetainedMemory;
 import org.tarndb.planner.prepare.RetainedMemory.Footprint;
-import org.tarndb.planner.session.DefaultPortal.Lifetime;
 import org.tarndb.storage.env.Clock;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
-import org.tarndb.storage.type.TypeOids;
+import org.tarndb.txn.memory.SessionMemory;
 
 /**
- * The named statements and portals of a session, which SQL and the protocol share. An unnamed one replaces its
+ * The portals of a session, which SQL and the protocol share. An unnamed one replaces its
  * predecessor. Not thread-safe.
  */
-final class SessionObjects {
-    private static final long MAX_BYTES = Runtime.getRuntime().maxMemory() / 8;
-    private static final long ENTRY_BYTES = 1024;
+public final class Portals {
 
-    /** Smaller unnamed objects are not counted, so ordinary queries do not contend for the shared counter. */
-    private static final long MIN_UNNAMED_BYTES = 64 << 10;
-
-    /** The command that created a named object, and the number of portals created by then. */
+    /** The command that created a named portal, and the number of portals created by then. */
     private record Origin(String sql, Instant time, boolean fromSql, long number) {}
 
-    private final Map<String, DefaultNamedStatement> statements = new HashMap<>();
     private final Map<String, DefaultPortal> portals = new HashMap<>();
     private @Nullable DefaultPortal unnamedPortal;
 
@@ -45,63 +37,22 @@ final class SessionObjects {
     private final Map<Rows, PlannedStatement> loops = new IdentityHashMap<>(2);
 
     private final RetainedMemory.Account retained;
-    private final IdentityHashMap<Object, Footprint> reservations = new IdentityHashMap<>();
     private final Clock clock;
     private final LargeObjectDescriptors largeObjects = new LargeObjectDescriptors();
+    private final SessionMemory memory;
     private final IdentityHashMap<Object, Origin> origins = new IdentityHashMap<>();
-    private long namedBytes;
     private long lastPortalNumber;
     private long lastGeneratedName;
     /** The number of the newest portal that {@link #withOwnPortals} protects, or -1. */
     private long lastProtectedNumber = -1;
 
-    SessionObjects(RetainedMemory.Account retained, Clock clock) {
+    public Portals(RetainedMemory.Account retained, SessionMemory memory, Clock clock) {
+        this.memory = memory;
         this.clock = clock;
         this.retained = retained;
     }
 
-    void add(String name, DefaultNamedStatement statement, String sql, boolean fromSql) {
-        if (name.isEmpty()) {
-            closeStatement(name);
-        } else if (statements.containsKey(name)) {
-            throw new TarnException(
-                    ErrorCode.DUPLICATE_PREPARED_STATEMENT, "prepared statement \"" + name + "\" already exists");
-        }
-        reserve(name, statement, statement.footprint());
-        statements.put(name, statement);
-        if (!name.isEmpty()) {
-            origins.put(statement, new Origin(sql, clock.now(), fromSql, lastPortalNumber));
-        }
-    }
-
-    List<SessionServices.Prepared> listStatements() {
-        List<SessionServices.Prepared> list = new ArrayList<>();
-        statements.forEach((name, statement) -> {
-            Origin origin = origins.get(statement);
-            if (origin != null) {
-                list.add(new SessionServices.Prepared(
-                        name,
-                        origin.sql,
-                        origin.time,
-                        origin.fromSql,
-                        IntStream.range(0, statement.parameterTypes().size())
-                                .mapToObj(i -> (long) statement.parameterOid(i))
-                                .toList(),
-                        !statement.returnsRows()
-                                ? null
-                                : statement.columns().stream()
-                                        .map(column -> column.domain() == null
-                                                ? TypeOids.of(column.type())
-                                                : column.domain().oid())
-                                        .toList(),
-                        statement.genericPlans,
-                        statement.customPlans));
-            }
-        });
-        return list;
-    }
-
-    List<SessionServices.Cursor> listCursors() {
+    public List<SessionServices.Cursor> listCursors() {
         List<SessionServices.Cursor> list = new ArrayList<>();
         portals.forEach((name, portal) -> {
             Origin origin = Objects.requireNonNull(origins.get(portal));
@@ -116,60 +67,29 @@ final class SessionObjects {
         return list;
     }
 
-    DefaultNamedStatement statement(String name) {
-        DefaultNamedStatement statement = statements.get(name);
-        if (statement == null) {
-            throw new TarnException(
-                    ErrorCode.UNDEFINED_PREPARED_STATEMENT, "prepared statement \"" + name + "\" does not exist");
-        }
-        return statement;
-    }
-
-    void closeStatement(String name) {
-        DefaultNamedStatement statement = statements.remove(name);
-        if (statement != null) {
-            release(name, statement);
-        }
-    }
-
-    void discardLiterals() {
-        statements.values().stream()
-                .map(DefaultNamedStatement::prepared)
-                .filter(Objects::nonNull)
-                .forEach(DefaultPreparedSql::discardLiterals);
-    }
-
-    void closeNamedStatements() {
-        for (String name : List.copyOf(statements.keySet())) {
-            if (!name.isEmpty()) {
-                closeStatement(name);
-            }
-        }
-    }
-
-    void add(String name, DefaultPortal portal, String sql, boolean fromSql) {
+    public void add(String name, DefaultPortal portal, String sql, boolean fromSql) {
         if (name.isEmpty()) {
             closePortal(name);
-            reserve(name, portal, portal.footprint());
+            retained.reserve(name, portal, portal.footprint());
             unnamedPortal = portal;
             return;
         }
         if (portals.containsKey(name)) {
             throw new TarnException(ErrorCode.DUPLICATE_CURSOR, "cursor \"" + name + "\" already exists");
         }
-        reserve(name, portal, portal.footprint());
+        retained.reserve(name, portal, portal.footprint());
         Object batches = new Object();
         portal.reportBatchesTo(bytes -> {
-            release(name, batches);
+            retained.release(name, batches);
             if (bytes > 0) {
-                reserve(name, batches, new Footprint(bytes, null, 0));
+                retained.reserve(name, batches, new Footprint(bytes, null, 0));
             }
         });
         portals.put(name, portal);
         origins.put(portal, new Origin(sql, clock.now(), fromSql, ++lastPortalNumber));
     }
 
-    DefaultPortal portal(String name) {
+    public DefaultPortal portal(String name) {
         DefaultPortal portal = name.isEmpty() ? unnamedPortal : portals.get(name);
         if (portal == null) {
             throw new TarnException(ErrorCode.UNDEFINED_CURSOR, "cursor \"" + name + "\" does not exist");
@@ -183,7 +103,7 @@ final class SessionObjects {
     }
 
     /** Runs a security-restricted operation, which can neither use the existing cursors nor leave one open. */
-    void withOwnPortals(Runnable action) {
+    public void withOwnPortals(Runnable action) {
         long outer = lastProtectedNumber;
         long last = lastPortalNumber;
         lastProtectedNumber = last;
@@ -201,12 +121,12 @@ final class SessionObjects {
         return lastProtectedNumber >= 0 && !isOpenedAfter(portal, lastProtectedNumber);
     }
 
-    boolean isOpen(String name, DefaultPortal portal) {
+    public boolean isOpen(String name, DefaultPortal portal) {
         return portals.get(name) == portal;
     }
 
     /** Returns a view of a routine's query, which counts as an open cursor until it is closed. */
-    Rows asLoop(Rows rows, PlannedStatement query) {
+    public Rows asLoop(Rows rows, PlannedStatement query) {
         loops.put(rows, query);
         return new ForwardingRows(rows) {
             @Override
@@ -223,22 +143,22 @@ final class SessionObjects {
     }
 
     /** Returns whether an open cursor or loop reads a table. As in PostgreSQL, it does even after its last row. */
-    boolean usesTable(long id) {
+    public boolean usesTable(long id) {
         return (!portals.isEmpty() && portals.values().stream().anyMatch(portal -> portal.usesTable(id)))
                 || (!loops.isEmpty() && loops.values().stream().anyMatch(query -> query.usesTable(id)));
     }
 
-    LargeObjectDescriptors largeObjects() {
+    public LargeObjectDescriptors largeObjects() {
         return largeObjects;
     }
 
     /** Numbers something that closes with the portals that are opened at this point. */
-    long nextPortalNumber() {
+    public long nextPortalNumber() {
         return ++lastPortalNumber;
     }
 
     /** Returns an unused name for a cursor that a routine opens. */
-    String newPortalName() {
+    public String newPortalName() {
         String name;
         do {
             name = "<unnamed portal " + ++lastGeneratedName + ">";
@@ -246,7 +166,7 @@ final class SessionObjects {
         return name;
     }
 
-    void closePortal(String name) {
+    public void closePortal(String name) {
         DefaultPortal portal = name.isEmpty() ? unnamedPortal : portals.remove(name);
         if (portal == null) {
             return;
@@ -254,12 +174,13 @@ final class SessionObjects {
         if (name.isEmpty()) {
             unnamedPortal = null;
         }
-        release(name, portal);
+        origins.remove(portal);
+        retained.release(name, portal);
         portal.close();
     }
 
     /** Executes CLOSE, which a cursor's own query must not do. */
-    void closeCursor(String name) {
+    public void closeCursor(String name) {
         if (portal(name).isActive()) {
             throw new TarnException(ErrorCode.INVALID_CURSOR_STATE, "cannot drop active portal \"" + name + "\"");
         }
@@ -267,7 +188,7 @@ final class SessionObjects {
     }
 
     /** Closes the portals that are not computing rows. */
-    void closePortals() {
+    public void closePortals() {
         if (unnamedPortal != null && !unnamedPortal.isActive() && !isProtected(unnamedPortal)) {
             closePortal("");
         }
@@ -279,16 +200,16 @@ final class SessionObjects {
     }
 
     /** Returns the number of the newest named portal, for {@link #closePortalsAfter}. */
-    long lastPortalNumber() {
+    public long lastPortalNumber() {
         return lastPortalNumber;
     }
 
-    boolean isOpenedAfter(DefaultPortal portal, long number) {
+    public boolean isOpenedAfter(DefaultPortal portal, long number) {
         Origin origin = origins.get(portal);
         return origin != null && origin.number > number;
     }
 
-    void closePortalsAfter(long number) {
+    public void closePortalsAfter(long number) {
         largeObjects.closeAfter(number);
         for (var portal : Map.copyOf(portals).entrySet()) {
             if (isOpenedAfter(portal.getValue(), number)) { // Closing one portal can close another.
@@ -297,8 +218,13 @@ final class SessionObjects {
         }
     }
 
+    /** Replaces the remaining rows of a portal with a copy, which depends on no transaction or settings. */
+    public void buffer(DefaultPortal portal) {
+        portal.buffer(memory);
+    }
+
     /** Computes the remaining rows of the new cursors WITH HOLD, and returns whether there were any. */
-    boolean bufferHeldCursors(UnaryOperator<Rows> materialize, Cancellation cancellation) {
+    public boolean bufferHeldCursors(Cancellation cancellation) {
         if (portals.isEmpty()) {
             return false;
         }
@@ -306,7 +232,7 @@ final class SessionObjects {
         for (DefaultPortal portal : List.copyOf(portals.values())) { // A query can open and close cursors.
             if (portal.lifetime() == Lifetime.UNTIL_ROLLBACK && !portal.isBuffered()) {
                 try (Cancellation.Registration link = portal.cancellation().follow(cancellation)) {
-                    portal.buffer(materialize);
+                    buffer(portal);
                 }
                 found = true;
             }
@@ -315,7 +241,7 @@ final class SessionObjects {
     }
 
     /** Closes all portals, except for cursors WITH HOLD that a committed transaction declared and completed. */
-    void endTransaction(boolean committed) {
+    public void endTransaction(boolean committed) {
         largeObjects.endTransaction();
         closePortal("");
         if (!loops.isEmpty()) {
@@ -333,36 +259,9 @@ final class SessionObjects {
         }
     }
 
-    void close() {
-        closeStatement("");
-        closeNamedStatements();
+    public void close() {
+
         closePortal("");
         closePortalsAfter(0);
-    }
-
-    private void reserve(String name, Object object, Footprint content) {
-        if (name.isEmpty() && content.totalBytes() < MIN_UNNAMED_BYTES) {
-            return;
-        }
-        Footprint size = content.plus(ENTRY_BYTES + name.length());
-        long total = namedBytes + (name.isEmpty() ? 0 : size.totalBytes());
-        if (total > MAX_BYTES) {
-            throw new TarnException(
-                            ErrorCode.LIMIT_EXCEEDED,
-                            "prepared statements and cursors of this session use too much memory")
-                    .withHint("Release some with DEALLOCATE or CLOSE.");
-        }
-        retained.reserve(size);
-        reservations.put(object, size);
-        namedBytes = total;
-    }
-
-    private void release(String name, Object object) {
-        origins.remove(object);
-        Footprint size = reservations.remove(object);
-        if (size != null) {
-            retained.release(size);
-            namedBytes -= name.isEmpty() ? 0 : size.totalBytes();
-        }
     }
 }

@@ -1,9 +1,7 @@
-package org.tarndb.planner.session;
+package org.tarndb.planner.portal;
 
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.planner.api.PreparedSql;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.function.NestedStatements;
@@ -15,8 +13,8 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.view.ReadView;
 
 /** A cursor of the session, as a routine uses it during the statement that {@code cancellation} belongs to. */
-record PortalCursor(
-        SessionObjects objects, String name, DefaultPortal portal, Cancellation cancellation, Runnable beforeChange)
+public record PortalCursor(
+        Portals portals, String name, DefaultPortal portal, Cancellation cancellation, Runnable beforeChange)
         implements NestedStatements.Cursor {
     @Override
     public List<ResultColumn> columns() {
@@ -30,8 +28,7 @@ record PortalCursor(
 
     @Override
     public boolean isSelect() {
-        PreparedSql query = portal.statement().prepared();
-        return query != null && query.isSelect();
+        return portal.statement().query() != null;
     }
 
     @Override
@@ -41,11 +38,11 @@ record PortalCursor(
 
     @Override
     public @Nullable Rows moveTo(long row) {
-        if (!objects.isOpen(name, portal)) {
+        if (!portals.isOpen(name, portal)) {
             throw new TarnException(
                     ErrorCode.INVALID_CURSOR_STATE, "cursor \"" + name + "\" was closed during its loop");
         }
-        SessionCommands.requireFetchable(portal.statement());
+        portal.statement().requireFetchable();
         beforeChange.run();
         try (Cancellation.Registration link = portal.cancellation().follow(cancellation)) {
             return portal.moveTo(row);
@@ -66,9 +63,7 @@ record PortalCursor(
     public void hold() {
         if (!portal.isBuffered()) {
             try (Cancellation.Registration link = portal.cancellation().follow(cancellation)) {
-                portal.buffer(rows -> Objects.requireNonNull(portal.statement().prepared())
-                        .session()
-                        .materialize(rows, 0));
+                portals.buffer(portal);
             }
         }
         portal.setLifetime(DefaultPortal.Lifetime.UNTIL_CLOSED);
@@ -76,9 +71,9 @@ record PortalCursor(
 
     @Override
     public void close() {
-        if (objects.isOpen(name, portal)) {
+        if (portals.isOpen(name, portal)) {
             beforeChange.run();
-            objects.closeCursor(name);
+            portals.closeCursor(name);
         }
     }
 }

@@ -1,4 +1,4 @@
-package org.tarndb.planner.session;
+package org.tarndb.planner.portal;
 
 import java.util.List;
 import java.util.Objects;
@@ -6,7 +6,6 @@ import java.util.function.IntPredicate;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.statement.Statement;
@@ -19,22 +18,21 @@ import org.tarndb.planner.api.Result;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.RowBuffer;
 import org.tarndb.planner.api.Rows;
-import org.tarndb.planner.exec.statement.CommandPlan;
+import org.tarndb.planner.exec.ResultBuffer;
 import org.tarndb.planner.prepare.PlannedStatement;
 import org.tarndb.planner.prepare.RetainedMemory.Footprint;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TypeDef;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
-import org.tarndb.storage.type.TypeKind;
+import org.tarndb.txn.memory.SessionMemory;
 import org.tarndb.txn.statement.RowTracker;
 import org.tarndb.txn.view.ReadView;
 
 /** The implementation of {@link Portal}, created by DECLARE or by the protocol's Bind message. */
-final class DefaultPortal implements Portal {
+public final class DefaultPortal implements Portal {
     /** A rough estimate of the operators of an open query. */
     private static final long QUERY_BYTES = 16 << 10;
 
@@ -44,13 +42,13 @@ final class DefaultPortal implements Portal {
     private static final long MAX_BATCHED_BYTES = 512 << 10;
 
     /** The event that closes a portal. */
-    enum Lifetime {
+    public enum Lifetime {
         UNTIL_TRANSACTION_END,
         UNTIL_ROLLBACK,
         UNTIL_CLOSED
     }
 
-    private final DefaultNamedStatement statement;
+    private final PortalStatement statement;
     private final Parameters parameters;
     private final IntPredicate binaryColumns;
     private final Cancellation cancellation;
@@ -84,34 +82,26 @@ final class DefaultPortal implements Portal {
     /** The number of the current row. It exceeds {@link #rowsRead} after the last row. */
     private long position;
 
-    DefaultPortal(
-            DefaultNamedStatement statement,
-            Parameters parameters,
-            IntPredicate binaryColumns,
-            Cancellation cancellation) {
+    public DefaultPortal(
+            PortalStatement statement, Parameters parameters, IntPredicate binaryColumns, Cancellation cancellation) {
         this.statement = statement;
         this.parameters = parameters;
         this.binaryColumns = binaryColumns;
         this.cancellation = cancellation;
-        rememberQuery();
-    }
-
-    private void rememberQuery() {
-        DefaultPreparedSql prepared = statement.prepared();
-        query = prepared != null && prepared.isSelect() ? prepared.planned() : null;
+        query = statement.query();
     }
 
     /** Returns whether the portal is a query of a table. A cursor that has outlasted its transaction is only a copy. */
-    boolean usesTable(long id) {
+    public boolean usesTable(long id) {
         return query != null && !failed && lifetime != Lifetime.UNTIL_CLOSED && query.usesTable(id);
     }
 
     /** Returns the catalog that determined the columns of a query. Any other statement has locked its table. */
-    Catalog catalog(Catalog current) {
+    public Catalog catalog(Catalog current) {
         return query == null ? current : query.catalog(current);
     }
 
-    Cancellation cancellation() {
+    public Cancellation cancellation() {
         return cancellation;
     }
 
@@ -119,7 +109,7 @@ final class DefaultPortal implements Portal {
         return lifetime;
     }
 
-    void setLifetime(Lifetime lifetime) {
+    public void setLifetime(Lifetime lifetime) {
         this.lifetime = lifetime;
     }
 
@@ -127,12 +117,11 @@ final class DefaultPortal implements Portal {
      * Makes {@link #buffer} fail if a fetch has had side effects. Depending on its plan, PostgreSQL repeats them when it
      * stores a cursor WITH HOLD that may scroll.
      */
-    void watchEffects(LongSupplier count) {
+    public void watchEffects(LongSupplier count) {
         effectCount = count;
     }
 
-    /** Replaces the remaining rows with a copy, so that they no longer depend on the transaction or the settings. */
-    void buffer(UnaryOperator<Rows> materialize) {
+    public void buffer(SessionMemory memory) {
         if (fetchHadEffects && !failed) {
             throw new TarnException(
                             ErrorCode.FEATURE_NOT_SUPPORTED,
@@ -146,7 +135,7 @@ final class DefaultPortal implements Portal {
             current = null;
             active = true;
             try {
-                rows = materialize.apply(rows);
+                rows = ResultBuffer.copyOf(rows, 0, memory);
             } finally {
                 active = false;
             }
@@ -159,11 +148,11 @@ final class DefaultPortal implements Portal {
     }
 
     /** Returns whether the portal is computing rows, so that the caller is a routine in its query. */
-    boolean isActive() {
+    public boolean isActive() {
         return active;
     }
 
-    boolean hasFailed() {
+    public boolean hasFailed() {
         return failed;
     }
 
@@ -197,7 +186,7 @@ final class DefaultPortal implements Portal {
         }
     }
 
-    Footprint footprint() {
+    public Footprint footprint() {
         long bytes = QUERY_BYTES;
         for (int i = 0; i < parameters.count(); i++) {
             Object value = parameters.value(i);
@@ -214,81 +203,50 @@ final class DefaultPortal implements Portal {
      *
      * @param onDemand whether the caller may stop reading at any row
      */
-    void run(boolean onDemand) {
+    public void run(boolean onDemand) {
         if (failed || (started && !command.isEmpty() && !statement.returnsRows())) {
             throw new TarnException(ErrorCode.OBJECT_NOT_IN_STATE, "portal cannot be run");
         }
-        DefaultPreparedSql prepared = statement.prepared();
-        if (started && lifetime == Lifetime.UNTIL_CLOSED && prepared != null) {
-            requireCurrentTypes(prepared.session().views().latestCatalog());
+        if (started && lifetime == Lifetime.UNTIL_CLOSED) {
+            statement.requireCurrentTypes();
         }
         if (!started) {
             skip(statement.command());
             failed = true;
             Result result = execute(onDemand);
             failed = false;
-            rememberQuery();
+            query = statement.query();
             rows = result.rows();
             updateCount = Math.max(0, result.updateCount());
             command = Objects.requireNonNullElse(result.tag(), command);
         }
     }
 
-    /** Throws FEATURE_NOT_SUPPORTED if PostgreSQL would print the stored rows with other fields or labels. */
-    private void requireCurrentTypes(Catalog catalog) {
-        for (ResultColumn column : statement.columns()) {
-            for (SqlType type : column.type().withNestedTypes().toList()) {
-                SqlType now = TypeDef.refresh(type, catalog);
-                if (type.kind() == TypeKind.ENUM
-                        ? !now.enumDef().includes(type.enumDef())
-                        : type.compositeDef() != null && !numbersOf(type).equals(numbersOf(now))) {
-                    throw new TarnException(
-                                    ErrorCode.FEATURE_NOT_SUPPORTED,
-                                    "cannot fetch from a held cursor after type " + now + " has changed")
-                            .withHint("Declare the cursor again.");
-                }
-            }
-        }
-    }
-
-    private static List<Integer> numbersOf(SqlType row) {
-        return IntStream.range(0, row.fields().size())
-                .mapToObj(Objects.requireNonNull(row.compositeDef())::numberOf)
-                .toList();
-    }
-
     private Result execute(boolean onDemand) {
-        DefaultPreparedSql prepared = statement.prepared();
         active = query != null;
         try {
-            // Lazy locks and side effects need a transaction that lasts until the last row is fetched.
-            return statement.execute(
-                    parameters,
-                    cancellation,
-                    onDemand
-                            && prepared != null
-                            && !prepared.session().transaction().commitsEachStatement());
+            return statement.execute(parameters, cancellation, onDemand);
         } finally {
             active = false;
         }
     }
 
     /** Starts the portal with the result of a routine's query. It can move backward if it has a buffer. */
-    void start(Rows result, @Nullable RowBuffer buffer) {
+    public void start(Rows result, @Nullable RowBuffer buffer) {
         skip(statement.command());
-        rememberQuery();
+        query = statement.query();
         rows = result;
         history = buffer;
     }
 
     /** Completes the portal with a command tag, without executing its statement. */
-    void skip(String tag) {
+    public void skip(String tag) {
         started = true;
         command = tag;
     }
 
     @Override
-    public DefaultNamedStatement statement() {
+    public PortalStatement statement() {
         return statement;
     }
 
@@ -304,20 +262,15 @@ final class DefaultPortal implements Portal {
         if (batchMemory != null && !holdsBatches && !buffered && current != null && current.isStreaming()) {
             reserveBatches(current, batchMemory);
         }
-        RowTracker tracker = tracker();
+        RowTracker tracker = statement.tracker();
         if (tracker != null) {
             tracker.afterFetch();
         }
         return current == null ? null : withoutKeys(current);
     }
 
-    private @Nullable RowTracker tracker() {
-        DefaultPreparedSql prepared = statement.prepared();
-        return prepared == null ? null : prepared.tracker();
-    }
-
     private Rows withoutKeys(Rows row) {
-        if (tracker() == null) {
+        if (statement.tracker() == null) {
             return row;
         }
         if (visible == null) {
@@ -343,8 +296,7 @@ final class DefaultPortal implements Portal {
 
     /** See {@link NestedStatements.Cursor#currentKey}. */
     byte @Nullable [] currentKey(String name, TableDef table, ReadView view) {
-        DefaultPreparedSql prepared = statement.prepared();
-        if (prepared == null || query == null) {
+        if (query == null) {
             throw invalidState(name, "is not a SELECT query");
         }
         if (lifetime == Lifetime.UNTIL_CLOSED) {
@@ -357,8 +309,8 @@ final class DefaultPortal implements Portal {
                         catalog.object(Objects.requireNonNull(columns.get(i).table())) instanceof TableDef read
                                 && read.id() == table.id())
                 .toArray();
-        RowTracker tracker = prepared.tracker();
-        Statement syntax = prepared.parsed().statement();
+        RowTracker tracker = statement.tracker();
+        Statement syntax = Objects.requireNonNull(statement.syntax());
         if (keys.length == 0
                 && query.usesTable(table.id())
                 && (CursorKeys.isIndirect(syntax, table)
@@ -394,7 +346,7 @@ final class DefaultPortal implements Portal {
         }
         if (rows != null) {
             failed = true;
-            if (rows.isStreaming() || !isCommand()) {
+            if (rows.isStreaming() || !statement.isCommand()) {
                 cancellation.throwIfCancelled();
             }
             if (advance(rows)) {
@@ -415,13 +367,12 @@ final class DefaultPortal implements Portal {
         return history != null;
     }
 
-    long position() {
+    public long position() {
         return position;
     }
 
     /** See {@link NestedStatements.Cursor#moveTo}. */
-    @Nullable
-    Rows moveTo(long row) {
+    public @Nullable Rows moveTo(long row) {
         run(true);
         if (history != null) {
             position = row <= 0 ? 0 : Math.min(row - 1, rowsRead);
@@ -436,20 +387,13 @@ final class DefaultPortal implements Portal {
         return found;
     }
 
-    /** Returns whether the statement is a command, such as BACKUP, which a late cancel request cannot undo. */
-    private boolean isCommand() {
-        DefaultPreparedSql prepared = statement.prepared();
-        return prepared != null && prepared.planned().plan() instanceof CommandPlan;
-    }
-
     private boolean advance(Rows source) {
         long effectsBefore = effectCount.getAsLong();
         active = true;
         try {
             return source.next();
         } catch (TarnException e) {
-            DefaultPreparedSql prepared = Objects.requireNonNull(statement.prepared());
-            throw prepared.session().checks().redact(e, prepared);
+            throw statement.redact(e);
         } finally {
             fetchHadEffects |= effectCount.getAsLong() != effectsBefore;
             active = false;
@@ -466,7 +410,7 @@ final class DefaultPortal implements Portal {
     }
 
     /** Returns a view of the rows that {@code fetch} takes from this portal. Closing it leaves the portal open. */
-    Rows remainingRows(Supplier<@Nullable Rows> fetch) {
+    public Rows remainingRows(Supplier<@Nullable Rows> fetch) {
         return new ForwardingRows(rows == null ? new ListRows(statement.columns(), List.of()) : withoutKeys(rows)) {
             @Override
             public boolean next() {
@@ -480,7 +424,7 @@ final class DefaultPortal implements Portal {
         };
     }
 
-    void close() {
+    public void close() {
         try (Rows fetched = history) {
             history = null;
             closeRows();
