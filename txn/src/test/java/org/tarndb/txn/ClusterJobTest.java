@@ -268,7 +268,7 @@ class ClusterJobTest {
         });
         for (Node node : cluster.nodes) {
             assertEquals(rows, rows(node), node.name);
-            assertEquals(List.of(), table(node).jobs(), node.name);
+            assertEquals(List.of(), table(node).jobs().stream().toList(), node.name);
             assertFalse(node.db.database.confirmedVersion().hasIncompleteIndexes(), node.name);
             node.db.checkInvariants();
             node.db.checkNoLeaks();

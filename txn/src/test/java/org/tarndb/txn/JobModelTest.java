@@ -345,7 +345,7 @@ class JobModelTest {
             db.checkNoLeaks();
             ReadView view = VersionReadView.of(db.database.confirmedVersion());
             TableDef table = table(view);
-            assertEquals(List.of(), table.jobs());
+            assertEquals(List.of(), table.jobs().stream().toList());
             boolean changed = isNew(table);
             verifyDefinition(table, changed);
             verifyOutcome(error, changed);

@@ -401,7 +401,7 @@ class TaskMatrixTest {
             assertTrue(jobError == null || isRowError(jobError), () -> "the job's error: " + jobError);
             boolean changed = job != null && jobError == null;
             assertEquals(changed, isNew(db.table()));
-            assertEquals(List.of(), db.table().jobs());
+            assertEquals(List.of(), db.table().jobs().stream().toList());
 
             Map<Long, List<@Nullable Long>> rows = committed ? written : initial;
             assertEquals(changed && !(committed && wroteNewDefinition) ? convert(rows) : rows, read());

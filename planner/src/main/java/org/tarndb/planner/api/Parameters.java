@@ -149,7 +149,7 @@ public final class Parameters {
 
     public Parameters copy() {
         Parameters copy = new Parameters(values.clone(), types);
-        copy.batch = List.copyOf(batch);
+        copy.batch = batch.isEmpty() ? List.of() : List.copyOf(batch);
         copy.untyped = untyped == null ? null : untyped.clone();
         copy.sharesTypes = true;
         sharesTypes = true;

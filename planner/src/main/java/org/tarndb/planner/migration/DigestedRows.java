@@ -1,6 +1,7 @@
 package org.tarndb.planner.migration;
 
 import java.time.ZoneOffset;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.ForwardingRows;
@@ -13,6 +14,9 @@ import org.tarndb.storage.type.SqlType;
 final class DigestedRows extends ForwardingRows {
     private static final long MULTIPLIER = 0x9e3779b97f4a7c15L;
 
+    /** The current row, so that each value is decoded once. */
+    private final @Nullable Object[] row;
+
     private long digest;
     /** The number of calls to {@link #next} up to the end of the rows. */
     private long fetches;
@@ -22,6 +26,7 @@ final class DigestedRows extends ForwardingRows {
 
     DigestedRows(Rows source) {
         super(source);
+        row = new Object[source.columns().size()];
     }
 
     @Override
@@ -33,15 +38,22 @@ final class DigestedRows extends ForwardingRows {
             mix(found ? 1 : 0);
         }
         List<ResultColumn> columns = source.columns();
-        for (int i = 0; found && i < columns.size(); i++) {
-            add(columns.get(i).type(), source.get(i));
+        for (int i = 0; found && i < row.length; i++) {
+            row[i] = source.get(i);
+            add(columns.get(i).type(), row[i]);
         }
         return found;
     }
 
+    @Override
+    public Object getObject(int column) {
+        Object value = row[column];
+        return value != null ? value : source.getObject(column);
+    }
+
     private void add(SqlType type, @Nullable Object value) {
-        if (value instanceof Long number) {
-            mix(number);
+        if (value instanceof Long || value instanceof Integer) {
+            mix(((Number) value).longValue());
         } else if (value != null) {
             String text = value instanceof String string ? string : type.format(value, ZoneOffset.UTC);
             for (int i = 0; i < text.length(); i++) {
@@ -79,6 +91,7 @@ final class DigestedRows extends ForwardingRows {
     public void close() {
         isOpen = false;
         source.close();
+        Arrays.fill(row, null);
         source = new ListRows(source.columns(), List.of()); // The log must not retain the rows.
     }
 }

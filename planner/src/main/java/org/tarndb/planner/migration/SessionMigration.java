@@ -28,10 +28,12 @@ import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.Result;
 import org.tarndb.planner.api.Rows;
+import org.tarndb.planner.exec.modify.TableModify;
 import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.QueryPlan;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.migration.StatementLog.Position;
+import org.tarndb.planner.prepare.PlannedStatement;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.RowConversion;
 import org.tarndb.storage.catalog.SchemaObject;
@@ -154,6 +156,19 @@ public final class SessionMigration implements MigrationSession {
 
     // The log
 
+    /** Returns whether a statement is a whole transaction that cannot become a migration, as most of an application's are. */
+    public boolean needsNoLog(HostStatement statement) {
+        if (start != null || host.open() != null || !host.commitsEachStatement()) {
+            return false;
+        }
+        PlannedStatement planned = statement.planned();
+        return !planned.privileges().callsRoutines()
+                && (planned.plan() instanceof TableModify plan
+                        ? !host.onlineDml() && plan.table().triggers().isEmpty() && !plan.mayChangeKeys()
+                        : planned.plan() instanceof QueryPlan
+                                && planned.targets().isEmpty());
+    }
+
     /**
      * Runs a statement of the client, and adds it to the log.
      *
@@ -179,7 +194,11 @@ public final class SessionMigration implements MigrationSession {
         boolean autoCommits = host.commitsEachStatement();
         Transaction before = host.open();
         long progress = before == null ? 0 : before.migrations().progress();
-        markPosition(before);
+        if (start != null && statement.planned().plan() instanceof QueryPlan && !isActive()) {
+            recent = null; // No replay starts at such a query.
+        } else {
+            markPosition(before);
+        }
         StatementLog.Entry entry = new StatementLog.Entry(statement.sql());
         entry.readsSetting = hasEffects;
         log.setRunning(entry);
@@ -408,7 +427,8 @@ public final class SessionMigration implements MigrationSession {
             }
             return true;
         };
-        if (isRetrying || start == null) {
+        Transaction committing = host.open();
+        if (isRetrying || start == null || !(isActive() || (committing != null && committing.hasDeferredTriggers()))) {
             boolean unused = attempt.get();
         } else {
             retry(host.newContext(new Parameters(0), cancellation), false, attempt);

@@ -134,7 +134,7 @@ final class StatementExecutor {
                 transaction.beforeStatement(context);
 
                 // 3. Run the plan. Each branch validates it against the data that it reads.
-                outcome = migration == null || caller != null
+                outcome = migration == null || caller != null || migration.needsNoLog(prepared)
                         ? runner.run(prepared, context, mode, wantedRows, migration)
                         : runLogged(statement, prepared, parameters, context, mode, migration);
 
