@@ -177,6 +177,22 @@ class MigrationSessionsTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"embedded", "extended"})
+    void noRowIsNewerThanTheTimeThatTheClientHasRead(String protocol) throws SQLException {
+        String address = "mem:" + UUID.randomUUID();
+        try (TestServer server = new TestServer(address + ";listen=0");
+                Connection migration = connect(server, address, protocol)) {
+            server.run("CREATE TABLE t (at timestamptz DEFAULT now()); SET lock_timeout = '1ms'");
+            TestServer.run(migration, "SET online_ddl = prefer; BEGIN; ALTER TABLE t ADD n int");
+            server.run("INSERT INTO t DEFAULT VALUES");
+            String now = TestServer.run(migration, "SELECT now()::text");
+            TestServer.assertState("55P03", () -> server.run("INSERT INTO t DEFAULT VALUES"));
+            TestServer.run(migration, "DELETE FROM t WHERE at > '" + now + "'; COMMIT");
+            assertEquals("1", server.run("SELECT count(*) FROM t"));
+        }
+    }
+
     private static Connection connect(TestServer server, String address, String protocol) throws SQLException {
         return protocol.equals("embedded")
                 ? DriverManager.getConnection("jdbc:tarn:" + address)

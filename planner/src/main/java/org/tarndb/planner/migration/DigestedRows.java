@@ -8,6 +8,7 @@ import org.tarndb.planner.api.ForwardingRows;
 import org.tarndb.planner.api.ListRows;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.Rows;
+import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 
 /** A result that keeps a digest of the rows that the client has fetched. Not thread-safe. */
@@ -21,6 +22,10 @@ final class DigestedRows extends ForwardingRows {
     /** The number of calls to {@link #next} up to the end of the rows. */
     private long fetches;
 
+    /** The SQLSTATE with which the first fetch has failed, or null. */
+    @Nullable
+    String failure;
+
     private boolean hasEnded;
     private boolean isOpen = true;
 
@@ -31,7 +36,13 @@ final class DigestedRows extends ForwardingRows {
 
     @Override
     public boolean next() {
-        boolean found = source.next();
+        boolean found;
+        try {
+            found = source.next();
+        } catch (TarnException e) {
+            failure = fetches == 0 ? e.sqlState() : null;
+            throw e;
+        }
         if (!hasEnded) {
             fetches++;
             hasEnded = !found;

@@ -10,6 +10,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Passwords;
+import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.statement.CallProcedure;
 import org.tarndb.parser.ast.statement.Commit;
 import org.tarndb.parser.ast.statement.Copy;
@@ -201,6 +202,7 @@ public final class SessionMigration implements MigrationSession {
         }
         StatementLog.Entry entry = new StatementLog.Entry(statement.sql());
         entry.readsSetting = hasEffects;
+        entry.isQuery = node instanceof Query;
         log.setRunning(entry);
         Result result = null;
         try {
@@ -282,7 +284,9 @@ public final class SessionMigration implements MigrationSession {
             if (rows != null
                     && rows.isStreaming()
                     && isActive()
-                    && (statement.planned().privileges().callsRoutines() || times.readsStored(statement.planned()))) {
+                    && (statement.planned().privileges().callsRoutines()
+                            || statement.planned().sizes().isEmpty()
+                            || times.readsStored(statement.planned()))) {
                 result = Result.ofRows(host.materialize(rows)); // A later fetch could not fall back.
             } else if (rows != null
                     && rows.isStreaming()
@@ -813,6 +817,12 @@ public final class SessionMigration implements MigrationSession {
         choice.stages().beforeDraw();
         onLookup(sequence.name().toString());
         return open.state().draw(sequence, isRepairing() ? next : () -> log.draw(sequence, next));
+    }
+
+    /** Returns whether a migration is running a query of its client. */
+    public boolean isAnsweringClient() {
+        StatementLog.Entry entry = log.running();
+        return entry != null && entry.isQuery && isActive() && !isInSandbox();
     }
 
     public void onTimeRead(Instant now, boolean isInTrigger) {

@@ -62,6 +62,8 @@ final class StatementLog {
         /** Whether it may read a setting that an earlier function or routine has computed. */
         boolean readsSetting;
 
+        boolean isQuery;
+
         private Function<Cancellation, Result> action = cancellation -> Result.ofCount(0);
         private @Nullable DigestedRows rows;
         /** The update count, or -1 if the client ignores it. */
@@ -308,27 +310,32 @@ final class StatementLog {
     private boolean repeat(
             Entry entry, Transaction transaction, LongPredicate toleratesCount, Cancellation cancellation) {
         long progress = transaction.migrations().progress();
+        String sqlState = entry.rows == null ? entry.sqlState : entry.rows.failure;
         Result result;
         try {
             result = entry.action.apply(cancellation);
+            // A query fails in its execution or in a fetch, depending on whether it is streamed.
+            try (Rows unread = sqlState == null ? null : result.rows()) {
+                while (unread != null && unread.next()) {}
+            }
         } catch (TarnException e) {
             // A client that sets savepoints might have recovered from the error.
-            if ((entry.sqlState == null && savepoints.isEmpty())
+            if ((sqlState == null && savepoints.isEmpty())
                     || e.isDeferred()
                     || e.code() == ErrorCode.FEATURE_NOT_SUPPORTED
                     || !DataStatement.dependsOnRow(e)) {
                 throw e;
             }
-            return e.sqlState().equals(entry.sqlState);
+            return e.sqlState().equals(sqlState);
         }
         Rows rows = result.rows();
-        if (rows != null && entry.rows != null) {
+        if (rows != null && entry.rows != null && sqlState == null) {
             // A query that uses no table, such as SELECT now(), sees the rows of others only through a setting.
             return entry.rows.continueWith(rows)
                     || (transaction.migrations().progress() == progress && !entry.readsSetting);
         }
         result.discard();
-        return entry.sqlState == null
+        return sqlState == null
                 && (entry.count < 0
                         || entry.count == result.updateCount()
                         || (entry.tableId != null && toleratesCount.test(entry.tableId)));

@@ -212,8 +212,12 @@ class FunctionServices implements SessionServices {
 
     @Override
     public Instant transactionTime(Instant statementTime) {
-        Instant now = Objects.requireNonNullElse(session.transaction().startTime(), statementTime);
         SessionMigration migration = session.transaction().migration();
+        if (migration != null && migration.isAnsweringClient()) {
+            session.beforeEffect(
+                    true); // The client may send the time back as a constant, which no replay could advance.
+        }
+        Instant now = Objects.requireNonNullElse(session.transaction().startTime(), statementTime);
         if (migration != null) {
             migration.onTimeRead(now, triggerDepth() > 0);
         }

@@ -62,7 +62,7 @@ class DdlLocksTest {
             Insert Listen LockTables Merge Notify OnlineDml Prepare PublishTables Query ReindexAll ReleaseSavepoint
             Rollback Savepoint SetConstraints SetDatabase SetSchema SetTransaction SetVariable ShowCatalog
             ShowSnapshots ShowVariable Shutdown StartTransaction Unlisten Update WithStatement
-            AlterLargeObject ChangeLargeObjectPrivileges CommentOnLargeObject""".split("\\s+"));
+            AlterLargeObject ChangeLargeObjectPrivileges CommentOnLargeObject CreateOperator""".split("\\s+"));
 
     private interface Session {
         List<List<String>> run(String sql) throws SQLException;
