@@ -39,6 +39,7 @@ module org.tarndb.jdbc.all {
             org.tarndb.planner.contrib.HstoreExtension,
             org.tarndb.planner.contrib.LtreeExtension,
             org.tarndb.planner.contrib.PgCryptoExtension,
+            org.tarndb.planner.contrib.StatStatementsExtension,
             org.tarndb.planner.contrib.TrigramExtension,
             org.tarndb.planner.contrib.UnaccentExtension,
             org.tarndb.planner.contrib.UuidOsspExtension;

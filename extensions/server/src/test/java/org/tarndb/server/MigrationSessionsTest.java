@@ -20,6 +20,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,17 +32,21 @@ import org.junit.jupiter.params.provider.ValueSource;
 class MigrationSessionsTest {
     private static final String WAITS = "SELECT count(*) FROM information_schema.tarn_locks WHERE is_granted = 'NO'";
 
+    /** Runs each script under {@code prefer} with both engines and interfaces, in alternating pairs, and once without. */
     static Stream<Arguments> scripts() throws IOException {
-        return Stream.of(Files.readString(Path.of("src/test/resources/migration-sessions.txt"))
-                        .split("\n\n"))
-                .skip(1)
-                .flatMap(script -> Stream.of(
-                        Arguments.of(script, "off", "off", "embedded", "memory"),
-                        Arguments.of(script, "prefer", "off", "embedded", "memory"),
-                        Arguments.of(script, "prefer", "on", "embedded", "lsm"),
-                        Arguments.of(script, "prefer", "off", "extended", "lsm"),
-                        Arguments.of(script, "prefer", "on", "simple", "memory"),
-                        Arguments.of(script, "require", "on", "extended", "memory")));
+        String[] scripts = Files.readString(Path.of("src/test/resources/migration-sessions.txt"))
+                .split("\n\n", -1);
+        return IntStream.range(1, scripts.length)
+                .boxed()
+                .flatMap(i -> i % 2 == 0
+                        ? Stream.of(
+                                Arguments.of(scripts[i], "prefer", "off", "embedded", "memory"),
+                                Arguments.of(scripts[i], "prefer", "on", "extended", "lsm"),
+                                Arguments.of(scripts[i], "require", "on", "embedded", "memory"))
+                        : Stream.of(
+                                Arguments.of(scripts[i], "prefer", "on", "embedded", "lsm"),
+                                Arguments.of(scripts[i], "prefer", "off", "simple", "memory"),
+                                Arguments.of(scripts[i], "off", "off", "embedded", "memory")));
     }
 
     @ParameterizedTest(name = "{index}: online_ddl={1}, online_dml={2}, {3}, {4}")

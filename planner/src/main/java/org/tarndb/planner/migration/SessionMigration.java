@@ -24,6 +24,7 @@ import org.tarndb.parser.ast.statement.SessionStatement.Discard;
 import org.tarndb.parser.ast.statement.SetSchema;
 import org.tarndb.parser.ast.statement.SetTransaction;
 import org.tarndb.parser.ast.statement.SetVariable;
+import org.tarndb.parser.ast.statement.ShowVariable;
 import org.tarndb.parser.ast.statement.StartTransaction;
 import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.planner.api.Parameters;
@@ -195,7 +196,7 @@ public final class SessionMigration implements MigrationSession {
         boolean autoCommits = host.commitsEachStatement();
         Transaction before = host.open();
         long progress = before == null ? 0 : before.migrations().progress();
-        if (start != null && statement.planned().plan() instanceof QueryPlan && !isActive()) {
+        if (start != null && node instanceof Query && !isActive()) {
             recent = null; // No replay starts at such a query.
         } else {
             markPosition(before);
@@ -236,7 +237,7 @@ public final class SessionMigration implements MigrationSession {
             throw e;
         } finally {
             log.setRunning(null);
-            continuesWrites = result != null && result.rows() == null;
+            continuesWrites = result != null && (result.rows() == null || node instanceof ShowVariable);
             if (host.open() == null) {
                 onEnd();
             } else if (isUnrepeatable) {
