@@ -187,21 +187,28 @@ class DataMigrationCrashTest {
                     }
                     serial.run("COMMIT");
                 }
-                expected.add(workload.contents(serial::outcome));
+                expected.add(rowsOf(serial));
                 for (Attempt commit : interrupted) {
                     if (!replay(serial, commit)) {
                         return List.of();
                     }
-                    expected.add(workload.contents(serial::outcome));
+                    expected.add(rowsOf(serial));
                     serial.run("ROLLBACK");
                 }
             }
             return expected;
         }
 
+        /** Omits the positions of the sequences, which skip their reserved values after a crash. */
+        private List<String> rowsOf(Client client) {
+            return workload.contents(client::outcome).stream()
+                    .filter(line -> !line.startsWith("dense"))
+                    .toList();
+        }
+
         void verify() {
             SequenceCrashTest.withDatabase(image, client -> {
-                List<String> recovered = workload.contents(client::outcome);
+                List<String> recovered = rowsOf(client);
                 assertTrue(
                         commitOrders().anyMatch(order -> replay(order).contains(recovered)),
                         () -> this + "\n" + recovered + "\nis not in\n" + replay(acknowledged));

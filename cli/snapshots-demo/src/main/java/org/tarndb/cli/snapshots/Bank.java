@@ -1,7 +1,5 @@
 package org.tarndb.cli.snapshots;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -12,7 +10,6 @@ import java.sql.Statement;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * The demo's data: an {@code account} table that changes in numbered batches of transfers, and a {@code batch} table
@@ -25,9 +22,8 @@ final class Bank {
 
     private Bank() {}
 
-    /** Creates a database and copies its files. A backup would get a new identity and could not share a location. */
-    static void createCopies(Path original, Path copy) throws SQLException, IOException {
-        try (Connection connection = DriverManager.getConnection("jdbc:tarn:" + original);
+    static void create(Path directory) throws SQLException {
+        try (Connection connection = DriverManager.getConnection("jdbc:tarn:" + directory);
                 Statement statement = connection.createStatement()) {
             statement.execute("CREATE TABLE account (id INT PRIMARY KEY, balance BIGINT NOT NULL)");
             statement.execute("CREATE TABLE batch (number INT PRIMARY KEY)");
@@ -40,11 +36,6 @@ final class Bank {
                 insert.executeBatch();
             }
             statement.execute("SHUTDOWN");
-        }
-        try (Stream<Path> files = Files.walk(original)) {
-            for (Path file : files.toList()) {
-                Files.copy(file, copy.resolve(original.relativize(file)));
-            }
         }
     }
 

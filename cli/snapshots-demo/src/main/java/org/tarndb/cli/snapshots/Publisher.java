@@ -8,21 +8,18 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Properties;
 
-/** A connection to one copy of the database that applies batches and publishes both tables. Not thread-safe. */
+/** A connection to the database that applies batches and publishes both tables. Not thread-safe. */
 final class Publisher implements AutoCloseable {
     enum Outcome {
         /** This publisher created a new version. */
         PUBLISHED,
         /** The latest version already contains the same data. */
-        UNCHANGED,
-        /** The publication was rejected because the latest version contains newer data. */
-        OUTDATED
+        UNCHANGED
     }
 
-    /** The result of a publication. The version is 0 if the publication was rejected. */
+    /** The result of a publication. */
     record Result(Outcome outcome, long version) {}
 
-    private static final int OUTDATED_VENDOR_CODE = 1611;
     private static final int TIMEOUT_SECONDS = 90;
 
     private final Connection connection;
@@ -47,11 +44,6 @@ final class Publisher implements AutoCloseable {
                 filesWritten += tables.getLong("files");
                 return new Result(filesWritten == 0 ? Outcome.UNCHANGED : Outcome.PUBLISHED, version);
             }
-        } catch (SQLException e) {
-            if (e.getErrorCode() == OUTDATED_VENDOR_CODE) {
-                return new Result(Outcome.OUTDATED, 0);
-            }
-            throw e;
         }
     }
 

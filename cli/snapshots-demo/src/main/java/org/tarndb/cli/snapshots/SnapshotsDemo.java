@@ -19,14 +19,14 @@ import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
 
 /**
- * The {@code tarn demo snapshots} command. This process (the survivor) and a child process publish identical copies of
- * a database to one location. The child crashes at a different step in each round, while a reader continuously checks
- * the guarantees in docs/internals/manifest-protocol.md.
+ * The {@code tarn demo snapshots} command. A child process publishes a database, and crashes at a different step in
+ * each round. This process then opens the database and publishes again, while a reader continuously checks the
+ * guarantees in docs/internals/manifest-protocol.md.
  */
 @Command(
         name = "tarn demo snapshots",
         description = {
-            "Publish two tables from two processes and kill one of them repeatedly.",
+            "Publish two tables and kill the publisher repeatedly.",
             "Verifies that readers see only complete versions.%n"
         })
 public final class SnapshotsDemo extends BaseCommand {
@@ -81,60 +81,44 @@ public final class SnapshotsDemo extends BaseCommand {
                     : s3.replaceAll("/+$", "") + "/tarn-demo-" + UUID.randomUUID();
             Destination destination = new Destination(
                     uri, s3Options, manifestStore == null ? "directory:" + root.resolve("manifests") : manifestStore);
-            console().println("Publishing two tables from two processes to%n  %s%n", uri);
-            Bank.createCopies(root.resolve("survivor"), root.resolve("child"));
-            run(root.resolve("survivor"), root.resolve("child"), destination);
+            console().println("Publishing two tables to%n  %s%n", uri);
+            Bank.create(root.resolve("bank"));
+            run(root.resolve("bank"), destination);
         }
         console().println("OK: every version was complete, and no version was lost.");
         return ExitCode.OK;
     }
 
-    private void run(Path survivorDirectory, Path childDirectory, Destination destination)
-            throws SQLException, IOException, InterruptedException {
-        try (Publisher survivor =
-                new Publisher(survivorDirectory, destination.location(""), destination.properties())) {
-            expect(survivor.publish(batch), Outcome.PUBLISHED);
-            try (SnapshotChecker checker = new SnapshotChecker(destination)) {
-                checker.start();
-                console().println(ROW_FORMAT, "Publisher killed", "Version", "Published by");
-                for (KillPoint point : all ? List.of(KillPoint.values()) : killPoints) {
-                    try (PublisherProcess child = new PublisherProcess(childDirectory, destination)) {
-                        race(survivor, child, checker);
-                        crash(point, survivor, child, checker);
-                    }
+    private void run(Path database, Destination destination) throws SQLException, IOException, InterruptedException {
+        try (Publisher first = new Publisher(database, destination.location(""), destination.properties())) {
+            expect(first.publish(batch), Outcome.PUBLISHED);
+        }
+        try (SnapshotChecker checker = new SnapshotChecker(destination)) {
+            checker.start();
+            console().println(ROW_FORMAT, "Publisher killed", "Version", "Published by");
+            for (KillPoint point : all ? List.of(KillPoint.values()) : killPoints) {
+                try (PublisherProcess child = new PublisherProcess(database, destination)) {
+                    child.startPublishing(++batch);
+                    long version = expect(child.awaitResult(), Outcome.PUBLISHED);
+                    SnapshotChecker.checkEqual("latest version", version, checker.check());
+                    child.publishAndCrash(++batch, point);
                 }
-                console()
-                        .println("%nA concurrent reader verified the published tables %d times.", checker.checkCount());
+                try (Publisher survivor = new Publisher(database, destination.location(""), destination.properties())) {
+                    recover(point, survivor, checker);
+                }
             }
+            console().println("%nA concurrent reader verified the published tables %d times.", checker.checkCount());
         }
     }
 
-    /** Publishes the same batch from both processes at once. Both must report the same version. */
-    private void race(Publisher survivor, PublisherProcess child, SnapshotChecker checker)
+    /** Publishes after a crash. The child's version must be visible if and only if the child had claimed it. */
+    private void recover(KillPoint point, Publisher survivor, SnapshotChecker checker)
             throws SQLException, IOException {
-        Set<String> stagedBefore = checker.stagedManifests();
-        // A restarted child is behind the survivor and must not overwrite newer data.
-        child.startPublishing(0);
-        expect(child.awaitResult(), Outcome.UNCHANGED, Outcome.OUTDATED);
-
-        child.startPublishing(++batch);
-        long version = expect(survivor.publish(batch), Outcome.PUBLISHED, Outcome.UNCHANGED);
-        long childVersion = expect(child.awaitResult(), Outcome.PUBLISHED, Outcome.UNCHANGED);
-        SnapshotChecker.checkEqual("version published by the child", version, childVersion);
-        SnapshotChecker.checkEqual("latest version", version, checker.check());
-        checker.checkNoNewStagedManifests(stagedBefore);
-    }
-
-    /** Crashes the child during a publication. Its version must be visible if and only if the child had claimed it. */
-    private void crash(KillPoint point, Publisher survivor, PublisherProcess child, SnapshotChecker checker)
-            throws SQLException, IOException, InterruptedException {
-        child.publishAndCrash(++batch, point);
         Set<String> stagedBefore = checker.stagedManifests();
         long version = expect(survivor.publish(batch), point.isClaimed() ? Outcome.UNCHANGED : Outcome.PUBLISHED);
         SnapshotChecker.checkEqual("latest version", version, checker.check());
         console().println(ROW_FORMAT, point.description(), version, point.isClaimed() ? "killed process" : "survivor");
 
-        // The survivor must be able to continue without waiting for the child to recover.
         long nextVersion = expect(survivor.publish(++batch), Outcome.PUBLISHED);
         SnapshotChecker.checkEqual("latest version", nextVersion, checker.check());
         checker.checkNoNewStagedManifests(stagedBefore);

@@ -1,4 +1,4 @@
-/** The {@code tarn demo snapshots} command: two processes publish the same tables while one of them keeps crashing. */
+/** The {@code tarn demo snapshots} command: a process keeps crashing while it publishes tables. */
 @NullMarked
 package org.tarndb.cli.snapshots;
 

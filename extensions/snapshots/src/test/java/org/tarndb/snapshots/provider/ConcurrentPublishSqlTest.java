@@ -170,9 +170,8 @@ class ConcurrentPublishSqlTest {
         }
         try (SqlClient sql = new SqlClient("jdbc:tarn:" + copy)) {
             SQLException error = assertThrows(SQLException.class, () -> sql.run(publishSql()));
-            assertEquals("40001", error.getSQLState());
-            assertEquals(1611, error.getErrorCode());
-            assertTrue(String.valueOf(error.getMessage()).contains("outdated copy"), error.getMessage());
+            assertEquals("55000", error.getSQLState());
+            assertTrue(String.valueOf(error.getMessage()).contains("Another copy"), error.getMessage());
             assertEquals(List.of("2"), sql.query(countSql("")));
         }
     }

@@ -161,7 +161,7 @@ public final class PgFunctions {
     }
 
     private static String supportName(String type, String action) {
-        return type + (JOINED.matcher(type).matches() ? "" : "_") + action;
+        return (type.equals("money") ? "cash" : type) + (JOINED.matcher(type).matches() ? "" : "_") + action;
     }
 
     /** Returns the function with which a type or a class of types performs an action such as {@code in}. */
