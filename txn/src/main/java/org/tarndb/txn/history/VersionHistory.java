@@ -167,8 +167,8 @@ public final class VersionHistory implements Evictable {
     }
 
     /**
-     * Returns the newest version confirmed at or before a time. The result is repeatable, because later commits get
-     * later timestamps.
+     * Returns the newest version confirmed at or before a time. Outside a cluster, the result is repeatable, because
+     * later commits get later timestamps.
      *
      * @param micros microseconds since the Unix epoch
      * @throws TarnException VERSION_NOT_AVAILABLE
@@ -186,7 +186,8 @@ public final class VersionHistory implements Evictable {
             if (micros < status.oldestMicros()) {
                 throw tooOld(toInstant(micros).toString(), status);
             }
-            lastMicros = Math.max(lastMicros, micros);
+            // A node that lags, as when it plans a statement, must not postpone the commits that it has yet to apply.
+            lastMicros = usesCommitTimes ? lastMicros : Math.max(lastMicros, micros);
             return findByTime(micros).version;
         }
     }
