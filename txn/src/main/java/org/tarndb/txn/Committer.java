@@ -14,8 +14,9 @@ import org.tarndb.txn.commit.ChangesPreparation;
 import org.tarndb.txn.commit.ConcurrentRegistrations;
 import org.tarndb.txn.commit.PendingCommit;
 import org.tarndb.txn.notify.NotificationQueue;
+import org.tarndb.txn.shared.DatabaseContext;
 import org.tarndb.txn.statement.ConstraintModes;
-import org.tarndb.txn.statement.DatabaseContext;
+import org.tarndb.txn.statement.IndexEntryMemory;
 import org.tarndb.txn.statement.RunningStatement;
 import org.tarndb.txn.statement.TransactionState;
 import org.tarndb.txn.view.WriteSet;
@@ -115,7 +116,7 @@ final class Committer {
         while (true) {
             try {
                 if (transaction.hasChanges()) {
-                    state.afterPrepare(commit);
+                    state.owner().afterPrepare(commit);
                 }
                 state.context().releasedLocks.add(state.owner(), commit.csn());
                 if (transaction.sessionLocks != null) {
@@ -171,7 +172,7 @@ final class Committer {
             checkDeferredConstraints();
         } catch (TarnException e) {
             StatementRunner.awaitDefinitions(
-                    e, new RunningStatement(state, state.newestToRead(), Cancellation.never()));
+                    e, new RunningStatement(state, state.views().newestToRead(), Cancellation.never()));
             throw e;
         }
         if (!transaction.hasChanges()) {
@@ -180,7 +181,7 @@ final class Committer {
                     : lastPendingRead();
         }
         if (context.pipeline.isReplicated()) {
-            state.reserveIndexEntries(); // An exhausted heap would stop the node.
+            IndexEntryMemory.reserve(state); // An exhausted heap would stop the node.
             context.pipeline.awaitCapacity(context.env.waits());
         }
         Changes changes = state.changes();
@@ -189,7 +190,7 @@ final class Committer {
             context.awaitJobs(changes.writeSet(), state.abortSignal());
         }
         context.releaseDiskReserveFor(changes);
-        Catalog known = state.firstCatalog();
+        Catalog known = state.views().firstCatalog();
         while (true) {
             Catalog checked = context.pipeline.tipFor(state).catalog();
             if (known != null && (known != checked || !checked.tablesWithJobs().isEmpty())) {
@@ -201,7 +202,7 @@ final class Committer {
                         state.changes(),
                         transaction.durability(),
                         state,
-                        state.reads(),
+                        state.views().reads(),
                         checked,
                         true);
             } catch (ConcurrentRegistrations.MissedException e) {
@@ -241,7 +242,8 @@ final class Committer {
         if (transaction.hasDeferredTriggers()) {
             throw TarnException.internal("deferred triggers have not fired");
         }
-        Catalog catalog = state.withOwnChanges(state.context().pipeline.tip().catalog());
+        Catalog catalog =
+                state.views().withOwnChanges(state.context().pipeline.tip().catalog());
         WriteSet writeSet = state.changes().writeSet();
         ConstraintModes modes = state.constraintModes();
         for (int i = 0; i < writeSet.tableCount(); i++) {
@@ -274,6 +276,6 @@ final class Committer {
 
     /** Returns a row writer for the foreign key checks at commit. */
     private RowWriter commitTimeWriter() {
-        return new StatementScope(state, state.versionToRead(), Cancellation.never()).rows();
+        return new StatementScope(state, state.views().versionToRead(), Cancellation.never()).rows();
     }
 }

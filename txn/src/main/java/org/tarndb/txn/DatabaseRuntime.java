@@ -51,9 +51,9 @@ import org.tarndb.txn.replica.Replica;
 import org.tarndb.txn.replica.ReplicatedJournal;
 import org.tarndb.txn.replica.ReplicatedLog;
 import org.tarndb.txn.schema.TransientObjects;
+import org.tarndb.txn.shared.DatabaseContext;
 import org.tarndb.txn.snapshot.PublicationService;
 import org.tarndb.txn.snapshot.Snapshots;
-import org.tarndb.txn.statement.DatabaseContext;
 import org.tarndb.txn.statement.TransactionState;
 import org.tarndb.txn.status.TransactionId;
 

@@ -295,7 +295,7 @@ public final class MigrationRunner {
         transaction.requireWritable();
         state.restore(position.state);
         state.opened().forgetAfter(position.reads);
-        state.releaseLocksAfter(Math.max(keptLocks, position.lockCount));
+        state.owner().releaseLocksAfter(Math.max(keptLocks, position.lockCount));
         state.trimMemory();
         transaction.guarded(cancellation, () -> migration().rewind(position.statementNumber, cancellation));
     }

@@ -34,10 +34,11 @@ import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.lock.LockWait;
-import org.tarndb.txn.statement.KeyMoves;
+import org.tarndb.txn.shared.KeyMoves;
 import org.tarndb.txn.statement.RowCheck;
 import org.tarndb.txn.statement.RowTracker;
 import org.tarndb.txn.statement.RunningStatement;
+import org.tarndb.txn.statement.Sandbox;
 import org.tarndb.txn.statement.SandboxUpdateCheck;
 import org.tarndb.txn.statement.StatementValues;
 import org.tarndb.txn.statement.TransactionState;
@@ -273,7 +274,7 @@ public final class RowWriter {
     void suspend() {
         reinsertMovedRows();
         uniqueChecks().run();
-        transaction.advanceReadVersion(view.version());
+        transaction.views().advanceReadVersion(view.version());
         if (nested == null) {
             nested = new NestedChanges(statement, view.writeSet());
         }
@@ -311,7 +312,7 @@ public final class RowWriter {
             if (isOnlyWriter) {
                 newKeys.put(LockKey.table(table.id()), KeyMoves.DELETED);
             }
-            if (!isOnlyWriter || (transaction.tracksRows() && newKeys.size() < RowTracker.MAX_BULK_MOVES)) {
+            if (!isOnlyWriter || (transaction.keyMoves().isTracked() && newKeys.size() < RowTracker.MAX_BULK_MOVES)) {
                 newKeys.putIfAbsent(LockKey.row(table.id(), key), newKey);
             }
         }
@@ -327,7 +328,7 @@ public final class RowWriter {
             if (row == null) {
                 requireAbsentInSnapshot(table, key);
                 if (confirmed != null) {
-                    transaction.advanceReadVersion(tip);
+                    transaction.views().advanceReadVersion(tip);
                 }
                 return;
             }
@@ -497,7 +498,8 @@ public final class RowWriter {
 
     /** Announces a row to update or delete. Returns true if it must stay unchanged, because a repair omits it. */
     public boolean skips(byte[] key) {
-        return transaction.skipsRow(key);
+        Sandbox sandbox = transaction.sandbox();
+        return sandbox != null && sandbox.skipsRow(key);
     }
 
     /**
@@ -568,7 +570,7 @@ public final class RowWriter {
                 && !changesKeys(table, oldRow, newRow)
                 && (transaction.isolation() == IsolationLevel.READ_COMMITTED
                         ? statement.keyMoves(row).follow(row) == null
-                        : !transaction.mayHaveMoved(row));
+                        : !transaction.views().mayHaveMoved(row));
     }
 
     /** Returns the exception that restarts a statement that cannot recheck a changed row, or else fails it. */
@@ -613,14 +615,14 @@ public final class RowWriter {
             if (newKey == null && isModified(table, key)) {
                 return skipModified(table, key, mode);
             }
-            transaction.advanceReadVersion(tip);
+            transaction.views().advanceReadVersion(tip);
             byte[] row = newKey == null ? statement.rowIn(tip, table, key) : null;
             if (row != null) {
                 // The weakest lock does not keep other writers from replacing the row's large values.
                 return new LockedRow(
                         key, statement.values().in(tip, table).attach(table, row, i -> mode == LockMode.FOR_KEY_SHARE));
             }
-            transaction.releaseLocksAfter(lockCount);
+            transaction.owner().releaseLocksAfter(lockCount);
             if (newKey == null
                     || newKey == KeyMoves.DELETED
                     || !statement.locks().lockKey(table, LockKey.row(table.id(), newKey), mode, wait)) {
@@ -649,7 +651,10 @@ public final class RowWriter {
         }
         lockUniqueKeys(table, key, oldRow, stamped);
         statement.writes().putRow(table, key, oldRow, stamped);
-        transaction.afterRow(key, stamped);
+        Sandbox sandbox = transaction.sandbox();
+        if (sandbox != null) {
+            sandbox.listener().afterRow(key, stamped);
+        }
     }
 
     byte[] fill(TableDef table, byte[] row, byte @Nullable [] oldRow, Cancellation cancellation) {
@@ -849,7 +854,7 @@ public final class RowWriter {
             rows.drain(moved -> reinsert(moved.tag(), moved.get(0), moved.get(1), moved.get(2)));
         }
         if (newKeys != null) {
-            transaction.addKeyMoves(newKeys);
+            transaction.keyMoves().add(newKeys);
             newKeys = null;
         }
     }
@@ -879,7 +884,7 @@ public final class RowWriter {
                 throw RunningStatement.concurrentUpdate(table, key);
             }
             if (row != null && !table.layout().sameVersion(statement.rowIn(statement.confirmed(), table, key), row)) {
-                transaction.advanceReadVersion(tip);
+                transaction.views().advanceReadVersion(tip);
             }
             return row;
         }

@@ -18,7 +18,7 @@ public final class Savepoint {
         this.transaction = transaction;
         this.mark = mark;
         this.lockCount = lockCount;
-        ReadSet reads = transaction.state().reads();
+        ReadSet reads = transaction.state().views().reads();
         this.lockedReadCount = reads == null ? 0 : reads.lockedCount();
         this.frame = transaction.state().frame();
         this.inMigration = transaction.state().migration().isActive();

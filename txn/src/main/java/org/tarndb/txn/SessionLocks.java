@@ -19,7 +19,7 @@ import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.lock.LockOwner;
 import org.tarndb.txn.lock.LockWait;
-import org.tarndb.txn.statement.DatabaseContext;
+import org.tarndb.txn.shared.DatabaseContext;
 
 /**
  * The locks that a session holds: advisory locks, LOCK TABLE, and the locks on the sequences that it uses. They
@@ -184,7 +184,7 @@ public final class SessionLocks {
 
     /** Records that a client learns of the commits that a statement has read or followed, and returns the newest. */
     public long reveal(StatementScope scope) {
-        DatabaseVersion prepared = scope.statement().transaction().minimumVersion();
+        DatabaseVersion prepared = scope.statement().transaction().views().minimumVersion();
         long csn = Math.max(scope.view().version().csn(), prepared == null ? 0 : prepared.csn());
         context.releasedLocks.reveal(csn);
         return csn;

@@ -15,7 +15,7 @@ import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
-import org.tarndb.txn.statement.DatabaseContext;
+import org.tarndb.txn.shared.DatabaseContext;
 import org.tarndb.txn.statement.RunningStatement;
 import org.tarndb.txn.statement.StatementFrame;
 import org.tarndb.txn.statement.StatementRestart;
@@ -46,7 +46,7 @@ public final class StatementRunner {
         int sessionLockCount = sessionLocks == null ? 0 : sessionLocks.transactionLockCount();
         boolean done = false;
         try {
-            for (DatabaseVersion version = state.versionForAttempt(false); ; ) {
+            for (DatabaseVersion version = state.views().versionForAttempt(false); ; ) {
                 StatementScope scope = beginAttempt(version, cancellation);
                 try {
                     R result = body.run(scope);
@@ -67,7 +67,8 @@ public final class StatementRunner {
                         scope.rows().flushCount();
                     }
                 }
-                state.advanceReadVersion(version); // Functions and later statements must not read an older version.
+                state.views()
+                        .advanceReadVersion(version); // Functions and later statements must not read an older version.
             }
         } catch (TarnException e) {
             if (!inMigration
@@ -163,7 +164,7 @@ public final class StatementRunner {
             return restart(StatementRestart.INSTANCE, scope, frame); // An online build has just started.
         }
         if (statement.locks().canRestartAfter(error) && undoAndWait(scope, frame, sessionLockCount)) {
-            return state.versionForAttempt(true);
+            return state.views().versionForAttempt(true);
         }
         state.migration().onError(statement, error);
         awaitReadsBeforeError(error, scope);
@@ -192,7 +193,7 @@ public final class StatementRunner {
                     .withHint("Retry the statement.");
         }
         state.restore(frame);
-        DatabaseVersion version = state.versionForAttempt(true);
+        DatabaseVersion version = state.views().versionForAttempt(true);
         if (version == scope.statement().readVersion() && cause != StatementRestart.ANY_VERSION) {
             state.abortSignal().throwIfCancelled();
             throw TarnException.internal("statement restarts without a concurrent change");

@@ -12,6 +12,7 @@ import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.schema.SchemaEditor;
 import org.tarndb.txn.statement.RunningStatement;
+import org.tarndb.txn.statement.Sandbox;
 import org.tarndb.txn.statement.ScanGate;
 import org.tarndb.txn.statement.StatementRestart;
 import org.tarndb.txn.statement.TransactionState;
@@ -26,7 +27,7 @@ public final class StatementScope {
 
     StatementScope(TransactionState transaction, DatabaseVersion version, Cancellation cancellation) {
         this.statement = new RunningStatement(transaction, version, cancellation);
-        this.view = transaction.viewForWriting(version);
+        this.view = transaction.views().viewForWriting(version);
         this.rows = new RowWriter(statement, view);
     }
 
@@ -37,12 +38,13 @@ public final class StatementScope {
 
     /** Returns a view that includes the objects that the statement has created so far. */
     public ReadView currentView() {
-        return statement.transaction().viewForWriting(view.version());
+        return statement.transaction().views().viewForWriting(view.version());
     }
 
     /** Returns the control over the statement's scan if a job keeps its progress, and otherwise null. */
     public @Nullable ScanGate scanGate() {
-        return statement.transaction().scanGate();
+        Sandbox sandbox = statement.transaction().sandbox();
+        return sandbox == null ? null : sandbox.gate();
     }
 
     /** Returns the operations that insert, update, delete and lock rows. */
@@ -54,8 +56,8 @@ public final class StatementScope {
      * Waits until the commits that the statement has read are confirmed, so that their data can be shown to a client.
      */
     public void awaitReadsConfirmed() {
-        statement.transaction().advanceReadVersion(view.version());
-        DatabaseVersion prepared = statement.transaction().minimumVersion();
+        statement.transaction().views().advanceReadVersion(view.version());
+        DatabaseVersion prepared = statement.transaction().views().minimumVersion();
         statement.waits().awaitConfirmed(prepared == null ? view.version() : prepared);
     }
 

@@ -17,7 +17,8 @@ import org.tarndb.txn.job.Jobs;
 import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.notify.NotificationQueue;
-import org.tarndb.txn.statement.DatabaseContext;
+import org.tarndb.txn.shared.DatabaseContext;
+import org.tarndb.txn.shared.ExportedSnapshots;
 import org.tarndb.txn.statement.RowEvaluator;
 import org.tarndb.txn.statement.RowTracker;
 import org.tarndb.txn.statement.RunningStatement;
@@ -127,14 +128,18 @@ public final class Transaction {
     public String exportSnapshot() {
         requireActive();
         exportsSnapshots = true;
-        return context.exportedSnapshots.add(state, pin);
+        DatabaseVersion version = isolation() == IsolationLevel.READ_COMMITTED
+                ? context.pipeline.confirmed()
+                : state.views().versionToRead();
+        return context.exportedSnapshots.add(state.id(), version, pin);
     }
 
     /** Imports a read snapshot before the first statement. Throws UNDEFINED_OBJECT or INVALID_PARAMETER_VALUE. */
     public void importSnapshot(String name) {
-        Pin imported = context.exportedSnapshots.importInto(state, name);
+        ExportedSnapshots.Exported imported = context.exportedSnapshots.open(name);
+        state.views().setSnapshot(imported.version());
         pin.close();
-        pin = imported;
+        pin = imported.pin();
     }
 
     public IsolationLevel isolation() {
@@ -191,17 +196,17 @@ public final class Transaction {
     /** Returns the read snapshot with this transaction's catalog changes, or null if none has been taken. */
     public @Nullable DatabaseVersion snapshot() {
         DatabaseVersion snapshot = state.snapshot();
-        return snapshot == null ? null : snapshot.withCatalog(state.viewCatalog(snapshot));
+        return snapshot == null ? null : snapshot.withCatalog(state.views().viewCatalog(snapshot));
     }
 
     /** Returns the newest committed catalog with this transaction's changes, regardless of the read snapshot. */
     public Catalog catalog() {
-        return state.viewCatalog(state.newestToRead());
+        return state.views().viewCatalog(state.views().newestToRead());
     }
 
     /** Returns {@link #catalog} without the transaction's own changes. */
     public Catalog sharedCatalog() {
-        return state.newestToRead().catalog();
+        return state.views().newestToRead().catalog();
     }
 
     /** Returns the catalog of the read snapshot without the transaction's own changes, or null if it has none. */
@@ -221,7 +226,7 @@ public final class Transaction {
     public ReadView view() {
         requireActive();
         try {
-            return state.viewForReading(state.versionToRead());
+            return state.views().viewForReading(state.views().versionToRead());
         } catch (TarnException e) {
             if (e.code() == ErrorCode.SCHEMA_CHANGED) {
                 // The catalog changes conflict with a commit, so no later statement could be planned.
@@ -244,12 +249,12 @@ public final class Transaction {
         } catch (TarnException e) {
             throw onError(e, cancellation);
         }
-        return state.viewForReading(state.versionToRead());
+        return state.views().viewForReading(state.views().versionToRead());
     }
 
     /** Waits and fails like {@link #queryView}, but leaves the rollback to the caller. */
     public void awaitDependencies(Cancellation cancellation) {
-        DatabaseVersion awaited = state.minimumVersion();
+        DatabaseVersion awaited = state.views().minimumVersion();
         if (awaited != null) {
             new RunningStatement(state, awaited, cancellation).waits().awaitDecided(awaited);
         }
@@ -344,7 +349,9 @@ public final class Transaction {
         if (newest != null) {
             try {
                 newest.awaitDecided(
-                        context.env.waits(), context.env.clock().deadlineAfter(state.lockTimeoutNanos()), cancellation);
+                        context.env.waits(),
+                        context.env.clock().deadlineAfter(state.owner().lockTimeoutNanos()),
+                        cancellation);
             } catch (TarnException e) {
                 error.addSuppressed(e); // Only the conflict tells the caller that the transaction has been rolled back.
             }
@@ -385,8 +392,8 @@ public final class Transaction {
 
         state.restore(savepoint.mark());
         removeUndoneJobs();
-        state.releaseLocksAfter(savepoint.lockCount());
-        ReadSet reads = state.reads();
+        state.owner().releaseLocksAfter(savepoint.lockCount());
+        ReadSet reads = state.views().reads();
         if (reads != null) {
             reads.onRollback(savepoint.lockedReadCount());
         }
@@ -490,7 +497,7 @@ public final class Transaction {
     private void release() {
         active = false;
         if (exportsSnapshots) {
-            context.exportedSnapshots.removeAll(state);
+            context.exportedSnapshots.removeAll(state.id());
         }
         state.clear();
         if (registered) {
@@ -499,7 +506,7 @@ public final class Transaction {
         state.migration().release();
         if (writing) {
             context.locks.releaseAll(state.owner());
-            context.group.unlock(state);
+            state.owner().releaseServerLocks();
         }
     }
 

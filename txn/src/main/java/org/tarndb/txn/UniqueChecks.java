@@ -144,7 +144,7 @@ final class UniqueChecks {
     private void checkAllEntries(IndexEntries index) {
         DatabaseVersion tip = statement.tip();
         TableVersion data = ChangeApplier.preview(
-                tip.withCatalog(transaction.withOwnChanges(tip.catalog())),
+                tip.withCatalog(transaction.views().withOwnChanges(tip.catalog())),
                 statement.changes(),
                 index.table().id(),
                 false,
@@ -271,7 +271,7 @@ final class UniqueChecks {
                 awaited = holder) {
             int lockCount = transaction.owner().heldCount();
             statement.locks().lock(LockKey.row(added.table.id(), holder), LockMode.KEY_CHECK);
-            transaction.releaseLocksAfter(lockCount);
+            transaction.owner().releaseLocksAfter(lockCount);
         }
     }
 
@@ -305,7 +305,7 @@ final class UniqueChecks {
     private void advanceIfFreed(DatabaseVersion tip, AddedKey added, TableWrites own) {
         DatabaseVersion confirmed = statement.confirmed();
         if (confirmed.csn() < tip.csn() && findConflict(confirmed, added, own) != null) {
-            transaction.advanceReadVersion(tip);
+            transaction.views().advanceReadVersion(tip);
         }
     }
 

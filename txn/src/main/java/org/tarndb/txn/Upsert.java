@@ -183,7 +183,7 @@ public final class Upsert {
             if (holder == null) {
                 continue;
             }
-            transaction.releaseLocksAfter(lockCount);
+            transaction.owner().releaseLocksAfter(lockCount);
             statement
                     .locks()
                     .lockKey(
@@ -193,11 +193,11 @@ public final class Upsert {
             byte[] row = newest(holder, key.index);
             if (row != null && key.conflictsWith(row)) {
                 if (!forUpdate) {
-                    transaction.releaseLocksAfter(lockCount);
+                    transaction.owner().releaseLocksAfter(lockCount);
                 }
                 return accept(holder, row);
             }
-            transaction.releaseLocksAfter(lockCount);
+            transaction.owner().releaseLocksAfter(lockCount);
         }
         return null;
     }
@@ -235,7 +235,7 @@ public final class Upsert {
                 throw RunningStatement.concurrentUpdate(table, key);
             }
         } else if (!table.layout().sameVersion(statement.rowIn(statement.confirmed(), table, key), row)) {
-            transaction.advanceReadVersion(statement.tip());
+            transaction.views().advanceReadVersion(statement.tip());
         }
         if (forUpdate) {
             writer.requireKnownLabels(snapshot.table(), row);

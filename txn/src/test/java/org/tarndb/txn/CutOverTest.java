@@ -322,7 +322,7 @@ class CutOverTest {
     void cutOverHoldsNoTableAfterTimeoutOrCancellation(boolean parent, boolean cancels) {
         Transaction migration = db.begin();
         Transaction writer = writerDuring(migration, parent);
-        migration.state().setLockTimeoutNanos(TimeUnit.MILLISECONDS.toNanos(100));
+        migration.state().owner().setLockTimeoutNanos(TimeUnit.MILLISECONDS.toNanos(100));
         Cancellation cancellation = new Cancellation();
         Call<?> cutOver = submit(() -> migration.migrations().cutOver(cancellation));
         pass(cancels ? 10 : 90);

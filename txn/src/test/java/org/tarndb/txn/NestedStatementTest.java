@@ -228,7 +228,7 @@ class NestedStatementTest {
         int count = 100_000;
         run(outer -> {
             TransactionState state = transaction.state();
-            SpillQueue<String> queue = new RunningStatement(state, state.versionToRead(), Cancellation.never())
+            SpillQueue<String> queue = new RunningStatement(state, state.views().versionToRead(), Cancellation.never())
                     .writes()
                     .newQueue();
             for (int i = 0; i < count; i++) {

@@ -54,6 +54,7 @@ import org.tarndb.txn.migration.MigrationGuard;
 import org.tarndb.txn.migration.MigrationSession;
 import org.tarndb.txn.schema.OnlineDdl;
 import org.tarndb.txn.statement.OpenedObjects;
+import org.tarndb.txn.statement.Sandbox;
 
 /**
  * The migration of a session's transaction, and its one fallback: if online work meets something that it cannot repair,
@@ -812,12 +813,13 @@ public final class SessionMigration implements MigrationSession {
     /** Returns the next value of a sequence, which a repair or a replay takes from the statement's earlier run. */
     public long draw(SequenceDef sequence, LongSupplier next) {
         Transaction open = host.open();
-        if (open == null || !open.state().isInSandbox()) {
+        Sandbox sandbox = open == null ? null : open.state().sandbox();
+        if (sandbox == null) {
             return log.draw(sequence, next);
         }
         choice.stages().beforeDraw();
         onLookup(sequence.name().toString());
-        return open.state().draw(sequence, isRepairing() ? next : () -> log.draw(sequence, next));
+        return sandbox.listener().draw(sequence, isRepairing() ? next : () -> log.draw(sequence, next));
     }
 
     /** Returns whether a migration is running a query of its client. */

@@ -182,7 +182,7 @@ final class RelationLocks {
         Transaction open = transaction.open();
         return Stream.concat(
                         locks.exclusiveObjectIds(),
-                        open == null ? Stream.empty() : open.state().exclusiveObjectIds())
+                        open == null ? Stream.empty() : open.state().owner().exclusiveObjectIds())
                 .filter(id -> committed.object(id) instanceof TableDef table
                         && table.query() == null
                         && !table.name().isTemporary())

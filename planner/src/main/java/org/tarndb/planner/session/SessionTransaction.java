@@ -622,7 +622,7 @@ final class SessionTransaction implements TransactionModes.State {
         locks.attach(transaction);
         transaction.state().setActivity(activity);
         attachMigration(transaction);
-        transaction.state().setLockTimeoutNanos(modes.lockTimeoutNanos());
+        transaction.state().owner().setLockTimeoutNanos(modes.lockTimeoutNanos());
         return transaction;
     }
 

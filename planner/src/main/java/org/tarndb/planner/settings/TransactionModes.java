@@ -95,7 +95,7 @@ public final class TransactionModes {
         Transaction open = state.open();
         lockTimeoutNanos = nanos;
         if (open != null) {
-            open.state().setLockTimeoutNanos(nanos);
+            open.state().owner().setLockTimeoutNanos(nanos);
         }
     }
 

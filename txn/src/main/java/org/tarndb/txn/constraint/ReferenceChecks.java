@@ -51,7 +51,7 @@ final class ReferenceChecks {
             boolean isConfirmed = rows.firstUnchanged(statement, confirmed) != null;
             if (found != null) {
                 if (!isConfirmed) {
-                    statement.transaction().advanceReadVersion(tip);
+                    statement.transaction().views().advanceReadVersion(tip);
                 }
                 return;
             }
@@ -125,6 +125,7 @@ final class ReferenceChecks {
                         && rows.hasKey(newest)
                         && !statement
                                 .transaction()
+                                .views()
                                 .mayHaveMoved(LockKey.row(rows.table().id(), visible.key())));
         if (!keepsKey) {
             statement.waits().awaitConfirmed(tip);
@@ -223,7 +224,7 @@ final class ReferenceChecks {
             if (own == null && other == null) {
                 DatabaseVersion confirmed = statement.confirmed();
                 if (!rows.isCompleteIn(confirmed) || rows.firstUnchanged(statement, confirmed) != null) {
-                    statement.transaction().advanceReadVersion(tip);
+                    statement.transaction().views().advanceReadVersion(tip);
                 }
                 return;
             }
@@ -239,7 +240,7 @@ final class ReferenceChecks {
             } else if (own == null && !Arrays.equals(waitedFor, found.key())) {
                 waitedFor = lockRow(rows, found.key());
             } else if (statement.recordViolation(rows.table(), tip)) {
-                ReadSet reads = statement.transaction().reads();
+                ReadSet reads = statement.transaction().views().reads();
                 if (own == null
                         && reads != null
                         && (isNewerThanSnapshot(rows.table()) || findInSnapshot(rows) == null)) {

@@ -58,7 +58,7 @@ record RowLookup(
      * @param locked whether a lock keeps the result valid until a rollback releases it
      */
     void addToReadSet(RunningStatement statement, boolean locked) {
-        ReadSet reads = statement.transaction().reads();
+        ReadSet reads = statement.transaction().views().reads();
         if (reads == null || statement.changes().writeSet().hasOwnBase(table.id())) {
             return;
         }

@@ -20,7 +20,7 @@ import org.tarndb.txn.constraint.ReferenceScan;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.lock.LockOwner;
-import org.tarndb.txn.statement.DatabaseContext;
+import org.tarndb.txn.shared.DatabaseContext;
 import org.tarndb.txn.view.WriteSet;
 
 /** One attempt to lock a job's tables under rule S2 and to swap their definitions and stores. Not thread-safe. */

@@ -27,7 +27,7 @@ import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.commit.CommitRecord;
 import org.tarndb.txn.commit.PendingCommit;
 import org.tarndb.txn.commit.Preparation;
-import org.tarndb.txn.statement.DatabaseContext;
+import org.tarndb.txn.shared.DatabaseContext;
 import org.tarndb.txn.view.WriteSet;
 
 /**

@@ -6,7 +6,7 @@ import org.tarndb.txn.cluster.Peers;
 import org.tarndb.txn.commit.CommitPipeline;
 import org.tarndb.txn.index.SortSpace;
 import org.tarndb.txn.recovery.Checkpointer;
-import org.tarndb.txn.statement.DatabaseContext;
+import org.tarndb.txn.shared.DatabaseContext;
 
 /**
  * The services that all online jobs of a database share.

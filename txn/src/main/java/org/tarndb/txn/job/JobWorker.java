@@ -27,7 +27,7 @@ import org.tarndb.txn.commit.PendingCommit;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.recovery.Checkpointer;
 import org.tarndb.txn.recovery.MaintenanceScheduler;
-import org.tarndb.txn.statement.AbandonedObjects;
+import org.tarndb.txn.shared.AbandonedObjects;
 
 /**
  * The body of a job's background thread. It runs the job's steps, waits for commits, retries work that was rolled

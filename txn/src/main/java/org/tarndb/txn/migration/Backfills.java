@@ -520,8 +520,8 @@ public final class Backfills {
     void runDdl(RunningStatement statement, WorkRecorder recorder, TransactionState.Mark before) {
         transaction.setDeferred(transaction.deferred().withRewritesOf(before.deferred()));
         Catalog committed = statement.tip().catalog();
-        Catalog oldCatalog = transaction.withChangesUpTo(before, committed);
-        Catalog catalog = transaction.withOwnChanges(committed);
+        Catalog oldCatalog = transaction.views().withChangesUpTo(before, committed);
+        Catalog catalog = transaction.views().withOwnChanges(committed);
         String sql = transaction.owner().statement();
         Inputs inputs = new Inputs(before.changes(), oldCatalog, sql);
         Inputs altered = new Inputs(transaction.changes(), catalog, sql);

@@ -150,7 +150,7 @@ final class DdlHistory {
     private boolean discardsValues(RunningStatement statement, TransactionState.Mark before) {
         DeferredWork deferred = transaction.deferred();
         Catalog committed = statement.tip().catalog();
-        Catalog earlier = transaction.withChangesUpTo(before, committed);
+        Catalog earlier = transaction.views().withChangesUpTo(before, committed);
         for (long id : deferred.locks().keySet()) {
             TableDef old = committed.table(id) == null ? null : earlier.table(id);
             TableDef own = statement.catalog().table(id);

@@ -121,7 +121,7 @@ public final class Migration implements MigrationHooks {
     }
 
     RunningStatement newStatement(Cancellation cancellation) {
-        return new RunningStatement(transaction, transaction.newestToRead(), cancellation);
+        return new RunningStatement(transaction, transaction.views().newestToRead(), cancellation);
     }
 
     // Time (invariant M6)
@@ -254,7 +254,7 @@ public final class Migration implements MigrationHooks {
             if (!deferred.stages().isEmpty()) {
                 guard.onStagesFinished(statement);
             }
-            transaction.advanceReadVersion(statement.tip());
+            transaction.views().advanceReadVersion(statement.tip());
             transaction.setDeferred(DeferredWork.NONE);
             adoptStages.run();
         } catch (TarnException e) {
@@ -318,7 +318,8 @@ public final class Migration implements MigrationHooks {
     public boolean redefines(long tableId) {
         Catalog committed = transaction.context().pipeline.tip().catalog();
         return !Objects.equals(
-                committed.table(tableId), transaction.withOwnChanges(committed).table(tableId));
+                committed.table(tableId),
+                transaction.views().withOwnChanges(committed).table(tableId));
     }
 
     // Failures

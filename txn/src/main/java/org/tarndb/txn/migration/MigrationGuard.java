@@ -137,7 +137,7 @@ public final class MigrationGuard {
             return version;
         }
         lockToRead(table, transaction.cancellation());
-        DatabaseVersion newest = transaction.newestToRead();
+        DatabaseVersion newest = transaction.views().newestToRead();
         if (newest.rowsCsn(id) <= version.csn()) {
             return version;
         }
@@ -156,14 +156,14 @@ public final class MigrationGuard {
     public void lockToRead(TableDef table, Cancellation cancellation) {
         transaction.checkSandbox(table, false);
         migration.beforeRowAccess(table.id(), cancellation);
-        if (owner == null || !OpenedObjects.isShared(table, transaction.newestToRead())) {
+        if (owner == null || !OpenedObjects.isShared(table, transaction.views().newestToRead())) {
             return;
         }
         lockedReads++;
         if (!opened.contains(table.id())) {
             RunningStatement statement = migration.newStatement(cancellation);
             lockOrCutOver(statement, table, statement.tip().rowsCsn(table.id()) > startCsn);
-            opened.addTable(table.id(), transaction.newestToRead());
+            opened.addTable(table.id(), transaction.views().newestToRead());
         }
     }
 
@@ -215,7 +215,7 @@ public final class MigrationGuard {
         LockMode mode = OpenedObjects.hasData(object) ? READ_MODE : LockMode.ACCESS_SHARE;
         statement.locks().lock(Objects.requireNonNull(owner), LockKey.table(object.id()), mode);
         if (mode.excludesWriters()) {
-            transaction.addExclusiveTable(object.id());
+            transaction.owner().addExclusiveTable(object.id());
         }
         statement.waits().awaitConfirmed(transaction.context().pipeline.tip());
         requireDefinitionAsRead(object.id());

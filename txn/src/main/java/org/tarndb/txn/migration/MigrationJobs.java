@@ -118,7 +118,7 @@ public final class MigrationJobs {
 
     private static List<ObjectName> newNames(RunningStatement statement, TableDef target) {
         Catalog committed = statement.tip().catalog();
-        Catalog own = statement.transaction().withOwnChanges(committed);
+        Catalog own = statement.transaction().views().withOwnChanges(committed);
         return Stream.of(
                         Stream.of(target.name()),
                         Stream.concat(target.indexes().stream(), Stream.of(target.primaryKeyIndex()))
@@ -162,7 +162,7 @@ public final class MigrationJobs {
             }
             // The client may stay idle for long after an abort, while the job keeps rejecting writers.
             transaction.abortSignal().onCancel(() -> job.cancel("its transaction was aborted"));
-            transaction.advanceReadVersion(statement.tip());
+            transaction.views().advanceReadVersion(statement.tip());
         }
         checkConstantKeys(statement);
     }

@@ -67,7 +67,7 @@ final class Round {
 
         this.isLong = statement.transaction().deferred().stages().size() > SHORT_MIGRATION_STAGES;
         statement.waits().awaitConfirmed(version);
-        statement.transaction().advanceReadVersion(version);
+        statement.transaction().views().advanceReadVersion(version);
         statement.transaction().deferred().locks().keySet().forEach(id -> migration.follow(version, id));
     }
 

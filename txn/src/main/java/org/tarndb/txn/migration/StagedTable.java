@@ -21,8 +21,8 @@ import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.lock.LockKey;
-import org.tarndb.txn.statement.DatabaseContext;
-import org.tarndb.txn.statement.KeyMoves;
+import org.tarndb.txn.shared.DatabaseContext;
+import org.tarndb.txn.shared.KeyMoves;
 import org.tarndb.txn.statement.RunningStatement;
 import org.tarndb.txn.statement.TransactionState;
 import org.tarndb.txn.view.WriteSet;
@@ -180,8 +180,8 @@ final class StagedTable {
         RunningStatement statement = round.statement();
         TransactionState transaction = statement.transaction();
         TableVersion result = round.fork(table, Objects.requireNonNull(synced));
-        transaction.beforeRowChange();
-        transaction.addKeyMoves(Map.of(LockKey.table(table.id()), KeyMoves.DELETED));
+        transaction.views().beforeRowChange();
+        transaction.keyMoves().add(Map.of(LockKey.table(table.id()), KeyMoves.DELETED));
         Changes changes = transaction.changes();
         if (shadow != null) {
             changes = changes.with(new CatalogChange.AdoptRows(table.id(), shadow.id()))

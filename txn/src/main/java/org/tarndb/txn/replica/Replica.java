@@ -35,7 +35,7 @@ import org.tarndb.txn.recovery.FormatUpgrade;
 import org.tarndb.txn.recovery.Replay;
 import org.tarndb.txn.recovery.StateTransfer;
 import org.tarndb.txn.schema.TransientObjects;
-import org.tarndb.txn.statement.DatabaseContext;
+import org.tarndb.txn.shared.DatabaseContext;
 
 /**
  * One node's copy of the database, as its {@link ReplicatedLog} sees it. Thread-safe, except that calls to {@link

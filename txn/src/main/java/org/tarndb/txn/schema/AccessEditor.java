@@ -23,7 +23,7 @@ import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.ddl.CatalogLocks;
 import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
-import org.tarndb.txn.statement.DatabaseGroup;
+import org.tarndb.txn.shared.DatabaseGroup;
 import org.tarndb.txn.statement.RunningStatement;
 
 /**
@@ -46,7 +46,12 @@ public final class AccessEditor {
     /** Takes a lock and makes later statements see the changes of its previous holder. */
     private void lock(LockKey key, LockMode mode) {
         statement.locks().lock(key, mode);
-        statement.transaction().advanceReadVersion(statement.tip());
+        statement.transaction().views().advanceReadVersion(statement.tip());
+    }
+
+    private long nextId() {
+        return group().nextId(
+                        statement.transaction().context(), statement.catalog().access());
     }
 
     private DatabaseGroup group() {
@@ -56,13 +61,13 @@ public final class AccessEditor {
     /** Locks a part of the shared catalog in all databases. */
     private void lockShared(LockKey key, LockMode mode) {
         statement.locks().lock(key, mode);
-        group().lock(statement, key, mode);
-        statement.transaction().advanceReadVersion(statement.tip());
+        statement.transaction().owner().lockInServer(key, mode, statement.cancellation());
+        statement.transaction().views().advanceReadVersion(statement.tip());
     }
 
     /** Creates a user and returns its new ID. Throws DUPLICATE_OBJECT. */
     public long createUser(LongFunction<UserDef> definition) {
-        long id = group().nextId(statement);
+        long id = nextId();
         put(definition.apply(id));
         return id;
     }
@@ -102,7 +107,7 @@ public final class AccessEditor {
             throw inUse(
                     user, "It owns or has privileges on " + dependents.get(0).describe(statement.catalog()) + ".");
         }
-        String database = group().findUse(statement, id);
+        String database = group().findUse(() -> statement.catalog().access(), id);
         if (database != null) {
             throw inUse(user, "It owns or has privileges on objects in database " + database + ".");
         }
@@ -137,7 +142,7 @@ public final class AccessEditor {
 
     /** Adds the entry of a database, given a newly assigned OID, and returns it. Throws DUPLICATE_DATABASE. */
     public DatabaseDef createDatabase(LongFunction<DatabaseDef> definition) {
-        DatabaseDef database = definition.apply(TypeOids.ofObject(group().nextId(statement)));
+        DatabaseDef database = definition.apply(TypeOids.ofObject(nextId()));
         lockShared(CatalogLocks.ofDatabase(database.name()), LockMode.EXCLUSIVE);
         putDatabase(database);
         return database;

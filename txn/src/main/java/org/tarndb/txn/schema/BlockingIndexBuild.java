@@ -83,10 +83,11 @@ final class BlockingIndexBuild {
         if (statement.isStale(filled, tip)) { // The write set would add newer rows to the read snapshot.
             throw VersionReadView.staleTableError(filled);
         }
-        transaction.advanceReadVersion(tip);
-        transaction.beforeRowChange();
+        transaction.views().advanceReadVersion(tip);
+        transaction.views().beforeRowChange();
         IndexEvaluator evaluator = transaction.evaluator().indexEvaluator(true);
-        for (RowCursor rows = transaction.viewOf(tip).table(filled).scan(KeyRange.all(), false); rows.next(); ) {
+        for (RowCursor rows = transaction.views().viewOf(tip).table(filled).scan(KeyRange.all(), false);
+                rows.next(); ) {
             statement.throwIfCancelled();
             byte[] row = rows.row();
             byte[] current = filled.withIndexFills(row, filled.layout().fills(row));
@@ -103,7 +104,7 @@ final class BlockingIndexBuild {
         if (changed.writeSet().changesOf(index.tableId()).isEmpty()) {
             return loaded;
         }
-        DatabaseVersion defined = tip.withCatalog(transaction.withOwnChanges(tip.catalog()));
+        DatabaseVersion defined = tip.withCatalog(transaction.views().withOwnChanges(tip.catalog()));
         TableVersion after = ChangeApplier.preview(
                 defined, changed, index.tableId(), true, transaction.sorts(), statement::throwIfCancelled);
         IndexVersion version = after.index(index.id());

@@ -310,6 +310,7 @@ public final class ConstraintEditor {
 
     private boolean hasRows(TableDef table) {
         return transaction
+                .views()
                 .viewOf(statement.tip())
                 .table(table)
                 .scan(KeyRange.all(), false)
@@ -395,7 +396,7 @@ public final class ConstraintEditor {
     /** Runs a scan of the tip, whose rows the transaction's later statements then see at READ COMMITTED. */
     private void scanTip(Consumer<DatabaseVersion> scan) {
         scan.accept(statement.tip());
-        transaction.advanceReadVersion(statement.tip());
+        transaction.views().advanceReadVersion(statement.tip());
     }
 
     private static void requireNotBeingBuilt(ForeignKeyDef key) {

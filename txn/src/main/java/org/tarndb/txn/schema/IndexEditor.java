@@ -179,7 +179,7 @@ public final class IndexEditor {
             statement.locks().lock(CatalogLocks.ofName(name), LockMode.EXCLUSIVE);
             index = requireIndex(name);
         } while (index.tableId() != lockedTableId);
-        transaction.advanceReadVersion(statement.tip());
+        transaction.views().advanceReadVersion(statement.tip());
         return index;
     }
 

@@ -196,7 +196,7 @@ public final class JobPlanner {
             return List.of();
         }
         Catalog shared = statement.tip().catalog();
-        Catalog own = statement.transaction().withOwnChanges(shared);
+        Catalog own = statement.transaction().views().withOwnChanges(shared);
         Set<RoutineDef> routines = routinesOf(fills, own);
         List<SchemaObject> carried = Stream.concat(
                         own.extensions().stream(),

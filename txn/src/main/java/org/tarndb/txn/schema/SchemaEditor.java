@@ -61,8 +61,8 @@ import org.tarndb.txn.ddl.TableSpec;
 import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
-import org.tarndb.txn.statement.DatabaseContext;
-import org.tarndb.txn.statement.KeyMoves;
+import org.tarndb.txn.shared.DatabaseContext;
+import org.tarndb.txn.shared.KeyMoves;
 import org.tarndb.txn.statement.RunningStatement;
 import org.tarndb.txn.statement.StatementRestart;
 import org.tarndb.txn.statement.TransactionState;
@@ -221,7 +221,7 @@ public final class SchemaEditor {
         }
         lockToScan(view);
         statement.lockForWriting(view);
-        transaction.advanceReadVersion(statement.tip());
+        transaction.views().advanceReadVersion(statement.tip());
         return statement.currentTable(view);
     }
 
@@ -650,7 +650,7 @@ public final class SchemaEditor {
         } else if (!object.equals(statement.catalog().object(object.id()))) {
             throw statement.concurrentAlteration(object);
         }
-        transaction.advanceReadVersion(statement.tip());
+        transaction.views().advanceReadVersion(statement.tip());
     }
 
     /**
@@ -706,7 +706,7 @@ public final class SchemaEditor {
     public void truncate(List<TableDef> tables) {
         tables.forEach(this::lockToTruncate);
         tables.forEach(this::lockToScan);
-        transaction.beforeRowChange();
+        transaction.views().beforeRowChange();
         for (TableDef table : tables) {
             requireNoPendingEvents(table);
             statement.requireUnaltered(table);
@@ -726,7 +726,7 @@ public final class SchemaEditor {
                 forgetKeys(table);
             }
         }
-        transaction.advanceReadVersion(statement.tip());
+        transaction.views().advanceReadVersion(statement.tip());
     }
 
     /** Makes a statement that would leave its locks to the cut-over run in its blocking form. */
@@ -748,7 +748,7 @@ public final class SchemaEditor {
 
     /** Tells the cursors of other transactions that a table's keys no longer identify the rows that they have read. */
     void forgetKeys(TableDef table) {
-        transaction.addKeyMoves(Map.of(LockKey.table(table.id()), KeyMoves.DELETED));
+        transaction.keyMoves().add(Map.of(LockKey.table(table.id()), KeyMoves.DELETED));
     }
 
     private static TarnException referencedError(TableDef table, ForeignKeyReference reference) {
@@ -801,7 +801,7 @@ public final class SchemaEditor {
 
     void lockAltered(long objectId) {
         statement.locks().lock(LockKey.table(objectId), LockMode.ACCESS_EXCLUSIVE);
-        transaction.advanceReadVersion(statement.tip());
+        transaction.views().advanceReadVersion(statement.tip());
     }
 
     void changeTable(long tableId, TableChange change) {

@@ -362,7 +362,7 @@ final class TableEditor {
         if (statement.isStale(table, tip)) {
             throw VersionReadView.staleTableError(table);
         }
-        transaction.advanceReadVersion(tip);
+        transaction.views().advanceReadVersion(tip);
         return new TableRewriter(statement, tip, table);
     }
 }

@@ -39,7 +39,7 @@ final class TableRewriter {
     }
 
     private TableView view() {
-        return transaction.viewOf(version).table(table);
+        return transaction.views().viewOf(version).table(table);
     }
 
     private RowCursor cursor() {
@@ -161,7 +161,7 @@ final class TableRewriter {
     private void checkIndexKeys(TableDef after) {
         if (after.indexes().stream()
                 .anyMatch(index -> index.unique() || index.shape().isComputed())) {
-            DatabaseVersion defined = version.withCatalog(transaction.withOwnChanges(version.catalog()));
+            DatabaseVersion defined = version.withCatalog(transaction.views().withOwnChanges(version.catalog()));
             ChangeApplier.preview(
                     defined, transaction.changes(), table.id(), true, transaction.sorts(), statement::throwIfCancelled);
         }

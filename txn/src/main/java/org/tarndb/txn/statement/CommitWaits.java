@@ -30,7 +30,11 @@ public final class CommitWaits {
 
     /** Waits, up to the lock timeout, until all commits in the version are confirmed or rolled back. */
     public void awaitDecided(DatabaseVersion version) {
-        long deadlineNanos = transaction.context().env.clock().deadlineAfter(transaction.lockTimeoutNanos());
+        long deadlineNanos = transaction
+                .context()
+                .env
+                .clock()
+                .deadlineAfter(transaction.owner().lockTimeoutNanos());
         CommitPipeline pipeline = transaction.context().pipeline;
         // Checking again takes the commit latch, so a cascading rollback has aborted its readers before this returns.
         for (PendingCommit pending; (pending = pipeline.lastPendingUpTo(version.csn())) != null; ) {
@@ -78,7 +82,7 @@ public final class CommitWaits {
         long startNanos = env.clock().nanoTime();
         for (IndexDef index; (index = findIncompleteIndex(needed)) != null; ) {
             statement.throwIfCancelled();
-            if (env.clock().nanoTime() - startNanos >= transaction.lockTimeoutNanos()) {
+            if (env.clock().nanoTime() - startNanos >= transaction.owner().lockTimeoutNanos()) {
                 throw new TarnException(ErrorCode.LOCK_TIMEOUT, "canceling statement due to lock timeout")
                         .withDetail("This node is still building its copy of index \"" + index.name() + "\".")
                         .withHint("Retry the statement.");

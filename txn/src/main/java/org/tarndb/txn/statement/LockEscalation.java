@@ -7,6 +7,7 @@ import org.tarndb.storage.tree.IdMap;
 import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.lock.LockWait;
+import org.tarndb.txn.shared.DatabaseContext;
 
 /**
  * A transaction's decisions to lock a table instead of more keys. The key locks that it already holds are kept, because

@@ -11,6 +11,7 @@ import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.ddl.BlockingRequiredException;
 import org.tarndb.txn.sequence.SequenceAccess;
+import org.tarndb.txn.shared.DatabaseContext;
 import org.tarndb.txn.view.VersionReadView;
 
 /**
@@ -133,14 +134,16 @@ public final class OpenedObjects implements VersionReadView.Guard {
                 || object.name().isTemporary()) {
             return;
         }
-        DatabaseVersion version = transaction.newestToRead();
+        DatabaseVersion version = transaction.views().newestToRead();
         SchemaObject committed = version.catalog().object(object.id());
         if (committed == null) {
             return;
         }
         // The transaction's own change derives from the committed definition, and may be rolled back.
         SchemaObject used =
-                Objects.equals(object, transaction.viewCatalog(version).object(object.id())) ? committed : object;
+                Objects.equals(object, transaction.views().viewCatalog(version).object(object.id()))
+                        ? committed
+                        : object;
         transaction.migration().openDefinition(used, isUsed, cancellation);
         if (isUsed) {
             add(used, 0);
@@ -151,7 +154,7 @@ public final class OpenedObjects implements VersionReadView.Guard {
     public void onCatalogRead() {
         opens += countsCatalogReads ? 1 : 0;
         if (catalogRead == null) {
-            catalogRead = Objects.requireNonNullElseGet(transaction.snapshot(), transaction::newestToRead)
+            catalogRead = Objects.requireNonNullElseGet(transaction.snapshot(), transaction.views()::newestToRead)
                     .catalog();
         }
     }

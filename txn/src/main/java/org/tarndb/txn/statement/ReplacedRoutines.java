@@ -12,6 +12,7 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
+import org.tarndb.txn.shared.DatabaseContext;
 
 /** The protection of writers against a migration that replaces a routine while they call it (invariant M3). */
 public final class ReplacedRoutines {
@@ -47,7 +48,8 @@ public final class ReplacedRoutines {
         // A transaction with a read snapshot runs the newest body, but lacks the tables that were created for it.
         DatabaseVersion snapshot = lacksObject ? transaction.snapshot() : null;
         Catalog tip = context.pipeline.tip().catalog();
-        if ((isIn(transaction.withOwnChanges(tip), routine) && (snapshot == null || isIn(snapshot.catalog(), routine)))
+        if ((isIn(transaction.views().withOwnChanges(tip), routine)
+                        && (snapshot == null || isIn(snapshot.catalog(), routine)))
                 // Otherwise, the transaction may have replaced the routine itself.
                 || context.locks.holds(
                         transaction.owner(), LockKey.table(routine.id()), LockMode.SHARE_UPDATE_EXCLUSIVE)) {

@@ -12,6 +12,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.lock.LockKey;
+import org.tarndb.txn.shared.KeyMoves;
 import org.tarndb.txn.view.ReadView;
 import org.tarndb.txn.view.VersionReadView;
 
@@ -61,7 +62,7 @@ public final class RowTracker {
 
     /** Notes that the cursor has moved to another row. */
     public void afterFetch() {
-        lockReleasesAtFetch = transaction.lockReleases();
+        lockReleasesAtFetch = transaction.owner().lockReleases();
     }
 
     /**
@@ -93,7 +94,7 @@ public final class RowTracker {
 
     private byte[] followCommits(KeyMoves.Reader log, TableDef table, byte[] readKey, ReadView view) {
         if (locksRows) {
-            boolean mayBeUnlocked = transaction.lockReleases() != lockReleasesAtFetch;
+            boolean mayBeUnlocked = transaction.owner().lockReleases() != lockReleasesAtFetch;
             if (mayBeUnlocked && log.mayHaveMoved(LockKey.row(table.id(), readKey))) {
                 throw rowLost(table);
             }

@@ -28,6 +28,7 @@ import org.tarndb.txn.ddl.DdlLocks;
 import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
+import org.tarndb.txn.shared.KeyMoves;
 
 /**
  * One attempt of a statement: the version that it reads, and the checks that the definitions in its plan are still
@@ -168,7 +169,7 @@ public final class RunningStatement {
             transaction.checkSandbox(planned, true);
         }
         boolean isCurrent = locks.lockBeforeReading(planned.id(), LockMode.ROW_EXCLUSIVE);
-        transaction.beforeRowChange();
+        transaction.views().beforeRowChange();
         if (firstWriteCatalog == null) {
             firstWriteCatalog = transaction.context().pipeline.tip().catalog();
         }
@@ -259,8 +260,10 @@ public final class RunningStatement {
     public boolean isUnchanged(TableDef planned) {
         // An unchanged catalog reveals nothing about the tip, so the transaction need not depend on it.
         return planned == unchangedTable
-                && transaction.withOwnChanges(
-                                transaction.context().pipeline.tip().catalog())
+                && transaction
+                                .views()
+                                .withOwnChanges(
+                                        transaction.context().pipeline.tip().catalog())
                         == unchangedIn;
     }
 
@@ -305,13 +308,13 @@ public final class RunningStatement {
      */
     public void includeNewestRows(TableDef table) {
         DatabaseVersion tip = tip();
-        transaction.advanceReadVersion(tip);
+        transaction.views().advanceReadVersion(tip);
         if (isStale(table, tip)) {
-            if (transaction.discardOwnSnapshot()) {
+            if (transaction.views().discardOwnSnapshot()) {
                 waits().awaitConfirmed(tip);
                 throw StatementRestart.INSTANCE;
             }
-            transaction.addStaleTable(table.id());
+            transaction.views().addStaleTable(table.id());
         }
     }
 
@@ -392,7 +395,7 @@ public final class RunningStatement {
 
     /** Returns the tip's catalog with the transaction's changes applied. */
     public Catalog catalog() {
-        return transaction.withOwnChanges(tip().catalog());
+        return transaction.views().withOwnChanges(tip().catalog());
     }
 
     /**
@@ -417,7 +420,7 @@ public final class RunningStatement {
     private Catalog awaitCatalog(Predicate<Catalog> precondition) {
         while (true) {
             DatabaseVersion tip = tip();
-            Catalog newest = transaction.withOwnChanges(tip.catalog());
+            Catalog newest = transaction.views().withOwnChanges(tip.catalog());
             boolean violatedByPrepared = (recorder == null || !recorder.explains())
                     && !precondition.test(tip.catalog())
                     && precondition.test(confirmed().catalog());
@@ -485,7 +488,7 @@ public final class RunningStatement {
                 DdlLocks.of(change, catalog(), dropsConcurrently).entrySet()) {
             if (tip().catalog().object(needed.getKey()) != null) {
                 locks.despiteOuterUse(() -> locks.lock(LockKey.table(needed.getKey()), needed.getValue()));
-                transaction.advanceReadVersion(tip());
+                transaction.views().advanceReadVersion(tip());
             }
         }
         transaction.setChanges(transaction.changes().with(change));

@@ -9,6 +9,7 @@ import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.sort.SortFiles;
 import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.lock.LockMode;
+import org.tarndb.txn.shared.KeyMoves;
 
 /**
  * A statement on its transaction's stack of running statements. It marks the state that a failure or a restart

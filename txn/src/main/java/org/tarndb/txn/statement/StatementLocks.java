@@ -21,6 +21,7 @@ import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.lock.LockOwner;
 import org.tarndb.txn.lock.LockTable;
 import org.tarndb.txn.lock.LockWait;
+import org.tarndb.txn.shared.RowWaiters;
 
 /** The acquisition of locks for one attempt of a statement, which restarts if that avoids a long wait or a deadlock. */
 public final class StatementLocks {
@@ -90,7 +91,9 @@ public final class StatementLocks {
                     .merge(key.objectId(), mode, (earlier, later) -> earlier.covers(later) ? earlier : later);
             briefNanos = frame.hasExcludedWriters ? PARTIAL_LOCK_WAIT_NANOS * (1 + frame.backoffs) : 0;
         }
-        if (frame == null || briefNanos == 0 || briefNanos >= transaction.lockTimeoutNanos()) {
+        if (frame == null
+                || briefNanos == 0
+                || briefNanos >= transaction.owner().lockTimeoutNanos()) {
             if (!await(owner, key, mode, wait, statement.cancellation())) {
                 return false;
             }
@@ -98,7 +101,7 @@ public final class StatementLocks {
             backOff(frame, key, mode);
             throw StatementRestart.ANY_VERSION;
         }
-        transaction.addExclusiveTable(key.objectId());
+        transaction.owner().addExclusiveTable(key.objectId());
         return true;
     }
 
@@ -111,7 +114,7 @@ public final class StatementLocks {
             lockTables(wanted);
         } else {
             await(owner, key, mode, LockWait.DEFAULT, statement.cancellation());
-            transaction.addExclusiveTable(key.objectId());
+            transaction.owner().addExclusiveTable(key.objectId());
         }
         Catalog newest = transaction.context().pipeline.tip().catalog();
         if (wanted.keySet().stream()
@@ -153,7 +156,7 @@ public final class StatementLocks {
     private boolean await(LockOwner member, LockKey key, LockMode mode, LockWait wait, Cancellation stop) {
         Cancellation combined = transaction.abortSignal().newChild();
         try (Cancellation.Registration registration = combined.follow(stop)) {
-            return locks().acquire(member, key, mode, wait, transaction.lockTimeoutNanos(), combined);
+            return locks().acquire(member, key, mode, wait, transaction.owner().lockTimeoutNanos(), combined);
         }
     }
 
@@ -166,9 +169,10 @@ public final class StatementLocks {
         });
         Cancellation combined = transaction.abortSignal().newChild();
         try (Cancellation.Registration registration = combined.follow(statement.cancellation())) {
-            locks().acquireTables(owner, modes.firstKey(), modes, transaction.lockTimeoutNanos(), combined);
+            locks().acquireTables(
+                            owner, modes.firstKey(), modes, transaction.owner().lockTimeoutNanos(), combined);
         }
-        modes.keySet().forEach(transaction::addExclusiveTable);
+        modes.keySet().forEach(transaction.owner()::addExclusiveTable);
     }
 
     /**
@@ -205,7 +209,7 @@ public final class StatementLocks {
             return true;
         }
         if (requiredCsn > statement.confirmed().csn()) {
-            transaction.advanceReadVersion(statement.tip());
+            transaction.views().advanceReadVersion(statement.tip());
         }
         return false;
     }
@@ -232,12 +236,13 @@ public final class StatementLocks {
     /** Returns whether a table lock, or the privacy of a sandbox, makes the locks on keys unnecessary. */
     private boolean isCovered(TableDef table, LockMode tableMode) {
         return transaction.isInSandbox()
-                || (transaction.escalation != null && transaction.escalation.covers(table, tableMode));
+                || (transaction.owner().escalation != null
+                        && transaction.owner().escalation.covers(table, tableMode));
     }
 
     private boolean escalates(TableDef table, LockMode tableMode) {
         return owner.heldCount() >= LockEscalation.INTERVAL
-                && transaction.escalation().escalate(statement, table, tableMode);
+                && transaction.owner().escalation().escalate(statement, table, tableMode);
     }
 
     /** Locks a row or a unique key of a table, or the whole table instead if the transaction has too many locks. */
@@ -269,7 +274,7 @@ public final class StatementLocks {
     /** Escalates at once, if that needs no wait and the statement would do so later, after locking many rows. */
     public void expectRowLocks(TableDef table, long rows, LockMode mode) {
         if (!transaction.isInSandbox()) {
-            transaction.escalation().anticipate(statement, table, LockEscalation.tableMode(mode), rows);
+            transaction.owner().escalation().anticipate(statement, table, LockEscalation.tableMode(mode), rows);
         }
     }
 
@@ -280,7 +285,7 @@ public final class StatementLocks {
     public void waitToInsert(LockKey row, Runnable duplicateCheck) {
         int lockCount = owner.heldCount();
         if (lock(row, LockMode.KEY_CHECK, LockWait.SKIP_LOCKED)) {
-            transaction.releaseLocksAfter(lockCount);
+            transaction.owner().releaseLocksAfter(lockCount);
             duplicateCheck.run();
         }
         lock(row, LockMode.WRITE);
@@ -320,7 +325,7 @@ public final class StatementLocks {
     /** Releases the locks that the statement has taken. It must not have relied on them. */
     public void release() {
         if (transaction.isInStatement()) {
-            transaction.releaseLocksAfter(transaction.statementLockCount());
+            transaction.owner().releaseLocksAfter(transaction.statementLockCount());
         }
     }
 

@@ -1,34 +1,20 @@
 package org.tarndb.txn.statement;
 
 import java.lang.ref.SoftReference;
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
-import java.util.function.LongSupplier;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
-import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.IndexEvaluator;
 import org.tarndb.storage.catalog.SchemaObject;
-import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TableEngine;
 import org.tarndb.storage.codec.RowLayout;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.TarnException;
-import org.tarndb.storage.index.KeyDictionary;
 import org.tarndb.storage.sort.SortFiles;
-import org.tarndb.storage.store.SortedStore;
-import org.tarndb.storage.tree.Cursor;
-import org.tarndb.storage.tree.IdMap;
-import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.version.DatabaseVersion;
-import org.tarndb.storage.version.LargeValues;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.activity.SessionActivity;
 import org.tarndb.txn.commit.ActiveTransaction;
@@ -39,27 +25,21 @@ import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.ddl.JobConflicts;
 import org.tarndb.txn.index.SortSpace;
 import org.tarndb.txn.isolation.IsolationLevel;
-import org.tarndb.txn.isolation.ReadSet;
-import org.tarndb.txn.lock.LockKey;
-import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.memory.TransactionMemory;
 import org.tarndb.txn.notify.NotificationQueue;
-import org.tarndb.txn.view.VersionReadView;
+import org.tarndb.txn.shared.DatabaseContext;
+import org.tarndb.txn.shared.KeyMoves;
 import org.tarndb.txn.view.WriteSet;
 import org.tarndb.txn.view.WriteSetIndexes;
 
 /**
- * The data of a transaction in progress: its changes, the version that it reads, and its memory reservation. Not
- * thread-safe, but monitoring may read stale values from other threads.
+ * The changes of a transaction in progress, with their memory reservation and the stack of statements that can roll
+ * them back. {@link ReadViews} has the versions that it reads, and {@link TransactionOwner} its locks. Not thread-safe,
+ * but monitoring may read stale values from other threads.
  */
 public final class TransactionState extends ActiveTransaction implements WriteSetIndexes.Source {
-    private static final List<Map<LockKey, byte[]>> NO_MOVES = List.of();
-    private static final long KEY_MOVE_BYTES = 64;
     /** The estimated heap size of a lock, including its key and its pending constraint check. */
     static final long LOCK_BYTES = 256;
-
-    /** The heap size of an index entry, apart from its content. */
-    private static final long INDEX_ENTRY_BYTES = 32;
 
     private final DatabaseContext context;
     private final TransactionOwner owner;
@@ -68,11 +48,9 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
     private volatile boolean becameReadOnly;
     private final RowEvaluator evaluator;
     private @Nullable WriteSetIndexes writeSetIndexes;
-    /** Null while the transaction has few locks. */
-    @Nullable
-    LockEscalation escalation;
 
     private final TransactionMemory memory;
+    private final ReadViews views = new ReadViews(this);
     private final OpenedObjects opened = new OpenedObjects(this);
     private MigrationHooks migration = MigrationHooks.NONE;
     /** The changes without the {@link #batch}. */
@@ -84,7 +62,6 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
     private DeferredWork deferred = DeferredWork.NONE;
     private @Nullable Sandbox sandbox;
     private ConstraintModes constraintModes = ConstraintModes.INITIAL;
-    private long lockTimeoutNanos;
     private long statementCount;
     /** The innermost running statement, or null between statements. */
     private @Nullable StatementFrame frame;
@@ -93,51 +70,18 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
     private @Nullable Runnable writeListener;
     private @Nullable SortFiles commitFiles;
 
-    private @Nullable DatabaseVersion snapshot;
-    /** Null unless the transaction is serializable and may write. */
-    private @Nullable ReadSet reads;
-
-    /**
-     * At READ COMMITTED, the prepared version that this transaction's changes are based on. Statements read it until it
-     * is confirmed, because the write set over an older version would expose part of another transaction.
-     */
-    private @Nullable DatabaseVersion minimumVersion;
-    /** The tip's catalog before the first write. Every statement has enforced the foreign keys in it. */
-    private @Nullable Catalog firstCatalog;
-    /** The tables that this transaction has altered, and whose newest rows are missing from its read snapshot. */
-    private Set<Long> staleTables = Set.of();
-    /** The tables whose writers this transaction has excluded. */
-    private Set<Long> exclusiveTables = Set.of();
-
-    /** This transaction's primary key changes and deletions, in batches of simultaneous moves. */
-    private List<Map<LockKey, byte[]>> keyMoves = NO_MOVES;
-
-    private KeyMoves.@Nullable Epoch keyMovesEpoch;
+    private @Nullable OwnKeyMoves keyMoves;
     private NotificationQueue.@Nullable Batch notifications;
-    private long keyMoveBytes;
 
-    /** The position in {@link #keyMoves} of the entry for a whole table, by table ID. A rollback can remove it. */
-    private IdMap<Integer> bulkMoves = IdMap.empty();
-
-    private boolean tracksRows;
-    // These three are only tested for changes, so they may overflow.
-    private int lockReleases;
+    // These two are only tested for changes, so they may overflow.
     private int sideEffects;
     private int lastingSideEffects;
     private long lastEventNumber;
 
     /** The sum of the running statements' {@link StatementFrame#eventBytes}. */
     private long eventBytes;
-    /** The key moves since the read snapshot. */
-    private KeyMoves.@Nullable Reader snapshotMoves;
-
-    // Created by the first DDL statement.
-    private @Nullable CatalogCaches catalogs;
 
     private @Nullable TableDef rewrittenTable;
-
-    /** The owner of the locks that {@link DatabaseGroup#lock} takes in the main database. */
-    DatabaseGroup.@Nullable ServerLocks serverLocks;
 
     public TransactionState(
             DatabaseContext context, IsolationLevel isolation, boolean readOnly, RowEvaluator evaluator) {
@@ -161,6 +105,10 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
         return isolation;
     }
 
+    public ReadViews views() {
+        return views;
+    }
+
     public OpenedObjects opened() {
         return opened;
     }
@@ -181,9 +129,7 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
     /** Gives up the read snapshot, once a migration has validated and locked everything read from it. */
     public void readNewestVersions() {
         isolation = IsolationLevel.READ_COMMITTED;
-        discardSnapshot();
-        reads = null;
-        staleTables = Set.of();
+        views.readNewestVersions();
     }
 
     public boolean isReadOnly() {
@@ -213,22 +159,13 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
         rewrittenTable = table;
     }
 
-    public long lockTimeoutNanos() {
-        return lockTimeoutNanos == 0 ? context.lockTimeoutNanos : lockTimeoutNanos;
-    }
-
-    /** Overrides the database's lock timeout for later statements. Zero restores it. */
-    public void setLockTimeoutNanos(long nanos) {
-        lockTimeoutNanos = nanos;
-    }
-
     public long startNanos() {
         return owner.startNanos();
     }
 
     @Override
     public @Nullable DatabaseVersion snapshot() {
-        return snapshot;
+        return views.snapshot();
     }
 
     @Override
@@ -248,23 +185,6 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
         if (notifications != null) {
             notifications.decide(committed);
         }
-    }
-
-    public @Nullable ReadSet reads() {
-        return reads;
-    }
-
-    /** Returns the prepared version that the transaction's changes or locks require it to read (I12), or null. */
-    public @Nullable DatabaseVersion minimumVersion() {
-        long required = owner.takeRequiredCsn();
-        if (required > 0 && required > newestToRead().csn() && isolation == IsolationLevel.READ_COMMITTED) {
-            minimumVersion = context.pipeline.tipFor(this);
-        }
-        return minimumVersion;
-    }
-
-    public @Nullable Catalog firstCatalog() {
-        return firstCatalog;
     }
 
     public DatabaseContext context() {
@@ -298,7 +218,7 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
         return changes;
     }
 
-    /** Returns the changes for monitoring. Thread-safe; the latest rows of a running statement may be missing. */
+    /** Returns the changes, possibly without the latest rows of a running statement. Thread-safe. */
     public Changes recentChanges() {
         return changes;
     }
@@ -360,22 +280,6 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
     }
 
     /**
-     * The limits of a statement that a stage runs on private tables. It takes no locks and enforces no foreign keys.
-     *
-     * @param rowKeys selects the rows that it may update or delete
-     * @param gate controls its only scan, or null
-     * @param outer the frame that encloses the statement
-     * @param real the state that the sandbox hides
-     */
-    record Sandbox(
-            long targetId,
-            Predicate<byte[]> rowKeys,
-            @Nullable ScanGate gate,
-            SandboxListener listener,
-            @Nullable StatementFrame outer,
-            Mark real) {}
-
-    /**
      * Runs a statement with an earlier catalog and private tables, and returns its row changes, which do not become part
      * of the transaction.
      *
@@ -406,52 +310,25 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
         }
     }
 
+    /** Returns the limits of the running statement, or null unless a stage runs it. */
+    public @Nullable Sandbox sandbox() {
+        return sandbox;
+    }
+
     public boolean isInSandbox() {
         return sandbox != null;
     }
 
-    public @Nullable ScanGate scanGate() {
-        return sandbox == null ? null : sandbox.gate;
-    }
-
-    /** Announces a row to update or delete. Returns true if it must stay unchanged, because a repair omits it. */
-    public boolean skipsRow(byte[] key) {
-        boolean skips = sandbox != null && !sandbox.rowKeys.test(key);
-        if (sandbox != null && !skips) {
-            sandbox.listener.beforeRow(key);
-        }
-        return skips;
-    }
-
-    /** Reports a row that the running statement has written. */
-    public void afterRow(byte[] key, byte[] row) {
-        if (sandbox != null) {
-            sandbox.listener.afterRow(key, row);
-        }
-    }
-
     /** Throws {@link BlockingRequiredException} if a statement in a sandbox must not use a table. */
     public void checkSandbox(SchemaObject table, boolean writes) {
-        if (sandbox != null
-                && (frame == null
-                        || frame.outer != sandbox.outer
-                        || !(writes
-                                ? table.id() == sandbox.targetId
-                                : changes.writeSet().hasOwnBase(table.id())))) {
-            throw new BlockingRequiredException("A function, default or trigger uses " + table.describe() + ".");
+        if (sandbox != null) {
+            sandbox.check(frame, changes.writeSet(), table, writes);
         }
-    }
-
-    /** See {@link SandboxListener#draw}. */
-    public long draw(SequenceDef sequence, LongSupplier next) {
-        return sandbox == null ? next.getAsLong() : sandbox.listener.draw(sequence, next);
     }
 
     /** Returns the heap size of the stages, and of the changes that a sandbox hides. */
     private long stageBytes() {
-        return sandbox == null
-                ? deferred.stageBytes()
-                : sandbox.real.deferred.stageBytes() + sandbox.real.changes.bytes();
+        return sandbox == null ? deferred.stageBytes() : sandbox.hiddenBytes();
     }
 
     public RowEvaluator evaluator() {
@@ -464,49 +341,6 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
 
     public void setConstraintModes(ConstraintModes modes) {
         constraintModes = modes;
-    }
-
-    /** Returns a view for DDL, which takes no locks and supports only scans of the stored rows. */
-    public VersionReadView viewOf(DatabaseVersion version) {
-        return new VersionReadView(
-                version,
-                viewCatalog(version, version.usableCatalog()),
-                changes().writeSet(),
-                changes.writeSet().isEmpty() ? VersionReadView.NO_INDEXES : this,
-                reads);
-    }
-
-    /** Returns a writing statement's view, which rejects stale tables so that a backfill or copy misses no row. */
-    public VersionReadView viewForWriting(DatabaseVersion version) {
-        return guardedView(version, staleTables);
-    }
-
-    public VersionReadView viewForReading(DatabaseVersion version) {
-        return guardedView(version, Set.of());
-    }
-
-    private VersionReadView guardedView(DatabaseVersion version, Set<Long> stale) {
-        WriteSet writeSet = changes().writeSet();
-        boolean hasDdl = !changes.catalogChanges().isEmpty();
-        Catalog declared = version.catalog();
-        Catalog catalog = hasDdl ? viewCatalog(version, version.usableCatalog()) : version.usableCatalog();
-        Catalog newest = snapshot == null ? declared : context.pipeline.tip().catalog();
-        if (firstCatalog != null && (firstCatalog != declared || newest != declared)) {
-            catalog = orSandbox(catalogs().read).withUncheckedKeys(catalog, declared, firstCatalog, newest, writeSet);
-        }
-        return new VersionReadView(
-                version,
-                catalog,
-                writeSet,
-                writeSet.isEmpty() ? VersionReadView.NO_INDEXES : this,
-                reads,
-                stale,
-                hasDdl || deferred != DeferredWork.NONE ? bases() : null,
-                opened);
-    }
-
-    private TableBases bases() {
-        return new TableBases(changes, deferred, recorder() == null);
     }
 
     /** Returns the recorder of the running statement or of an enclosing one, whose jobs may not be ready. */
@@ -525,222 +359,32 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
         return recorder != null && recorder.explains();
     }
 
-    /** Returns the IDs of the tables, views, sequences and types whose writers the transaction excludes. */
-    public Stream<Long> exclusiveObjectIds() {
-        return exclusiveTables.stream().filter(id -> context.locks.holds(owner, LockKey.table(id), LockMode.SHARE));
-    }
-
-    /** Returns the version for an attempt to run a writing statement. A READ COMMITTED restart reads the tip. */
-    public DatabaseVersion versionForAttempt(boolean restart) {
-        Objects.requireNonNull(frame).keyMovesStart = readKeyMoves();
-        return restart && isolation == IsolationLevel.READ_COMMITTED ? context.pipeline.tipFor(this) : versionToRead();
-    }
-
-    /** Discards the read snapshot and returns true if the running statement has taken it. */
-    public boolean discardOwnSnapshot() {
-        boolean ownsSnapshot = frame != null && frame.ownsSnapshot;
-        if (ownsSnapshot) {
-            discardSnapshot();
-        }
-        return ownsSnapshot;
-    }
-
-    private void discardSnapshot() {
-        snapshot = null;
-        if (reads != null) {
-            reads.close();
-        }
-    }
-
-    void addStaleTable(long tableId) {
-        staleTables = new HashSet<>(staleTables);
-        staleTables.add(tableId);
-    }
-
-    public void addExclusiveTable(long tableId) {
-        if (exclusiveTables.isEmpty()) {
-            exclusiveTables = new HashSet<>();
-        }
-        exclusiveTables.add(tableId);
-        if (frame != null) {
-            frame.hasExcludedWriters = true;
-        }
-        migration.afterLock(tableId, false);
-    }
-
     @Nullable
     SoftReference<KeyMoves.Node> keyMovesStart() {
         return frame == null ? null : frame.keyMovesStart;
     }
 
-    /** Returns whether a row of the read snapshot may since have been deleted or given another primary key. */
-    public boolean mayHaveMoved(LockKey row) {
-        return snapshotMoves == null || snapshotMoves.mayHaveMoved(row);
-    }
-
-    /** Records simultaneous primary key changes, as a map from each row to its new key. */
-    public void addKeyMoves(Map<LockKey, byte[]> newKeys) {
-        boolean isNew = false;
-        for (LockKey key : newKeys.keySet()) {
-            if (key.kind() != LockKey.Kind.TABLE) {
-                isNew = true;
-                break;
-            }
-            if (!isBulkMoveLogged(key)) {
-                bulkMoves = bulkMoves.with(key.objectId(), keyMoves.size());
-                isNew = true;
-            }
-        }
-        if (isNew) {
-            ownKeyMoves().add(newKeys);
-            keyMoveBytes += KEY_MOVE_BYTES * (newKeys.size() + 2);
-        }
-    }
-
-    private boolean isBulkMoveLogged(LockKey table) {
-        Integer position = bulkMoves.get(table.objectId());
-        return position != null
-                && position < keyMoves.size()
-                && keyMoves.get(position).containsKey(table);
-    }
-
     /** Starts following the rows of a cursor that is about to choose its read version. */
     public RowTracker trackRows() {
-        tracksRows = true;
-        return new RowTracker(this, readKeyMoves(), ownKeyMoves());
+        return new RowTracker(this, views.readKeyMoves(), keyMoves().track());
     }
 
-    /** Returns the current start of the log, which stays valid until the transaction ends. */
-    private SoftReference<KeyMoves.Node> readKeyMoves() {
-        if (keyMovesEpoch == null) {
-            keyMovesEpoch = context.keyMoves.pin();
-        }
-        return keyMovesEpoch.start();
-    }
-
-    private List<Map<LockKey, byte[]>> ownKeyMoves() {
-        if (keyMoves == NO_MOVES) {
-            keyMoves = new ArrayList<>();
+    public OwnKeyMoves keyMoves() {
+        if (keyMoves == null) {
+            keyMoves = new OwnKeyMoves();
         }
         return keyMoves;
-    }
-
-    /** Returns how often a rollback to a savepoint or a restart has released locks. */
-    long lockReleases() {
-        return lockReleases;
-    }
-
-    public boolean tracksRows() {
-        return tracksRows;
-    }
-
-    /** Announces a prepared commit to the statements that wait for its locks. Must precede their release. */
-    public void afterPrepare(PendingCommit commit) {
-        if (!exclusiveTables.isEmpty()) {
-            context.exclusiveCommits.add(exclusiveTables, commit.csn());
-        }
     }
 
     /** Logs the key moves. A cursor follows rows without locking them, and needs all moves that its view includes. */
     @Override
     protected void beforeVisible(PendingCommit commit) {
         if (migration.isActive()) {
-            ReplacedRoutines.beforeVisible(this, exclusiveTables);
+            ReplacedRoutines.beforeVisible(this, owner.exclusiveTables());
         }
-        if (!keyMoves.isEmpty()) {
-            context.keyMoves.append(keyMoves, commit);
+        if (keyMoves != null) {
+            keyMoves.appendTo(context.keyMoves, commit);
         }
-    }
-
-    /** Returns the version that a new statement reads. The first call takes the read snapshot, if any. */
-    public DatabaseVersion versionToRead() {
-        if (isolation == IsolationLevel.READ_COMMITTED) {
-            return newestToRead();
-        }
-        DatabaseVersion version = snapshot;
-        if (version == null) {
-            SoftReference<KeyMoves.Node> start = readOnly ? null : readKeyMoves();
-            version = context.pipeline.confirmed();
-            setSnapshot(version);
-            snapshotMoves = readOnly ? null : context.keyMoves.new Reader(start, version.csn());
-        }
-        return version;
-    }
-
-    /** Sets the read snapshot. Without the key moves since then, any changed row counts as moved. */
-    public void setSnapshot(DatabaseVersion version) {
-        snapshot = version;
-        reads = isolation == IsolationLevel.SERIALIZABLE && !readOnly ? new ReadSet(version) : null;
-    }
-
-    /** Returns the confirmed version, or the prepared version that the changes are based on if that is newer. */
-    public DatabaseVersion newestToRead() {
-        DatabaseVersion prepared = owner.requiredCsn() == 0 ? minimumVersion : minimumVersion();
-        DatabaseVersion confirmed = context.pipeline.confirmed();
-        if (prepared != null && prepared.csn() > confirmed.csn()) {
-            return prepared;
-        }
-        minimumVersion = null;
-        return confirmed;
-    }
-
-    /** Ensures that later READ COMMITTED statements read this version or a newer one, because changes depend on it. */
-    public void advanceReadVersion(DatabaseVersion version) {
-        if (isolation == IsolationLevel.READ_COMMITTED
-                && version.csn() > newestToRead().csn()) {
-            minimumVersion = version;
-        }
-    }
-
-    /**
-     * Returns the catalog of a version with this transaction's changes. An index that the transaction creates or
-     * rebuilds is marked as building unless it has the entries for the rows of that version.
-     */
-    public Catalog viewCatalog(DatabaseVersion version) {
-        return viewCatalog(version, version.catalog());
-    }
-
-    private Catalog viewCatalog(DatabaseVersion version, Catalog base) {
-        if (changes.catalogChanges().isEmpty()) {
-            return base;
-        }
-
-        TableBases bases = bases();
-        DatabaseVersion tip = context.pipeline.tip();
-        return orSandbox(catalogs().read)
-                .readable(
-                        version.catalog(),
-                        base,
-                        changes.catalogChanges(),
-                        id -> bases.hasEntries(version, tip, id.tableId(), id.indexId()));
-    }
-
-    /** Returns the tip's catalog with this transaction's changes. */
-    public Catalog withOwnChanges(Catalog tip) {
-        if (changes.catalogChanges().isEmpty()) {
-            return tip;
-        }
-
-        return orSandbox(catalogs().tip).of(tip, changes.catalogChanges());
-    }
-
-    /** Returns the tip's catalog with the changes up to a mark. */
-    public Catalog withChangesUpTo(Mark mark, Catalog tip) {
-        return catalogs().earlier.of(tip, mark.changes().catalogChanges());
-    }
-
-    private ChangedCatalog orSandbox(ChangedCatalog cache) {
-        return sandbox == null ? cache : catalogs().earlier;
-    }
-
-    /** @param earlier for sandboxes and marks, whose earlier changes would keep invalidating the other two */
-    private record CatalogCaches(ChangedCatalog read, ChangedCatalog tip, ChangedCatalog earlier) {}
-
-    private CatalogCaches catalogs() {
-        if (catalogs == null) {
-            catalogs = new CatalogCaches(new ChangedCatalog(), new ChangedCatalog(), new ChangedCatalog());
-        }
-        return catalogs;
     }
 
     /** Replaces the changes. Throws OUT_OF_MEMORY, without any effect, if they exceed the memory limit. */
@@ -774,54 +418,12 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
     }
 
     long lockBytes() {
-        return owner.heldCount() * LOCK_BYTES + keyMoveBytes;
+        return owner.heldCount() * LOCK_BYTES + (keyMoves == null ? 0 : keyMoves.heapBytes());
     }
 
     /** Reserves memory for the current changes and locks plus {@code extraBytes}. Throws OUT_OF_MEMORY. */
     public void reserveMemory(long extraBytes) {
         memory.ensureReserved(bytesInStatement(changes) + (batch == null ? 0 : batch.heapBytes()) + extraBytes);
-    }
-
-    /** Reserves memory for the index entries that the commit creates in memory tables. Throws OUT_OF_MEMORY. */
-    public void reserveIndexEntries() {
-        DatabaseVersion tip = context.pipeline.tip();
-        Catalog catalog = withOwnChanges(tip.catalog());
-        WriteSet rows = changes().writeSet();
-        long bytes = 0;
-        for (int i = 0; i < rows.tableCount(); i++) {
-            TableDef table = catalog.table(rows.tableId(i));
-            if (table != null && table.engine() == TableEngine.MEMORY) {
-                LargeValues values = rows.baseIn(tip, table.id()).largeValues();
-                for (IndexEntries index : table.entries()) {
-                    bytes += entryBytes(index, values.attach(table, rows.changes(i), index::reads));
-                    reserveMemory(bytes);
-                }
-            }
-        }
-    }
-
-    private static long entryBytes(IndexEntries index, SortedStore rows) {
-        long bytes = 0;
-        for (Cursor<byte[]> row = rows.cursor(KeyRange.all()); row.next(); ) {
-            KeyDictionary keys = index.keysIfComputable(row.value() == WriteSet.DELETED ? null : row.value());
-            for (int i = 0; i < keys.size(); i++) {
-                bytes += INDEX_ENTRY_BYTES
-                        + keys.get(i).length
-                        + row.key().length
-                        + index.value(row.value(), row.key()).length;
-            }
-        }
-        return bytes;
-    }
-
-    /**
-     * Sets {@link #firstCatalog} unless it is set. Call this before reading the definition that a row is written
-     * for, because the commit checks only the constraints that are newer than that catalog.
-     */
-    public void beforeRowChange() {
-        if (firstCatalog == null) {
-            firstCatalog = context.pipeline.tipFor(this).catalog();
-        }
     }
 
     public SessionActivity activity() {
@@ -869,25 +471,6 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
         return context.sorts;
     }
 
-    LockEscalation escalation() {
-        if (escalation == null) {
-            escalation = new LockEscalation();
-        }
-        return escalation;
-    }
-
-    /** Releases the locks that were acquired after the first {@code count}. */
-    public void releaseLocksAfter(int count) {
-        if (owner.heldCount() > count) {
-            if (escalation != null) {
-                escalation.forgetAfter(count);
-            }
-            context.locks.releaseAfter(owner, count);
-            context.group.unlockReleased(this);
-            lockReleases++;
-        }
-    }
-
     /** Returns the location for temporary files that are deleted when the running statement or the commit ends. */
     SortFiles statementFiles() {
         SortFiles files = frame == null ? commitFiles : frame.files;
@@ -912,7 +495,6 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
         private final ConstraintModes constraintModes;
         private final int notificationCount;
         private final int keyMoveCount;
-        private final long keyMoveBytes;
 
         private Mark() {
             this.changes = Changes.NONE;
@@ -920,7 +502,6 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
             this.constraintModes = ConstraintModes.INITIAL;
             this.notificationCount = 0;
             this.keyMoveCount = 0;
-            this.keyMoveBytes = 0;
         }
 
         Mark(TransactionState state) {
@@ -928,8 +509,7 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
             this.deferred = state.deferred;
             this.constraintModes = state.constraintModes;
             this.notificationCount = state.notifications == null ? 0 : state.notifications.size();
-            this.keyMoveCount = state.keyMoves.size();
-            this.keyMoveBytes = state.keyMoveBytes;
+            this.keyMoveCount = state.keyMoves == null ? 0 : state.keyMoves.batchCount();
         }
 
         public final Changes changes() {
@@ -954,8 +534,9 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
             setPendingDdl(changes.catalogChanges());
         }
         constraintModes = earlier.constraintModes;
-        ownKeyMoves().subList(earlier.keyMoveCount, keyMoves.size()).clear();
-        keyMoveBytes = earlier.keyMoveBytes;
+        if (keyMoves != null) {
+            keyMoves.truncate(earlier.keyMoveCount);
+        }
         if (notifications != null) {
             notifications.truncate(earlier.notificationCount);
         }
@@ -971,7 +552,7 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
         context.pipeline.underLatch(() -> {
             Catalog tip = context.pipeline.tipFor(this).catalog();
             changes.requireUnreferenced(
-                    withOwnChanges(tip), since.changes.catalogChanges().size());
+                    views.withOwnChanges(tip), since.changes.catalogChanges().size());
             checkJobConflicts(tip);
             setPendingDdl(changes.catalogChanges());
         });
@@ -979,7 +560,7 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
 
     /** Throws OBJECT_IN_USE if this transaction's changes to the tip's catalog affect a job. */
     public void checkJobConflicts(Catalog tip) {
-        JobConflicts.check(tip, withOwnChanges(tip));
+        JobConflicts.check(tip, views.withOwnChanges(tip));
     }
 
     /**
@@ -1044,13 +625,9 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
     /** Releases the memory of a transaction that has ended. */
     public void releaseMemory() {
         memory.release();
-        if (keyMovesEpoch != null) {
-            keyMovesEpoch.unpin();
-            keyMovesEpoch = null;
-        }
-        if (!keyMoves.isEmpty()) {
-            keyMoves.clear();
-            context.keyMoves.trim();
+        views.unpinKeyMoves();
+        if (keyMoves != null) {
+            keyMoves.release(context.keyMoves);
         }
     }
 
@@ -1062,8 +639,6 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
         changes = Changes.NONE;
         discardBatch();
         deferred = DeferredWork.NONE;
-        owner.takeRequiredCsn();
-        minimumVersion = null;
-        discardSnapshot();
+        views.clear();
     }
 }

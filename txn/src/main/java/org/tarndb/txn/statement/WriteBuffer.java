@@ -79,7 +79,7 @@ public final class WriteBuffer {
 
     /** Replaces the write set, and spills it if it is large. Throws OUT_OF_MEMORY, DISK_FULL or IO_ERROR. */
     public void setWriteSet(WriteSet writeSet) {
-        transaction.beforeRowChange();
+        transaction.views().beforeRowChange();
         SortSpace sorts = transaction.sorts();
         boolean isLarge = sorts.stores().hasDirectory() && writeSet.bytes() > sorts.spillBytes();
         if (isLarge) {

@@ -406,9 +406,9 @@ public final class StatementTriggers {
     private Catalog catalogForCall() {
         TransactionState transaction = statement.transaction();
         DatabaseVersion tip = statement.tip();
-        if (tip.catalog() != transaction.newestToRead().catalog()) {
-            transaction.advanceReadVersion(tip);
+        if (tip.catalog() != transaction.views().newestToRead().catalog()) {
+            transaction.views().advanceReadVersion(tip);
         }
-        return transaction.withOwnChanges(tip.catalog());
+        return transaction.views().withOwnChanges(tip.catalog());
     }
 }

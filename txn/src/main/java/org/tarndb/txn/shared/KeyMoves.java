@@ -1,4 +1,4 @@
-package org.tarndb.txn.statement;
+package org.tarndb.txn.shared;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.lang.ref.SoftReference;
@@ -41,7 +41,7 @@ public final class KeyMoves {
     }
 
     /** A position in the log. Its fields describe the next simultaneous moves, and are set before {@code next}. */
-    static final class Node {
+    public static final class Node {
         private long csn;
         private volatile Map<LockKey, byte[]> newKeys = Map.of();
         /** Null once {@code newKeys} reflects the outcome, because a commit retains whole versions. */
@@ -86,22 +86,22 @@ public final class KeyMoves {
      * A count of the transactions that pinned the log in one period, for epoch-based reclamation. An epoch can end with
      * each commit, so it is small, and pinning allocates nothing.
      */
-    final class Epoch {
+    public final class Epoch {
         private final AtomicInteger count = new AtomicInteger();
 
         /** Returns the start of the log for a statement that is about to choose its read version. */
-        SoftReference<Node> start() {
+        public SoftReference<Node> start() {
             return start;
         }
 
         /** Releases the pin of a transaction, which must no longer use its positions. */
-        void unpin() {
+        public void unpin() {
             count.decrementAndGet();
         }
     }
 
     /** Keeps the positions that a transaction obtains from the result valid until it unpins that epoch. */
-    Epoch pin() {
+    public Epoch pin() {
         while (true) {
             Epoch joined = newer;
             joined.count.incrementAndGet();
@@ -113,7 +113,7 @@ public final class KeyMoves {
     }
 
     /** Appends the moves of a prepared commit. Its version must not be visible yet. */
-    synchronized void append(List<Map<LockKey, byte[]>> batches, PendingCommit commit) {
+    public synchronized void append(List<Map<LockKey, byte[]>> batches, PendingCommit commit) {
         Node[] nodes = new Node[batches.size()];
         for (int i = 0; i < nodes.length; i++) {
             nodes[i] = new Node();
@@ -135,7 +135,7 @@ public final class KeyMoves {
     }
 
     /** Removes the commits that have been confirmed or rolled back from the log of future statements. */
-    synchronized void trim() {
+    public synchronized void trim() {
         Node removed = null;
         for (PendingCommit commit; (commit = head.commit) != null && commit.isDecided(); ) {
             if (!commit.isConfirmed()) {
@@ -159,20 +159,20 @@ public final class KeyMoves {
     }
 
     /** One reader's access to the log. Not thread-safe. */
-    final class Reader {
+    public final class Reader {
         private final @Nullable SoftReference<Node> start;
         private final long readCsn;
         /** Soft like {@link #start}, because it retains the log. */
         private @Nullable SoftReference<Index> cachedIndex;
 
-        Reader(@Nullable SoftReference<Node> start, long readCsn) {
+        public Reader(@Nullable SoftReference<Node> start, long readCsn) {
             this.start = start;
             this.readCsn = readCsn;
         }
 
         /** Returns null if the row cannot be followed, because the log has been reclaimed. */
         @Nullable
-        Chain chainOf(LockKey row) {
+        public Chain chainOf(LockKey row) {
             Index index = index();
             if (index == null) {
                 return lastMoveCsn > readCsn ? null : new Chain(new Node(), readCsn);
@@ -180,7 +180,7 @@ public final class KeyMoves {
             return new Chain(index.find(row, readCsn), readCsn);
         }
 
-        boolean mayHaveMoved(LockKey row) {
+        public boolean mayHaveMoved(LockKey row) {
             Index index = index();
             return index == null || hasMoved(index, row) || hasMoved(index, LockKey.table(row.objectId()));
         }
@@ -239,7 +239,7 @@ public final class KeyMoves {
         }
 
         /** Follows a row, which need not be locked, through the commits up to a CSN. */
-        byte @Nullable [] follow(LockKey row, long lastCsn) {
+        public byte @Nullable [] follow(LockKey row, long lastCsn) {
             for (Node next; (next = position.next()) != null; ) {
                 PendingCommit commit = position.commit;
                 boolean applies = position.csn > readCsn

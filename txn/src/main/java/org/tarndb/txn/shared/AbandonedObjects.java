@@ -1,4 +1,4 @@
-package org.tarndb.txn.statement;
+package org.tarndb.txn.shared;
 
 import java.util.List;
 import java.util.Map;

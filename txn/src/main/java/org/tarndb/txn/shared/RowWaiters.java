@@ -1,4 +1,4 @@
-package org.tarndb.txn.statement;
+package org.tarndb.txn.shared;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayList;
@@ -13,14 +13,14 @@ import org.tarndb.storage.error.TarnException;
  * The statements that wait for their first row of a table. A transaction that must escalate asks them to release their
  * table locks, because it may hold those rows and would otherwise deadlock with them. Thread-safe.
  */
-final class RowWaiters {
+public final class RowWaiters {
     /**
      * A waiting statement.
      *
      * @param dismissal canceled when the statement should release its locks
      * @param gone set when it has done so, or has stopped waiting
      */
-    record Waiter(long tableId, Cancellation dismissal, Signal gone) {
+    public record Waiter(long tableId, Cancellation dismissal, Signal gone) {
         private void dismiss() {
             dismissal.cancel(new TarnException(ErrorCode.LOCK_NOT_AVAILABLE, "table is needed for a lock escalation"));
         }
@@ -32,7 +32,7 @@ final class RowWaiters {
     @GuardedBy("this")
     private final List<Long> escalatingTables = new ArrayList<>();
 
-    synchronized Waiter add(long tableId) {
+    public synchronized Waiter add(long tableId) {
         Waiter waiter = new Waiter(tableId, new Cancellation(), new Signal());
         waiters.add(waiter);
         if (escalatingTables.contains(tableId)) {
@@ -41,13 +41,13 @@ final class RowWaiters {
         return waiter;
     }
 
-    synchronized void remove(Waiter waiter) {
+    public synchronized void remove(Waiter waiter) {
         waiters.remove(waiter);
         waiter.gone.set();
     }
 
     /** Runs an escalation after the table's waiters have gone, and dismisses new ones until it ends. */
-    void escalate(long tableId, Waits waits, Runnable escalation) {
+    public void escalate(long tableId, Waits waits, Runnable escalation) {
         List<Waiter> present;
         synchronized (this) {
             escalatingTables.add(tableId);

@@ -1,4 +1,4 @@
-package org.tarndb.txn.statement;
+package org.tarndb.txn.shared;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.HashMap;
@@ -42,7 +42,7 @@ public final class ExclusiveCommits {
         highestCsn = Math.max(highestCsn, csn);
     }
 
-    synchronized void addReplaced(long routineId, Set<Long> tableIds) {
+    public synchronized void addReplaced(long routineId, Set<Long> tableIds) {
         replacedRoutines.merge(
                 routineId,
                 tableIds,
@@ -55,7 +55,7 @@ public final class ExclusiveCommits {
     }
 
     /** Returns the tables of the migrations that have replaced a routine. */
-    synchronized Set<Long> tablesReplacedWith(long routineId) {
+    public synchronized Set<Long> tablesReplacedWith(long routineId) {
         return replacedRoutines.getOrDefault(routineId, Set.of());
     }
 
@@ -79,7 +79,7 @@ public final class ExclusiveCommits {
     }
 
     /** Returns the CSN that a read version must have reached if its statement has just locked a table. */
-    long requiredCsn(long tableId, long readCsn) {
+    public long requiredCsn(long tableId, long readCsn) {
         if (highestCsn <= readCsn) {
             return readCsn;
         }

@@ -1,4 +1,4 @@
-package org.tarndb.txn.statement;
+package org.tarndb.txn.shared;
 
 import java.util.List;
 import java.util.Map;
@@ -64,8 +64,8 @@ public final class DatabaseContext {
     public final NotificationQueue notifications = new NotificationQueue();
     public final ExportedSnapshots exportedSnapshots = new ExportedSnapshots();
 
-    final KeyMoves keyMoves = new KeyMoves();
-    final RowWaiters rowWaiters = new RowWaiters();
+    public final KeyMoves keyMoves = new KeyMoves();
+    public final RowWaiters rowWaiters = new RowWaiters();
     private final @Nullable MaintenanceScheduler scheduler;
     private final @Nullable WriteThrottle throttle;
 
@@ -136,7 +136,7 @@ public final class DatabaseContext {
     }
 
     /** Returns a random number that distinguishes this database from its forks, which reuse transaction IDs. */
-    long instanceId() {
+    public long instanceId() {
         if (instanceId.get() == 0) {
             instanceId.compareAndSet(0, env.entropy().nextLong() | 1);
         }
@@ -253,7 +253,7 @@ public final class DatabaseContext {
     }
 
     /**
-     * Returns an evaluator that works like a {@linkplain RowEvaluator#indexEvaluator build's}, in a read-only session of
+     * Returns an evaluator that works like a build's, in a read-only session of
      * its own. It throws DATABASE_CLOSED if the database has no SQL layer.
      *
      * @param caller the owner whose lock group the session joins, or null

@@ -1,15 +1,14 @@
-package org.tarndb.txn.statement;
+package org.tarndb.txn.shared;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Objects;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.AccessControl;
@@ -21,9 +20,6 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.journal.Durability;
 import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.ddl.CatalogChange;
-import org.tarndb.txn.lock.LockKey;
-import org.tarndb.txn.lock.LockMode;
-import org.tarndb.txn.lock.LockOwner;
 import org.tarndb.txn.view.WriteSet;
 
 /**
@@ -49,6 +45,10 @@ public final class DatabaseGroup {
 
     DatabaseGroup(DatabaseContext main) {
         this.main = main;
+    }
+
+    public DatabaseContext main() {
+        return main;
     }
 
     private static AccessControl accessOf(DatabaseContext database) {
@@ -237,73 +237,17 @@ public final class DatabaseGroup {
                 .awaitConfirmed(database.env.waits());
     }
 
-    /**
-     * Extends a statement's lock on a user or a database to the whole server, by also taking it in the main database.
-     * The statement's copy of the shared catalog then includes the changes of all previous holders.
-     */
-    public void lock(RunningStatement statement, LockKey key, LockMode mode) {
-        TransactionState transaction = statement.transaction();
-        if (transaction.context() != main) {
-            if (transaction.serverLocks == null) {
-                transaction.serverLocks = new ServerLocks(transaction);
-            }
-            transaction.serverLocks.counts.putIfAbsent(
-                    transaction.owner().heldCount(), transaction.serverLocks.heldCount());
-            main.locks.acquire(
-                    transaction.serverLocks, key, mode, transaction.lockTimeoutNanos(), statement.cancellation());
-        }
-        requireWritable(main); // An undecided commit may have dropped the object.
-        refresh(transaction.context());
-    }
-
-    /** The locks of a transaction in the main database. */
-    static final class ServerLocks extends LockOwner {
-        /** Maps a number of locks in the transaction's own database to the number held here before it was reached. */
-        private final NavigableMap<Integer, Integer> counts = new TreeMap<>();
-
-        ServerLocks(TransactionState transaction) {
-            super(transaction.owner().id(), transaction.startNanos());
-        }
-
-        @Override
-        public String describe() {
-            return "a transaction in another database";
-        }
-    }
-
-    /** Releases the locks in the main database that a transaction no longer holds in its own. */
-    void unlockReleased(TransactionState transaction) {
-        ServerLocks locks = transaction.serverLocks;
-        if (locks != null) {
-            NavigableMap<Integer, Integer> released =
-                    locks.counts.tailMap(transaction.owner().heldCount(), false);
-            if (!released.isEmpty()) {
-                main.locks.releaseAfter(locks, released.firstEntry().getValue());
-                released.clear();
-            }
-        }
-    }
-
-    /** Releases the locks that a transaction holds in the main database. */
-    public void unlock(TransactionState transaction) {
-        if (transaction.serverLocks != null) {
-            main.locks.releaseAll(transaction.serverLocks);
-        }
-    }
-
     /** Returns an object ID that no user or database of the server has had. */
-    public long nextId(RunningStatement statement) {
-        long floor = Math.max(
-                statement.transaction().context().nextObjectId(),
-                statement.catalog().access().shared().lastId() + 1);
+    public long nextId(DatabaseContext database, AccessControl own) {
+        long floor = Math.max(database.nextObjectId(), own.shared().lastId() + 1);
         return lastId.updateAndGet(last -> Math.max(last + 1, floor));
     }
 
     /** Returns the name of another database in which a user owns an object or has a privilege, or null. */
-    public @Nullable String findUse(RunningStatement statement, long userId) {
+    public @Nullable String findUse(Supplier<AccessControl> ownAccess, long userId) {
         List<String> names = new ArrayList<>();
         holding(lock.writeLock(), () -> {
-            AccessControl own = statement.catalog().access();
+            AccessControl own = ownAccess.get();
             for (DatabaseDef definition : own.shared().databases().values()) {
                 AccessControl access = definition.oid() == own.database().oid() ? null : durableAccess(definition);
                 if (access != null

@@ -1,4 +1,4 @@
-package org.tarndb.txn.statement;
+package org.tarndb.txn.shared;
 
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -6,26 +6,24 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.run.Pin;
 import org.tarndb.storage.version.DatabaseVersion;
-import org.tarndb.txn.isolation.IsolationLevel;
+import org.tarndb.txn.status.TransactionId;
 
 /** The read snapshots that open transactions have exported. Thread-safe. */
 public final class ExportedSnapshots {
-    private record Exported(DatabaseVersion version, Pin pin) {}
+    /** A read snapshot, and a pin that keeps its data. */
+    public record Exported(DatabaseVersion version, Pin pin) {}
 
     private final Map<String, Exported> byId = new ConcurrentHashMap<>();
 
     /** Exports a transaction's read snapshot, and returns its ID. The pin must stay open until {@link #removeAll}. */
-    public String add(TransactionState exporter, Pin pin) {
-        DatabaseVersion version = exporter.isolation() == IsolationLevel.READ_COMMITTED
-                ? exporter.context().pipeline.confirmed()
-                : exporter.versionToRead();
-        String id = exporter.id() + "-" + version.csn();
+    public String add(TransactionId exporter, DatabaseVersion version, Pin pin) {
+        String id = exporter + "-" + version.csn();
         byId.put(id, new Exported(version, pin));
         return id;
     }
 
-    /** Sets a transaction's read snapshot, and returns a new pin for it. */
-    public Pin importInto(TransactionState importer, String id) {
+    /** Returns a read snapshot with a new pin, which the caller must close. */
+    public Exported open(String id) {
         Pin[] copy = new Pin[1];
         // The exporter removes the entry before it closes its pin, so it waits for the copy.
         Exported found = byId.computeIfPresent(id, (unused, exported) -> {
@@ -38,11 +36,10 @@ public final class ExportedSnapshots {
                     : new TarnException(
                             ErrorCode.INVALID_PARAMETER_VALUE, "invalid snapshot identifier: \"" + id + "\"");
         }
-        importer.setSnapshot(found.version);
-        return copy[0];
+        return new Exported(found.version, copy[0]);
     }
 
-    public void removeAll(TransactionState exporter) {
-        byId.keySet().removeIf(id -> id.startsWith(exporter.id() + "-"));
+    public void removeAll(TransactionId exporter) {
+        byId.keySet().removeIf(id -> id.startsWith(exporter + "-"));
     }
 }
