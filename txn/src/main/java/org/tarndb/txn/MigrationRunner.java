@@ -182,7 +182,7 @@ public final class MigrationRunner {
             String description, Cancellation cancellation, StatementBody<List<DataStatement>> planner) {
         return explain(description, cancellation, false, false, scope -> {
                     for (DataStatement data : planner.run(scope)) {
-                        migration().backfills().run(scope.statement(), data);
+                        migration().stages().run(scope.statement(), data);
                     }
                     return true;
                 })

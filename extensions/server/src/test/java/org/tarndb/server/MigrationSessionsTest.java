@@ -121,6 +121,12 @@ class MigrationSessionsTest {
                 "UPDATE t SET updated = now() WHERE created <= now()",
                 "DO $$ BEGIN UPDATE t SET updated = now() WHERE created <= now(); END $$",
                 "CREATE TRIGGER touch BEFORE UPDATE ON t FOR EACH ROW EXECUTE FUNCTION touch(); UPDATE t SET n = 1",
+                "CREATE TRIGGER touch BEFORE UPDATE ON t FOR EACH ROW WHEN (OLD.* IS DISTINCT FROM NEW.*) EXECUTE FUNCTION touch();"
+                        + " UPDATE t SET n = 1; UPDATE t SET n = 2",
+                "CREATE TRIGGER touch BEFORE UPDATE ON t FOR EACH ROW EXECUTE FUNCTION touch_changed();"
+                        + " UPDATE t SET n = 1; UPDATE t SET n = 2; UPDATE t SET n = 3",
+                "CREATE TRIGGER touch BEFORE UPDATE ON t FOR EACH ROW EXECUTE FUNCTION touch_changed();"
+                        + " UPDATE t SET updated = now()",
                 "CREATE SEQUENCE s; UPDATE t SET n = nextval('s'), updated = CURRENT_TIMESTAMP"
             })
     void usualClockAndSequenceStayOnline(String sql) throws SQLException {
@@ -131,11 +137,34 @@ class MigrationSessionsTest {
                     CREATE INDEX ON t (created);
                     CREATE FUNCTION touch() RETURNS trigger LANGUAGE plpgsql
                     AS $$ BEGIN NEW.updated := now(); RETURN NEW; END $$;
+                    CREATE FUNCTION touch_changed() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
+                        IF NEW IS DISTINCT FROM OLD AND NEW.updated IS NOT DISTINCT FROM OLD.updated THEN
+                            NEW.updated := now();
+                        END IF;
+                        RETURN NEW;
+                    END $$;
                     INSERT INTO t SELECT FROM generate_series(1, 2000)""");
             TestServer.run(migration, "BEGIN; ALTER TABLE t ADD n int;" + sql);
             server.run("INSERT INTO t DEFAULT VALUES");
             TestServer.run(migration, "COMMIT");
             assertEquals("2001", server.run("SELECT count(updated) FROM t"));
+        }
+    }
+
+    @Test
+    void repairSendsNoNotices() throws SQLException {
+        try (TestServer server = new TestServer();
+                Connection migration = server.connect("options=-c%20online_ddl=require");
+                Statement statement = migration.createStatement()) {
+            server.run("""
+                    CREATE TABLE t AS SELECT 1 AS id;
+                    CREATE FUNCTION f(i int) RETURNS int LANGUAGE plpgsql AS $$ BEGIN RAISE NOTICE 'row'; RETURN i; END $$""");
+            statement.execute("BEGIN; ALTER TABLE t ADD n int; UPDATE t SET n = f(id)");
+            assertEquals("row", statement.getWarnings().getMessage());
+            server.run("UPDATE t SET id = 2");
+            statement.execute("COMMIT");
+            assertNull(statement.getWarnings());
+            assertEquals("2", server.run("SELECT n FROM t"));
         }
     }
 

@@ -11,7 +11,6 @@ import org.tarndb.planner.api.Notice;
 import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.SchemaObject;
-import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.Cancellation;
@@ -282,21 +281,8 @@ public interface SessionServices {
         return false;
     }
 
-    /** Returns a number that grows with each call of {@link #transactionTime} under {@code online_ddl}. */
-    default long timeReads() {
-        return 0;
-    }
-
-    /** Reports that a trigger or DDL has assigned a value to a column after reading the time. */
-    default void onTimeStored(TableDef table, int ordinal) {}
-
-    /** Reports that a statement has written to a table. */
-    default void afterWrite(TableDef table, Write write) {}
-
-    /** The values that a statement assigns. */
-    interface Write {
-        /** Returns whether the value for a column may derive from the clock. */
-        boolean mayStoreTime(int ordinal);
+    default StoredTimes storedTimes() {
+        return StoredTimes.NONE;
     }
 
     /** Reports that a function is about to take or release an advisory lock. */

@@ -50,6 +50,11 @@ public interface MigrationHost {
     @Nullable
     Transaction open();
 
+    default boolean isMigration() {
+        Transaction open = open();
+        return open != null && open.migrations().isMigration();
+    }
+
     /** Returns the transaction that the running statement would write in, or null if it has not started. */
     @Nullable
     Transaction writing();
@@ -65,6 +70,8 @@ public interface MigrationHost {
     boolean isJob();
 
     ReadView view();
+
+    Catalog catalog();
 
     Set<Long> blockedTableIds();
 

@@ -41,8 +41,8 @@ import org.tarndb.txn.Transaction;
 import org.tarndb.txn.ddl.BlockingRequiredException;
 import org.tarndb.txn.job.JobSettings;
 import org.tarndb.txn.job.StatementJob;
-import org.tarndb.txn.migration.Backfills;
 import org.tarndb.txn.migration.DataStatement;
+import org.tarndb.txn.migration.Stages;
 import org.tarndb.txn.schema.OnlineDdl;
 
 /**
@@ -73,7 +73,7 @@ public final class StageChoice {
 
     /** Returns whether a data statement may run as a stage, which analyzes its syntax tree again. */
     public boolean mayStage() {
-        return migration.mode() != OnlineDdl.OFF && (session.onlineDml() || migration.isActive());
+        return migration.mode() != OnlineDdl.OFF && (session.onlineDml() || session.isMigration());
     }
 
     /** Runs INSERT, UPDATE, DELETE or MERGE, as a stage or with {@code ordinary}. */
@@ -84,7 +84,7 @@ public final class StageChoice {
         session.chooseVariant(prepared, context);
         PlannedStatement planned = prepared.planned();
         boolean isLarge = isLarge(planned);
-        if (!migration.isActive() && !(isLarge && changesManyRows(planned))) {
+        if (!session.isMigration() && !(isLarge && changesManyRows(planned))) {
             return isRepeatable() && !planned.sizes().isEmpty()
                     ? onManyRows(
                             isLarge,
@@ -103,7 +103,7 @@ public final class StageChoice {
             }
         } catch (BlockingRequiredException e) {
             Transaction open = migration.rules().withDdl();
-            if (!migration.isActive()) {
+            if (!session.isMigration()) {
                 return onManyRows(
                         true, () -> block(prepared, e.reason()), () -> writeOrdinary(prepared, context, ordinary));
             } else if (isLarge || migration.rules().findBlockedScan(Objects.requireNonNull(open), planned) != null) {
@@ -128,7 +128,7 @@ public final class StageChoice {
         if (!migration.mayIgnoreCount(target)) {
             return "The transaction does not alter " + target.describe() + ", and online_dml is off.";
         }
-        SchemaObject stale = migration.isActive() ? null : migration.findStaleRead();
+        SchemaObject stale = session.isMigration() ? null : migration.findStaleRead();
         return stale == null
                 ? null
                 : "The transaction has already read " + stale.describe()
@@ -141,7 +141,7 @@ public final class StageChoice {
 
     /** Rejects or reports a large statement. Outside a migration, an INSERT locks no existing row. */
     private void block(HostStatement prepared, String reason) {
-        if (!migration.isActive() && prepared.parsed().statement() instanceof Insert) {
+        if (!session.isMigration() && prepared.parsed().statement() instanceof Insert) {
             return;
         }
         if (isRequired()) {
@@ -153,7 +153,7 @@ public final class StageChoice {
     /** Runs a statement, and an action once it has written many rows and has read, or is expected to read, as many. */
     private Result onManyRows(boolean isExpected, Runnable action, Supplier<Result> statement) {
         // A batch of a manual backfill holds its locks briefly, and is much slower as a stage.
-        long limit = isExpected ? BackfillPlanner.SMALL_ROWS : MAX_BATCH_ROWS;
+        long limit = isExpected ? RepairPlanner.SMALL_ROWS : MAX_BATCH_ROWS;
         long readBefore = session.rowsRead();
         long[] rows = {0};
         migration.rules().setWriteObserver(() -> {
@@ -205,7 +205,7 @@ public final class StageChoice {
                 .distinct()
                 .mapToLong(table -> Math.max(0, stages.sharedRows(table)))
                 .sum();
-        return rows > BackfillPlanner.SMALL_ROWS && hasPermanentTargets(planned);
+        return rows > RepairPlanner.SMALL_ROWS && hasPermanentTargets(planned);
     }
 
     private static boolean hasPermanentTargets(PlannedStatement planned) {
@@ -214,10 +214,10 @@ public final class StageChoice {
 
     private boolean readsMany(@Nullable Plan node) {
         if (node instanceof TableScan scan) {
-            return BackfillPlanner.expectedRows(scan, stages::sharedRows) > BackfillPlanner.SMALL_ROWS;
+            return RepairPlanner.expectedRows(scan, stages::sharedRows) > RepairPlanner.SMALL_ROWS;
         }
         return node != null
-                && ((node instanceof PartitionScan && node.estimatedRows() > BackfillPlanner.SMALL_ROWS)
+                && ((node instanceof PartitionScan && node.estimatedRows() > RepairPlanner.SMALL_ROWS)
                         || node.inputs().stream().anyMatch(this::readsMany));
     }
 
@@ -300,7 +300,7 @@ public final class StageChoice {
         return migration.mode() != OnlineDdl.OFF
                 && !session.commitsEachStatement()
                 && plan.hasData()
-                && (!plan.isTemporary() || migration.isActive())
+                && (!plan.isTemporary() || session.isMigration())
                 && tablesOf(planned).anyMatch(table -> stages.sharedRows(table) >= 0);
     }
 
@@ -359,7 +359,7 @@ public final class StageChoice {
         StagePlanner.blockIf(
                 parts.size() == 1 || session.isJob()
                         ? null
-                        : Backfills.limitReason(session.database().memory(), parts.size()));
+                        : Stages.limitReason(session.database().memory(), parts.size()));
         try (Pin pin = session.database().stores().pin()) {
             parts.forEach(part -> stages.plan(part, prepared, context.parameters(), session.view(), context, false));
         }
@@ -381,7 +381,7 @@ public final class StageChoice {
     public Result explain(ExplainPlan plan, HostStatement prepared, StatementContext context) {
         Transaction current = session.writing();
         SessionControl command = session.control(prepared, context, Set.of());
-        if (current != null && !migration.isActive() && startsMigration(plan, prepared, command)) {
+        if (current != null && !session.isMigration() && startsMigration(plan, prepared, command)) {
             Set<Long> altered = plan.explained() instanceof DdlCommand ddl ? ddl.lockedIds(command) : Set.of();
             command = session.control(
                     prepared,

@@ -233,8 +233,8 @@ final class StagePlanner {
                             Lists.map(
                                     links.references().get(0).filters, filter -> Exprs.bindParameters(filter, context)),
                             compilation.newStatistics());
-            BackfillPlanner repairs = new BackfillPlanner(
-                    plan, view.catalog(), links, this::sharedRows, context, session::currentContext);
+            RepairPlanner repairs =
+                    new RepairPlanner(plan, view.catalog(), links, this::sharedRows, context, session::currentContext);
             DataStatement data = repairs.plan(body, isPruned);
             boolean inserts = data.kind() == DataStatement.Kind.INSERT;
             body.mustNotDraw =
@@ -242,7 +242,7 @@ final class StagePlanner {
             body.isReproducible = !links.callsChangingFunction();
             if (runs) {
 
-                body.use = times.addStage(view.catalog(), plan, links, repairs.values());
+                body.use = times.addStage(plan, links, repairs.values());
             }
             return data;
         } finally {
@@ -252,7 +252,7 @@ final class StagePlanner {
 
     /** Rejects a draw by a stage whose values would have to follow the order of rows that a repair does not see. */
     void beforeDraw() {
-        blockIf(running != null && running.mustNotDraw, BackfillPlanner.DEPENDS_ON_ORDER);
+        blockIf(running != null && running.mustNotDraw, RepairPlanner.DEPENDS_ON_ORDER);
     }
 
     /** The execution of a stage's plan, in the first round and in each repair. */
@@ -285,11 +285,12 @@ final class StagePlanner {
         @Override
         public DataStatement.Counts execute() {
             long readBefore = session.rowsRead();
+            migration.onLookup(sql);
             running = this;
             try {
                 long count = times.runStage(use, () -> session.run(plan, sql, parameters));
                 return new DataStatement.Counts(
-                        count, Math.max(0, session.rowsRead() - readBefore - BackfillPlanner.SMALL_ROWS));
+                        count, Math.max(0, session.rowsRead() - readBefore - RepairPlanner.SMALL_ROWS));
             } finally {
                 running = null;
             }

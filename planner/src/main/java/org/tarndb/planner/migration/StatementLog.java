@@ -43,6 +43,9 @@ final class StatementLog {
     /** The number of sequence values that a statement draws again in a replay. Further ones are new. */
     private static final int MAX_DRAWS = 100_000;
 
+    /** The number of statements that a starting migration repeats, so that their locks do not stop writers. */
+    private static final int MAX_RESTAGED = 200;
+
     /** The state of the session and its transaction before an entry. */
     record Position(int index, MigrationRunner.Position transaction, Runnable restoreSettings, int timeUses) {}
 
@@ -63,6 +66,12 @@ final class StatementLog {
         boolean readsSetting;
 
         boolean isQuery;
+
+        /** Whether it has an effect that a rollback keeps, or has ended the transaction, so that no replay may pass it. */
+        boolean isUnrepeatable;
+
+        /** Whether it is a query before the migration that has taken or released a session's advisory lock. */
+        boolean locks;
 
         private Function<Cancellation, Result> action = cancellation -> Result.ofCount(0);
         private @Nullable DigestedRows rows;
@@ -96,6 +105,18 @@ final class StatementLog {
     /** The client's statement that waits for a replay, or null. */
     private @Nullable Entry interrupted;
 
+    /** The first position, or null if the log has not started. */
+    private @Nullable Position start;
+
+    /** The latest position at which nothing was deferred, or the start of the writes that precede the migration. */
+    private @Nullable Position recent;
+
+    /** Whether the next statement continues those writes. */
+    boolean continuesWrites;
+
+    /** The shared tables that they have written. */
+    private final Set<Long> writtenIds = new HashSet<>();
+
     private long bytes;
     private long reservedBytes;
 
@@ -103,8 +124,53 @@ final class StatementLog {
         this.host = host;
     }
 
-    int size() {
-        return entries.size();
+    @Nullable
+    Position start() {
+        return start;
+    }
+
+    @Nullable
+    Position recent() {
+        return recent;
+    }
+
+    Set<Long> writtenIds() {
+        return writtenIds;
+    }
+
+    void startAt(@Nullable Position position) {
+        start = position;
+        recent = position;
+    }
+
+    void forgetRecent() {
+        recent = null;
+    }
+
+    /** Records the position before the next entry, if a replay may have to start there. */
+    void markPosition(@Nullable Transaction open, int timeUses) {
+        boolean startsOver = start == null
+                || ((open == null || open.migrations().deferredObjectIds().isEmpty())
+                        && (host.isMigration()
+                                || !continuesWrites
+                                || recent == null
+                                || entries.size() - recent.index() >= MAX_RESTAGED));
+        if (startsOver) {
+            recent = new Position(
+                    entries.size(),
+                    open == null
+                            ? MigrationRunner.Position.START
+                            : open.migrations().position(),
+                    host.markSettings(),
+                    timeUses);
+            start = start == null ? recent : start;
+            writtenIds.clear();
+        }
+    }
+
+    /** Returns whether the log ends with the running statement, which cannot be repeated. */
+    boolean isEnding() {
+        return running != null && running.isUnrepeatable;
     }
 
     @Nullable
@@ -125,6 +191,7 @@ final class StatementLog {
     }
 
     void clear() {
+        startAt(null);
         entries.clear();
         savepoints.clear();
         lastingMoves.clear();
@@ -261,6 +328,7 @@ final class StatementLog {
 
     /** Undoes the effects from a position on that a rollback does not undo. The locks must still be held. */
     void rewind(Position from) {
+        recent = from == recent ? recent : null;
         Sequences counters = host.database().sequences();
         List<Runnable> undo = new ArrayList<>();
         for (Entry entry : Stream.concat(entries.stream().skip(from.index), Stream.ofNullable(running))

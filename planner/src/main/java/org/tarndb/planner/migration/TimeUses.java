@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -19,9 +20,11 @@ import org.tarndb.planner.analyzer.query.TableLinks;
 import org.tarndb.planner.analyzer.query.TableLinks.Column;
 import org.tarndb.planner.analyzer.query.TableLinks.Reference;
 import org.tarndb.planner.analyzer.query.TableLinks.Term;
+import org.tarndb.planner.exec.modify.ColumnValue;
 import org.tarndb.planner.exec.modify.TableModify;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Lists;
+import org.tarndb.planner.function.StoredTimes;
 import org.tarndb.planner.prepare.PlannedStatement;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
@@ -33,16 +36,21 @@ import org.tarndb.storage.catalog.TableDef;
 /**
  * The uses of {@code now()} in a transaction. A migration takes a new time whenever it meets newer rows, so different
  * rows and statements may see different times. That is harmless unless the migration compares a stored time, or several
- * references select the rows of one table by time (invariant M6). Not thread-safe.
+ * references select the rows of one table by time (invariant M6). Every use of a stored time counts as a comparison,
+ * unless {@link #addStage}, {@link #afterStatement} or {@link #onTriggerRead} proves otherwise. Not thread-safe.
  */
-final class TimeUses {
+final class TimeUses implements StoredTimes {
     /** The reads of one stage, or of other statements at one time. */
     static final class Use {
         /** The first time that was read, or null. */
         private @Nullable Instant time;
 
         private boolean isCompared;
+        /** The position in the transaction. */
+        private int index;
     }
+
+    private final Supplier<Catalog> catalog;
 
     private final List<Use> uses = new ArrayList<>();
     /** The uses whose times a column may hold. The columns of a partition count as those of its root. */
@@ -65,12 +73,32 @@ final class TimeUses {
     /** Whether it has read the time outside a trigger. */
     private boolean hasRead;
 
+    /** The number of reads before the BEFORE triggers of the current row, and the columns that its statement assigns. */
+    private long readsBeforeTriggers = -1;
+
+    private IntPredicate isAssigned = ordinal -> true;
+
+    TimeUses(Supplier<Catalog> catalog) {
+        this.catalog = catalog;
+    }
+
+    private Use add() {
+        Use use = new Use();
+        use.index = uses.size();
+        uses.add(use);
+        return use;
+    }
+
+    private boolean isLive(Use use) {
+        return use.index < uses.size() && uses.get(use.index) == use;
+    }
+
     int size() {
         return uses.size();
     }
 
-    /** Returns a number that grows with each read. */
-    long reads() {
+    @Override
+    public long reads() {
         return reads;
     }
 
@@ -88,42 +116,46 @@ final class TimeUses {
         }
     }
 
-    private static TableDef rootOf(Catalog catalog, TableDef table) {
-        List<TableDef> levels = catalog.withAncestors(table);
+    private TableDef rootOf(TableDef table) {
+        List<TableDef> levels = catalog.get().withAncestors(table);
         return levels.get(levels.size() - 1);
     }
 
-    private static ObjectAddress columnOf(Catalog catalog, TableDef table, int ordinal) {
-        TableDef root = rootOf(catalog, table);
+    private ObjectAddress columnOf(TableDef table, int ordinal) {
+        TableDef root = rootOf(table);
         int inRoot = root.ordinalOf(table.columns().get(ordinal).name());
         return inRoot < 0 ? ObjectAddress.column(table, ordinal) : ObjectAddress.column(root, inRoot);
     }
 
-    private Set<Use> storedIn(Catalog catalog, TableDef table, int ordinal) {
-        return stored.getOrDefault(columnOf(catalog, table, ordinal), Set.of());
+    private Set<Use> storedIn(TableDef table, int ordinal) {
+        return stored.getOrDefault(columnOf(table, ordinal), Set.of());
     }
 
-    private void store(Catalog catalog, TableDef table, int ordinal, Use use) {
-        stored.computeIfAbsent(columnOf(catalog, table, ordinal), key -> new HashSet<>())
-                .add(use);
+    private void store(TableDef table, int ordinal, Use use) {
+        stored.computeIfAbsent(columnOf(table, ordinal), key -> new HashSet<>()).add(use);
         use.isCompared |= table.columns().stream()
                 .filter(ColumnDef::isGenerated)
                 .flatMap(column -> Objects.requireNonNull(column.expression()).columns(table).stream())
                 .anyMatch(table.columns().get(ordinal)::equals);
+        // A cascade copies the value, or deletes by it.
+        use.isCompared |= catalog.get().referencesToRowsOf(table).stream().anyMatch(reference -> {
+            TableDef referenced = catalog.get().requireTable(reference.key().referencedTableId());
+            return referenced.referencedColumns(reference.key()).contains(referenced.ordinalOf(table, ordinal));
+        });
     }
 
-    /** Reports that a value or a row's existence depends on a column in another way than by copying it. */
-    void onCompared(Catalog catalog, TableDef table, int ordinal) {
-        storedIn(catalog, table, ordinal).forEach(use -> use.isCompared = true);
+    @Override
+    public void onCompared(TableDef table, int ordinal) {
+        storedIn(table, ordinal).forEach(use -> use.isCompared = true);
     }
 
     /** Reports the keys that ON CONFLICT compares, after the statement's own times have been stored. */
-    private void compareKeys(Catalog catalog, TableModify plan) {
+    private void compareKeys(TableModify plan) {
         for (int ordinal = 0;
                 plan.onConflict() != null && ordinal < plan.table().columns().size();
                 ordinal++) {
             if (plan.table().isKeyColumn(ordinal)) {
-                onCompared(catalog, plan.table(), ordinal);
+                onCompared(plan.table(), ordinal);
             }
         }
     }
@@ -135,30 +167,56 @@ final class TimeUses {
             stage.time = stage.time == null ? now : stage.time;
         } else if (!isInSandbox) {
             if (ordinary == null || !now.equals(ordinary.time)) {
-                ordinary = new Use();
+                ordinary = add();
                 ordinary.time = now;
-                uses.add(ordinary);
             }
             hasRead |= !isInTrigger;
         }
     }
 
-    /** Reports that a trigger or DDL has assigned a value to a column after reading the time. */
-    void onStored(Catalog catalog, TableDef table, int ordinal) {
+    @Override
+    public void onStored(TableDef table, int ordinal) {
         Use use = stage != null ? stage : ordinary;
-        if (use != null && !storedIn(catalog, table, ordinal).contains(use)) {
-            ObjectAddress column = columnOf(catalog, table, ordinal);
-            use.isCompared |= stage != null && uses.indexOf(lastReaders.get(column)) > uses.indexOf(use);
-            store(catalog, table, ordinal, use);
+        if (use != null && !storedIn(table, ordinal).contains(use)) {
+            ObjectAddress column = columnOf(table, ordinal);
+            use.isCompared |= stage != null && lastReaders.getOrDefault(column, use).index > use.index;
+            store(table, ordinal, use);
         }
     }
 
-    /** Reports a write outside the stages. */
-    void afterWrite(Catalog catalog, TableDef table, IntPredicate mayStoreTime) {
+    @Override
+    public void beforeTriggers(IntPredicate assigned) {
+        readsBeforeTriggers = reads;
+        isAssigned = assigned;
+    }
+
+    /** A test is harmless if it sees only one time, as in {@code NEW IS DISTINCT FROM OLD}. */
+    @Override
+    public void onTriggerRead(TableDef table, IntPredicate columns, boolean isTest) {
+        Use reader = stage != null ? stage : ordinary;
+        int position = reader == null ? uses.size() : reader.index;
+        List<Use> sources = new ArrayList<>();
+        int values = 0;
+        for (int ordinal = 0; !stored.isEmpty() && ordinal < table.columns().size(); ordinal++) {
+            List<Use> found =
+                    Lists.filter(List.copyOf(storedIn(table, ordinal)), use -> stage == null || use.index <= position);
+            if (!found.isEmpty() && columns.test(ordinal)) {
+                sources.addAll(found);
+                values += (Lists.anyMatch(found, use -> use != reader) ? 1 : 0)
+                        + (isTest && isAssigned.test(ordinal) ? 1 : 0);
+            }
+        }
+        if (!isTest || values > 1 || reads != readsBeforeTriggers) {
+            sources.forEach(use -> use.isCompared = true);
+        }
+    }
+
+    @Override
+    public void onWrite(TableDef table, IntPredicate mayStoreTime) {
         if (hasRead && stage == null) {
             IntStream.range(0, table.columns().size())
                     .filter(mayStoreTime)
-                    .forEach(ordinal -> onStored(catalog, table, ordinal));
+                    .forEach(ordinal -> onStored(table, ordinal));
         }
     }
 
@@ -189,9 +247,7 @@ final class TimeUses {
                 .flatMap(required -> required.object() instanceof TableDef table
                         ? required.addresses()
                                 .filter(address -> address.kind() == ObjectKind.COLUMN)
-                                .flatMap(column ->
-                                        storedIn(planned.catalog(), table, table.ordinalOfNumber(column.part()))
-                                                .stream())
+                                .flatMap(column -> storedIn(table, table.ordinalOfNumber(column.part())).stream())
                         : Stream.empty());
     }
 
@@ -202,11 +258,10 @@ final class TimeUses {
                 storedFor(planned).forEach(use -> use.isCompared = true);
             }
             if (planned.executable() instanceof TableModify plan) {
-                compareKeys(planned.catalog(), plan);
+                compareKeys(plan);
             }
             for (int i = 0; hasRead && ordinary != null && i < planned.sizes().size(); i++) {
-                List<Use> others =
-                        selectorsOf(planned.catalog(), planned.sizes().get(i).table());
+                List<Use> others = selectorsOf(planned.sizes().get(i).table());
                 if (!others.contains(ordinary)) {
                     others.add(ordinary);
                 }
@@ -216,8 +271,8 @@ final class TimeUses {
         hasRead = false;
     }
 
-    private List<Use> selectorsOf(Catalog catalog, TableDef table) {
-        return selectors.computeIfAbsent(rootOf(catalog, table).id(), id -> new ArrayList<>());
+    private List<Use> selectorsOf(TableDef table) {
+        return selectors.computeIfAbsent(rootOf(table).id(), id -> new ArrayList<>());
     }
 
     /**
@@ -225,22 +280,36 @@ final class TimeUses {
      *
      * @param values the assigned values, by ordinal
      */
-    Use addStage(Catalog catalog, TableModify plan, TableLinks links, Map<Integer, Column> values) {
-        Use use = new Use();
-        uses.add(use);
+    Use addStage(TableModify plan, TableLinks links, Map<Integer, Column> values) {
+        Use use = add();
         onEscape(); // A variable, an argument or dynamic SQL may have passed a time to the stage.
         for (Reference reference : links.references()) {
             if (links.selectsByTime()) {
-                selectorsOf(catalog, reference.table).add(use);
+                selectorsOf(reference.table).add(use);
             }
             for (int ordinal = 0; ordinal < reference.table.columns().size(); ordinal++) {
                 if (reference.reads(ordinal)) {
-                    lastReaders.put(columnOf(catalog, reference.table, ordinal), use);
+                    lastReaders.put(columnOf(reference.table, ordinal), use);
                 }
                 if (reference.compares(ordinal)) {
-                    onCompared(catalog, reference.table, ordinal);
+                    onCompared(reference.table, ordinal);
                 }
             }
+        }
+        TableModify.OnConflict conflict = plan.onConflict();
+        List<ColumnValue> updated =
+                conflict == null ? List.of() : conflict.action().values();
+        if (!updated.isEmpty()) { // The links do not describe DO UPDATE.
+            IntStream.range(0, plan.table().columns().size()).forEach(ordinal -> onCompared(plan.table(), ordinal));
+            links.references()
+                    .forEach(reference -> IntStream.range(
+                                    0, reference.table.columns().size())
+                            .filter(reference::reads)
+                            .forEach(ordinal -> onCompared(reference.table, ordinal)));
+            updated.stream()
+                    .map(ColumnValue::ordinal)
+                    .filter(plan::mayStoreTime)
+                    .forEach(ordinal -> store(plan.table(), ordinal, use));
         }
         // A copy follows the time of its own row, which a repair keeps current. That of another row may be older.
         boolean hasOwnRow = plan.operation() != TableModify.Operation.INSERT
@@ -251,7 +320,7 @@ final class TimeUses {
             for (Term input : value.inputs()) {
                 TableDef table = input.reference().table;
                 int read = ((ColumnRef) input.expr()).index();
-                for (Use source : read < table.columns().size() ? storedIn(catalog, table, read) : Set.<Use>of()) {
+                for (Use source : read < table.columns().size() ? storedIn(table, read) : Set.<Use>of()) {
                     source.isCompared |= value.readsTime()
                             || value.inputs().size() > 1
                             || !hasOwnRow
@@ -264,8 +333,8 @@ final class TimeUses {
             }
             sources.put(ordinal, found);
         });
-        sources.forEach((ordinal, found) -> found.forEach(source -> store(catalog, plan.table(), ordinal, source)));
-        compareKeys(catalog, plan);
+        sources.forEach((ordinal, found) -> found.forEach(source -> store(plan.table(), ordinal, source)));
+        compareKeys(plan);
         return use;
     }
 
@@ -294,10 +363,9 @@ final class TimeUses {
 
     /** Returns whether the result may differ from one with a single time. */
     boolean areMixed(@Nullable Instant now) {
-        Set<Use> live = now == null ? Set.of() : Set.copyOf(uses);
-        return live.stream().anyMatch(use -> use.isCompared && isStale(use, now))
+        return Lists.anyMatch(uses, use -> use.isCompared && isStale(use, now))
                 || selectors.values().stream()
-                        .map(all -> Lists.filter(all, use -> use.time != null && live.contains(use)))
+                        .map(all -> Lists.filter(all, use -> use.time != null && isLive(use)))
                         .anyMatch(all -> all.size() > 1 && Lists.anyMatch(all, use -> isStale(use, now)));
     }
 }

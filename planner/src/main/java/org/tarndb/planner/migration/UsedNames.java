@@ -8,10 +8,12 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.SearchPath;
+import org.tarndb.txn.Database;
 import org.tarndb.txn.job.StatementJob;
 
 /**
- * The names that stages have looked up while they ran: each word in their routines, and their sequences. No lock
+ * The names that stages have looked up while they ran: each word in their statements and routines, and their
+ * sequences. No lock
  * protects the meaning of a name, so the migration checks after each round that all rows have used the same one. Not
  * thread-safe.
  */
@@ -20,44 +22,56 @@ final class UsedNames {
     /** The number of texts above which all names count as used. */
     private static final int MAX_TEXTS = 1_000;
 
+    private final Database database;
     private final Set<String> texts = new HashSet<>();
     private final Set<String> names = new HashSet<>();
     private final Set<SearchPath> paths = new HashSet<>();
     private boolean usesAll;
-    private Catalog checked;
+    /** The committed catalog at the last check, or null until a name is used. */
+    private @Nullable Catalog checked;
 
-    UsedNames(Catalog committed) {
-        this.checked = committed;
+    UsedNames(Database database) {
+        this.database = database;
     }
 
-    void add(String text, SearchPath path) {
-        usesAll |= texts.size() == MAX_TEXTS;
-        if (!usesAll && texts.add(text)) {
+    /** Reports SQL or a name. Null stands for a function that may read any part of the catalog. */
+    void add(@Nullable String text, SearchPath path) {
+        checked = checked == null ? database.confirmedVersion().catalog() : checked;
+        usesAll |= text == null || texts.size() == MAX_TEXTS;
+        if (text != null && !usesAll && texts.add(text)) {
             names.addAll(Identifiers.mentionedIn(text));
         }
         paths.add(path);
     }
 
-    /** Reports a function that may read any part of the catalog. */
-    void addAll() {
-        usesAll = true;
+    void clear() {
+        if (checked != null) {
+            checked = null;
+            usesAll = false;
+            texts.clear();
+            names.clear();
+            paths.clear();
+        }
     }
 
     /** Returns a name whose meaning another transaction has changed, or null. */
     @Nullable
-    String findChanged(Catalog committed) {
-        if (usesAll && committed != checked && !committed.hasSameCommentsAndPrivileges(checked)) {
+    String findChanged() {
+        Catalog before = checked;
+        Catalog committed = database.confirmedVersion().catalog();
+        if (before == null || before == committed) {
+            return null;
+        }
+        if (usesAll && !committed.hasSameCommentsAndPrivileges(before)) {
             return "pg_catalog";
         }
-        Stream<String> candidates = committed == checked
-                ? Stream.empty()
-                : usesAll
-                        ? Stream.concat(checked.objects().stream(), committed.objects().stream())
-                                .map(object -> object.name().name())
-                                .distinct()
-                        : names.stream();
+        Stream<String> candidates = usesAll
+                ? Stream.concat(before.objects().stream(), committed.objects().stream())
+                        .map(object -> object.name().name())
+                        .distinct()
+                : names.stream();
         String changed = candidates
-                .filter(name -> !meaning(name, checked).equals(meaning(name, committed)))
+                .filter(name -> !meaning(name, before).equals(meaning(name, committed)))
                 .findFirst()
                 .orElse(null);
         checked = changed == null ? committed : checked;

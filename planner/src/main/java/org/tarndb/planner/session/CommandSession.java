@@ -383,13 +383,6 @@ final class CommandSession implements SessionControl {
     }
 
     @Override
-    public void onCompared(Catalog catalog, TableDef table, int ordinal) {
-        if (session.transaction().migration() != null) {
-            session.migration().onCompared(catalog, table, ordinal);
-        }
-    }
-
-    @Override
     public @Nullable SchemaObject findRoutine() {
         return session.migration().choice().findRoutine(prepared);
     }

@@ -17,6 +17,7 @@ import org.tarndb.planner.function.SessionServices;
 import org.tarndb.planner.function.SessionServices.Prepared;
 import org.tarndb.planner.function.SessionServices.SettingInfo;
 import org.tarndb.planner.function.StatementStatistics;
+import org.tarndb.planner.function.StoredTimes;
 import org.tarndb.planner.migration.SessionMigration;
 import org.tarndb.planner.settings.SessionSettings;
 import org.tarndb.planner.settings.SettingDefinitions;
@@ -55,7 +56,10 @@ class FunctionServices implements SessionServices {
 
     @Override
     public void notice(Notice notice) {
-        session.notice(notice);
+        SessionMigration migration = session.transaction().migration();
+        if (migration == null || !migration.isRepairing()) {
+            session.notice(notice);
+        }
     }
 
     @Override
@@ -230,27 +234,19 @@ class FunctionServices implements SessionServices {
     }
 
     @Override
-    public long timeReads() {
+    public StoredTimes storedTimes() {
         SessionMigration migration = session.transaction().migration();
-        return migration == null ? 0 : migration.timeReads();
-    }
-
-    @Override
-    public void onTimeStored(TableDef table, int ordinal) {
-        session.migration().onTimeStored(session.views().latestCatalog(), table, ordinal);
-    }
-
-    @Override
-    public void afterWrite(TableDef table, Write write) {
-        SessionMigration migration = session.transaction().migration();
-        if (migration != null && migration.timeReads() > 0) {
-            migration.afterWrite(session.views().latestCatalog(), table, write::mayStoreTime);
-        }
+        return migration == null ? StoredTimes.NONE : migration.times();
     }
 
     @Override
     public void beforeAdvisoryLock(SessionLocks.Scope scope) {
-        session.beforeEffect(scope == SessionLocks.Scope.SESSION);
+        SessionMigration migration = session.migrationInUse();
+        if (migration != null && scope == SessionLocks.Scope.SESSION) {
+            migration.beforeSessionLock(session.stack().currentContext().cancellation());
+        } else {
+            session.beforeEffect(false);
+        }
     }
 
     @Override

@@ -114,6 +114,11 @@ record MigrationAdapter(DefaultSession session) implements MigrationHost {
     }
 
     @Override
+    public Catalog catalog() {
+        return session.views().latestCatalog();
+    }
+
+    @Override
     public Set<Long> blockedTableIds() {
         return session.transaction().relationLocks().blockedTableIds();
     }

@@ -16,8 +16,12 @@ import org.tarndb.planner.analyzer.SyntaxCache;
 import org.tarndb.planner.constraint.TriggerConditions;
 import org.tarndb.planner.exec.modify.RowExpr;
 import org.tarndb.planner.expr.Call;
+import org.tarndb.planner.expr.ColumnRef;
+import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.function.Routine;
 import org.tarndb.planner.function.RoutineLanguage.TriggerData;
+import org.tarndb.planner.function.StoredTimes;
 import org.tarndb.planner.settings.SessionSettings;
 import org.tarndb.storage.catalog.Acl;
 import org.tarndb.storage.catalog.Authorizer;
@@ -29,6 +33,7 @@ import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.StoredSql;
+import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TriggerDef;
 import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.error.ErrorCode;
@@ -167,7 +172,21 @@ final class SessionTriggers implements TriggerEvaluator {
             condition = new RowExpr(context.inStoredSql(sql, () -> TriggerConditions.bind(node, relation, context)));
             conditions.put(trigger.id(), condition);
         }
+        StoredTimes times = storedTimes();
+        if (times.reads() > 0 && relation instanceof TableDef table) {
+            Expr source = condition.source();
+            int width = table.columns().size();
+            times.onTriggerRead(
+                    table,
+                    ordinal -> Exprs.contains(
+                            source, part -> part instanceof ColumnRef column && column.index() % width == ordinal),
+                    trigger.timing() == TriggerDef.Timing.BEFORE && !Exprs.mayReadTime(source));
+        }
         return condition.test(values::apply, stack.currentContext());
+    }
+
+    private StoredTimes storedTimes() {
+        return stack.currentContext().session().services().storedTimes();
     }
 
     @Override
@@ -201,6 +220,9 @@ final class SessionTriggers implements TriggerEvaluator {
         TriggerDef trigger = call.trigger();
         Map<String, Iterable<List<@Nullable Object>>> tables =
                 trigger.hasTransitionTables() ? new HashMap<>() : Map.of();
+        if (trigger.hasTransitionTables() && call.relation() instanceof TableDef table) {
+            storedTimes().onTriggerRead(table, ordinal -> true, false);
+        }
         if (trigger.oldTable() != null) {
             tables.put(trigger.oldTable(), call.oldRows());
         }

@@ -1,9 +1,11 @@
 package org.tarndb.planner.session;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -70,6 +72,33 @@ class DdlDuringJobTest {
     private void finishJob() {
         run(migration, "ALTER JOB t SET (max_rows_per_second = DEFAULT)");
         assertEquals("[[DONE]]", migration.text("SELECT phase FROM information_schema.tarn_jobs"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void replayWaitsForRemovalOfItsJob(boolean journalFails) {
+        run(migration, "SET online_ddl = prefer; SET lock_timeout = 0; BEGIN; CREATE INDEX t_b ON t (b)");
+        run(migration, "ALTER TABLE t ADD at timestamptz; UPDATE t SET at = now(); DELETE FROM t WHERE at < now()");
+        scheduler.advance(TimeUnit.SECONDS.toNanos(1));
+        run(other, "INSERT INTO t VALUES (11, 11)");
+        journal.setAutomatic(false);
+        Call<?> commit = start(migration, "COMMIT");
+        for (int i = 0; i < 5; i++) {
+            scheduler.advance(TimeUnit.SECONDS.toNanos(1));
+            scheduler.runUntilIdle();
+        }
+        assertTrue(commit.isBlocked());
+        if (journalFails) {
+            journal.fail(journal.pendingCsns().get(0));
+            scheduler.runUntilIdle();
+            assertNotEquals(
+                    ErrorCode.OBJECT_IN_USE, commit.failure(TarnException.class).code());
+        } else {
+            journal.setAutomatic(true);
+            scheduler.runUntilIdle();
+            commit.result();
+            assertEquals("[[11, 1]]", other.text("SELECT count(*), count(DISTINCT at) FROM t"));
+        }
     }
 
     @Test

@@ -36,7 +36,7 @@ public final class Migration implements MigrationHooks {
     private final DdlHistory history;
     private final SequenceCopies copies;
     private final OnlineDraws draws;
-    private final Backfills backfills;
+    private final Stages stages;
     private final MigrationJobs jobs;
     private final Supplier<MigrationSession> session;
     private boolean enabled;
@@ -55,7 +55,7 @@ public final class Migration implements MigrationHooks {
         this.history = new DdlHistory(transaction, guard);
         this.copies = new SequenceCopies(transaction);
         this.draws = new OnlineDraws(this, transaction, copies);
-        this.backfills = new Backfills(this, transaction);
+        this.stages = new Stages(this, transaction);
         this.jobs = new MigrationJobs(this, transaction, jobs);
     }
 
@@ -82,8 +82,8 @@ public final class Migration implements MigrationHooks {
         return jobs;
     }
 
-    public Backfills backfills() {
-        return backfills;
+    public Stages stages() {
+        return stages;
     }
 
     OnlineDraws draws() {
@@ -102,7 +102,7 @@ public final class Migration implements MigrationHooks {
     /** Makes the work follow the pauses and the limits of a job. */
     public void setJob(StatementJob paced) {
         job = paced;
-        backfills.setDelay(paced.writeDelay());
+        stages.setDelay(paced.writeDelay());
     }
 
     /** Sets whether DDL on a shared object starts the migration. */
@@ -238,12 +238,12 @@ public final class Migration implements MigrationHooks {
         Runnable lock = () -> statement.locks().lockTables(deferred.locks());
         try {
             do {
-                backfills.catchUp(statement);
+                stages.catchUp(statement);
             } while (job != null && !job.lock(lock, statement.locks()::release));
             if (job == null) {
                 lock.run();
             }
-            Runnable adoptStages = backfills.finish(statement);
+            Runnable adoptStages = stages.finish(statement);
             draws.cutOver(statement);
             jobs.cutOver(statement);
             for (long id : deferred.locks().keySet()) {
@@ -281,12 +281,12 @@ public final class Migration implements MigrationHooks {
      */
     public long runBackfill(RunningStatement statement, DataStatement data, boolean mustNotBlock) {
         long[] count = {0};
-        backfills.setMustNotBlock(mustNotBlock);
+        stages.setMustNotBlock(mustNotBlock);
         history.run(statement, () -> {
             beforeLock(data.target().id(), statement.cancellation());
             guard.watchWriters(mustNotBlock);
             try {
-                count[0] = backfills.run(statement, data);
+                count[0] = stages.run(statement, data);
             } finally {
                 guard.watchWriters(false);
             }
@@ -349,7 +349,7 @@ public final class Migration implements MigrationHooks {
         history.onUndo();
         jobs.removeUndone();
         if (hasEnded) {
-            backfills.close();
+            stages.close();
         }
     }
 
@@ -368,6 +368,7 @@ public final class Migration implements MigrationHooks {
         history.rewind(statementNumber);
         draws.rewind();
         onUndo(false);
+        jobs.awaitUndone(cancellation);
         enabled = true;
         guard.begin(cancellation);
     }

@@ -41,6 +41,9 @@ public final class MigrationJobs {
     private final Migration migration;
     private final List<Job> provisional = new ArrayList<>();
 
+    /** The jobs of undone statements, whose removal may still await a quorum. */
+    private final List<Job> undone = new ArrayList<>();
+
     MigrationJobs(Migration migration, TransactionState transaction, Jobs jobs) {
         this.migration = migration;
         this.transaction = transaction;
@@ -65,6 +68,7 @@ public final class MigrationJobs {
 
     private void apply(RunningStatement statement, Runnable ddl) {
         removeUndone(); // The statement may have restarted.
+        awaitUndone(statement.cancellation());
         ddl.run();
         transaction.checkJobConflicts(statement.tip().catalog());
     }
@@ -83,7 +87,7 @@ public final class MigrationJobs {
         if (!recorder.needsStages()) {
             return plans;
         }
-        migration.backfills().runDdl(statement, recorder, before);
+        migration.stages().runDdl(statement, recorder, before);
         return List.of();
     }
 
@@ -239,7 +243,26 @@ public final class MigrationJobs {
                 provisional.remove(job);
                 job.cancel("its statement or transaction was rolled back");
                 job.awaitRemoval();
+                undone.add(job);
             }
         }
+    }
+
+    /** Waits until the catalog has no undone job, which would reject a repetition of its statement. */
+    void awaitUndone(Cancellation cancellation) {
+        for (Job job : undone) {
+            Cancellation stop = transaction.abortSignal().newChild();
+            try (Cancellation.Registration registration = stop.follow(cancellation)) {
+                job.await(stop);
+            } catch (TarnException e) {
+                if (!job.isEnded()) {
+                    throw e;
+                }
+            }
+            if (job.existsIn(transaction.context().pipeline.tip().catalog())) {
+                transaction.context().pipeline.requireWritable(); // Only the next leader can remove it.
+            }
+        }
+        undone.clear();
     }
 }

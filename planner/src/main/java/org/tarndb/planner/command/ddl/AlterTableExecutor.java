@@ -41,7 +41,7 @@ import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.function.Coercions;
-import org.tarndb.planner.function.SessionServices;
+import org.tarndb.planner.function.StoredTimes;
 import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.ColumnDef;
@@ -452,7 +452,10 @@ final class AlterTableExecutor {
             boolean keepsTime =
                     !conversion.mayReadTime() && conversion.columns().equals(List.of(current.ordinalOf(column.name())));
             if (!keepsTime && !ddl.schema().explains()) {
-                conversion.columns().forEach(input -> ddl.session().onCompared(ddl.catalog(), current, input));
+                conversion
+                        .columns()
+                        .forEach(input ->
+                                context.session().services().storedTimes().onCompared(current, input));
             }
             if (needsStage) {
                 onTimeStored(column);
@@ -512,19 +515,19 @@ final class AlterTableExecutor {
         if (!ddl.schema().explains()) {
             TableDef current = ddl.current(table);
             context.session().services().transactionTime(context.statementTime());
-            context.session().services().onTimeStored(current, current.ordinalOf(column.name()));
+            context.session().services().storedTimes().onStored(current, current.ordinalOf(column.name()));
         }
     }
 
     /** Adds a column without a rewrite. Returns false if its domain rejects the value, which only a row may report. */
     private boolean addWithConstant(ColumnDef column, Expr value) {
         StatementContext context = ddl.session().context();
-        SessionServices services = context.session().services();
+        StoredTimes times = context.session().services().storedTimes();
         Supplier<@Nullable Object> current =
                 () -> ColumnConversion.assign(value, column.type(), table.name() + "." + column.name(), context);
-        long timeReads = services.timeReads();
+        long timeReads = times.reads();
         Object missing = current.get();
-        boolean readsTime = services.timeReads() != timeReads;
+        boolean readsTime = times.reads() != timeReads;
         try {
             if (column.domain() != null) {
                 new RowExpr(DomainBinder.checkColumn(column, ddl.newBindContext()))

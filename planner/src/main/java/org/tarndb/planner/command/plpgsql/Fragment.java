@@ -31,11 +31,14 @@ import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.expr.CompiledExpr;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
+import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.function.RoutineLanguage;
+import org.tarndb.planner.function.StoredTimes;
 import org.tarndb.planner.function.Variables;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.SearchPath;
+import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.Volatility;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -76,7 +79,8 @@ final class Fragment {
             @Nullable CompiledExpr simple,
             SqlType type,
             SqlType.@Nullable Domain domain,
-            RequiredPrivileges privileges) {}
+            RequiredPrivileges privileges,
+            boolean isTest) {}
 
     /** A use of a variable. A field of a row becomes a parameter of its own, which an index scan can search for. */
     static final class Reference {
@@ -110,6 +114,12 @@ final class Fragment {
             declaration =
                     ColumnDef.of(fieldIndex >= 0 ? type.fields().get(fieldIndex) : new SqlType.Field("", type, domain));
             return wasField != (fieldIndex >= 0) || !declaration.equals(before);
+        }
+
+        boolean reads(ColumnDef column) {
+            return fieldIndex < 0
+                    ? declaration.type().kind() == TypeKind.ROW
+                    : column.name().equals(field);
         }
 
         List<String> parameterName() {
@@ -191,6 +201,9 @@ final class Fragment {
     Object evaluate(Frame frame) {
         Parameters arguments = arguments(frame, 0);
         if (isRowCopy()) {
+            if (references[0].fieldIndex >= 0) {
+                reportReads(frame, false);
+            }
             ColumnDef source = references[0].declaration;
             Catalog catalog = frame.statements().catalog();
             frame.lastType = source.type();
@@ -211,6 +224,7 @@ final class Fragment {
             bound.privileges.check(frame.session().services().authorizer());
             openDefinitions(bound, frame, true);
         }
+        reportReads(frame, bound.isTest);
         frame.arguments = arguments;
         Object value = bound.simple.value(frame);
         frame.lastType = bound.type;
@@ -284,7 +298,23 @@ final class Fragment {
     /** Returns the current values for the result of {@link #prepare}. */
     Parameters arguments(Frame frame) {
         Map<String, Variables.Table> tables = variables(frame).tables();
+        reportReads(frame, false);
         return withTables(arguments(frame, tables.size()), tables, frame);
+    }
+
+    /** Reports the columns that a trigger uses. Any variable of a row type may be a copy of its old or new row. */
+    private void reportReads(Frame frame, boolean isTest) {
+        RoutineLanguage.TriggerData trigger = frame.call.trigger();
+        StoredTimes times =
+                trigger == null ? StoredTimes.NONE : frame.session().services().storedTimes();
+        if (times.reads() > 0 && trigger != null && trigger.table() instanceof TableDef table) {
+            times.onTriggerRead(
+                    table,
+                    ordinal -> Stream.of(references)
+                            .anyMatch(
+                                    reference -> reference.reads(table.columns().get(ordinal))),
+                    isTest && trigger.when().equals("BEFORE"));
+        }
     }
 
     private Parameters arguments(Frame frame, int extra) {
@@ -386,7 +416,8 @@ final class Fragment {
                 ExprCompiler.compileOptional(simple),
                 simple == null ? SqlType.UNKNOWN : simple.type(),
                 expression == null ? null : context.tree().domainOf(expression),
-                context.privileges().result());
+                context.privileges().result(),
+                simple != null && simple.type().equals(SqlType.BOOLEAN) && !Exprs.mayReadTime(simple));
         literals.dependOn(binding.privileges, catalog, path);
         return binding;
     }

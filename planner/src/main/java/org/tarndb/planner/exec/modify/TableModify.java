@@ -19,7 +19,6 @@ import org.tarndb.planner.exec.scan.TableScan;
 import org.tarndb.planner.exec.statement.DmlPlan;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.exec.subquery.WithSubPlans;
-import org.tarndb.planner.function.SessionServices;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.TableDef;
@@ -60,7 +59,7 @@ public record TableModify(
         boolean isVolatile,
         boolean readsOneRow,
         boolean mayChangeKeys)
-        implements DmlPlan, SessionServices.Write {
+        implements DmlPlan {
     static final Object[] NO_COLUMNS = {};
 
     public TableModify(
@@ -142,7 +141,7 @@ public record TableModify(
             Action action,
             @Nullable LockMode updateMode) {}
 
-    @Override
+    /** Returns whether the value for a column may derive from the clock. */
     public boolean mayStoreTime(int ordinal) {
         return actions.isEmpty() // The caller supplies the rows.
                 || table().columns().get(ordinal).isGenerated()

@@ -19,7 +19,7 @@ import org.tarndb.planner.exec.modify.TableModify.Action;
 import org.tarndb.planner.exec.modify.TableModify.OnConflict;
 import org.tarndb.planner.exec.modify.TableModify.Operation;
 import org.tarndb.planner.exec.statement.StatementContext;
-import org.tarndb.planner.function.SessionServices;
+import org.tarndb.planner.function.StoredTimes;
 import org.tarndb.storage.catalog.Partitions;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
@@ -164,8 +164,9 @@ public final class TableWriter {
         for (int i = 0; proposed != null && old != null && i < proposed.length; i++) {
             proposed[i] = isKept(proposed[i]) ? old[i] : proposed[i];
         }
-        SessionServices services = context.session().services();
-        long timeReads = services.timeReads();
+        StoredTimes times = reportWrite();
+        long timeReads = times.reads();
+        times.beforeTriggers(i -> values != null && values[i] != RowLayout.UNCHANGED);
         @Nullable Object[] result = before.beforeRow(old, proposed);
         if (result == null || values == null || proposed == null) {
             return result;
@@ -173,12 +174,20 @@ public final class TableWriter {
         for (int i = 0; i < values.length; i++) {
             if (result[i] != proposed[i]) { // An unchanged large value keeps its reference.
                 values[i] = result[i];
-                if (services.timeReads() != timeReads) {
-                    services.onTimeStored(current.newIn.table, i);
+                if (times.reads() != timeReads) {
+                    times.onStored(current.newIn.table, i);
                 }
             }
         }
         return values;
+    }
+
+    private StoredTimes reportWrite() {
+        StoredTimes times = context.session().services().storedTimes();
+        if (times.reads() > 0) {
+            times.onWrite(table, plan::mayStoreTime);
+        }
+        return times;
     }
 
     private static boolean isKept(@Nullable Object value) {
@@ -599,7 +608,7 @@ public final class TableWriter {
 
     /** Ends the changes, and returns the rows of RETURNING, or else the number of changed rows. */
     public Result result() {
-        context.session().services().afterWrite(table, plan);
+        reportWrite();
         endTriggers();
         return returned == null ? Result.ofCount(count) : Result.ofRows(returned);
     }

@@ -10,7 +10,6 @@ import org.tarndb.parser.ast.statement.OnlineDml;
 import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.planner.function.SessionServices;
 import org.tarndb.storage.catalog.Authorizer;
-import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.TableDef;
@@ -158,9 +157,6 @@ public interface SessionControl {
 
     /** Reports that the statement blocks writers although {@code online_ddl} is on. */
     void onFallback(String reason);
-
-    /** Reports that DDL computes values from a column, which may hold a time of this transaction. */
-    void onCompared(Catalog catalog, TableDef table, int ordinal);
 
     /** Returns a routine of the explained statement that would make it block if it used a table, or null. */
     @Nullable

@@ -32,7 +32,7 @@ import org.tarndb.txn.schema.OnlineDdl;
  * require} forbids while writers wait. The results of a migration do not depend on this class, but on {@link
  * MigrationGuard}. Not thread-safe.
  */
-public final class MigrationRules {
+public final class BlockingChecks {
     /** The limit for each count. It is not zero, because migration tools update their history before they commit. */
     private static final int MAX_ROWS = 10_000;
 
@@ -47,7 +47,7 @@ public final class MigrationRules {
     private long read;
     private long written;
 
-    MigrationRules(MigrationHost session, Supplier<OnlineDdl> mode) {
+    BlockingChecks(MigrationHost session, Supplier<OnlineDdl> mode) {
         this.mode = mode;
         this.session = session;
     }

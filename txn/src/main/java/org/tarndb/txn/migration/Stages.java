@@ -42,7 +42,7 @@ import org.tarndb.txn.view.WriteSet;
  * The stages of one migration: their creation, the rounds that keep them current, and their cut-over. See
  * docs/internals/backfills.md. Not thread-safe.
  */
-public final class Backfills {
+public final class Stages {
     /** The number of rounds that may fail to shrink before the migration takes its locks anyway. */
     private static final int MAX_STALLED_ROUNDS = 5;
 
@@ -76,7 +76,7 @@ public final class Backfills {
     /** The round that has run the newest stage, or null once another has started. */
     private @Nullable Completed reusable;
 
-    Backfills(Migration migration, TransactionState transaction) {
+    Stages(Migration migration, TransactionState transaction) {
         this.migration = migration;
         this.transaction = transaction;
         this.delay = WriteDelayControl.forBackfill(transaction.context().pipeline);

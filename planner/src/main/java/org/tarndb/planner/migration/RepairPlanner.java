@@ -68,7 +68,7 @@ import org.tarndb.txn.migration.DataStatement.Extent;
 import org.tarndb.txn.migration.DataStatement.Source;
 
 /** The derivation of a {@link DataStatement}, which tells a stage how to repair the result of a plan. */
-final class BackfillPlanner {
+final class RepairPlanner {
     /** The number of rows above which a statement is a backfill, and up to which a table needs no link. */
     static final long SMALL_ROWS = 1_000;
 
@@ -112,7 +112,7 @@ final class BackfillPlanner {
      * @param parameters supplies the statement's parameters
      * @param context returns the context of the running statement, in which a repair evaluates expressions
      */
-    BackfillPlanner(
+    RepairPlanner(
             TableModify plan,
             Catalog catalog,
             TableLinks links,
@@ -285,7 +285,7 @@ final class BackfillPlanner {
         TableModify.OnConflict conflict = plan.onConflict();
         if (conflict != null) {
             TableModify.Action update = conflict.action();
-            if (expressionsOf(update).anyMatch(BackfillPlanner::hasSubquery)) {
+            if (expressionsOf(update).anyMatch(RepairPlanner::hasSubquery)) {
                 throw new BlockingRequiredException("Its ON CONFLICT clause has a subquery.");
             }
             if (update.values().stream()
@@ -472,7 +472,7 @@ final class BackfillPlanner {
             if (!reference.isOptional
                     && !linked.contains(reference)
                     && (reference.extent != Extent.MATCHES
-                            || reference.filters.stream().anyMatch(BackfillPlanner::isConstantKey))) {
+                            || reference.filters.stream().anyMatch(RepairPlanner::isConstantKey))) {
                 DataStatement.Link filter = new RowLink(
                                 reference.table, reference.filters, List.of(), null, true, false)
                         .forExtent(reference.extent);

@@ -1,0 +1,36 @@
+package org.tarndb.planner.function;
+
+import java.util.function.IntPredicate;
+import org.tarndb.storage.catalog.TableDef;
+
+/**
+ * The events through which a migration follows the values of {@code now()} into columns and out of them, where a
+ * statement's plan does not show that. Columns are given by their ordinals. The defaults serve other transactions.
+ */
+public interface StoredTimes {
+    StoredTimes NONE = new StoredTimes() {};
+
+    /** Returns a number that grows with each read of the time. */
+    default long reads() {
+        return 0;
+    }
+
+    /** Reports that a trigger or DDL has assigned a value to a column after reading the time. */
+    default void onStored(TableDef table, int ordinal) {}
+
+    /** Reports that a statement writes to a table, and the columns whose values may derive from the clock. */
+    default void onWrite(TableDef table, IntPredicate mayHoldTime) {}
+
+    /** Reports that a value or a row's existence depends on a column in another way than by copying it. */
+    default void onCompared(TableDef table, int ordinal) {}
+
+    /** Reports that the BEFORE triggers of a row are about to fire, and the columns that the statement assigns. */
+    default void beforeTriggers(IntPredicate isAssigned) {}
+
+    /**
+     * Reports that one expression or statement of a trigger uses columns of its rows.
+     *
+     * @param isTest whether it is a condition of a BEFORE trigger that reads neither the time nor a table
+     */
+    default void onTriggerRead(TableDef table, IntPredicate columns, boolean isTest) {}
+}

@@ -1,0 +1,287 @@
+package org.tarndb.planner.migration;
+
+import java.util.HashSet;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.Passwords;
+import org.tarndb.planner.exec.statement.StatementContext;
+import org.tarndb.planner.migration.StatementLog.Position;
+import org.tarndb.storage.catalog.RowConversion;
+import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.txn.Transaction;
+import org.tarndb.txn.migration.Migration;
+import org.tarndb.txn.migration.MigrationGuard;
+import org.tarndb.txn.schema.OnlineDdl;
+
+/**
+ * The one fallback of a migration (invariant M4): if online work meets something that it cannot repair, the transaction
+ * is undone and replayed from its {@link StatementLog}, if need be while writers wait. Not thread-safe.
+ */
+final class Fallback {
+    private static final System.Logger LOGGER = System.getLogger("org.tarndb.migration");
+    private static final int MAX_ATTEMPTS = 4;
+    private static final int MAX_QUOTED_CHARACTERS = 200;
+
+    private static final Set<ErrorCode> CONFLICTS = Set.of(
+            ErrorCode.BACKFILL_OUTDATED,
+            ErrorCode.DEADLOCK_DETECTED,
+            ErrorCode.MIGRATION_CONFLICT,
+            ErrorCode.SCHEMA_CHANGED,
+            ErrorCode.SERIALIZATION_FAILURE);
+
+    /** The kinds of replay. */
+    private enum Replay {
+        /** The latest writes release their locks, and run again as stages. */
+        RESTAGE,
+        /** All statements run again, as stages where possible. */
+        ONLINE,
+        /** The statements since the last cut-over run in their blocking form. */
+        BLOCK_RECENT,
+        BLOCK_ALL
+    }
+
+    private final MigrationHost host;
+    private final StatementLog log;
+    private final TimeUses times;
+    private final UsedNames names;
+    private final UpdateCounts counts;
+
+    /** The statements for which the transaction has sent a warning. */
+    private final Set<String> warnings = new HashSet<>();
+
+    // The client's running statement or commit
+
+    private boolean isRetrying;
+    /** The replay that is running, or null. */
+    private @Nullable Replay replaying;
+    /** Whether a replay has undone statements that it has not yet repeated. */
+    private boolean isRewound;
+
+    private boolean isBlocking;
+    /** Whether the migration has started or been replayed. */
+    private boolean hasStarted;
+
+    private boolean wantsRestage;
+
+    Fallback(MigrationHost host, StatementLog log, TimeUses times, UsedNames names, UpdateCounts counts) {
+        this.host = host;
+        this.log = log;
+        this.times = times;
+        this.names = names;
+        this.counts = counts;
+    }
+
+    boolean isRetrying() {
+        return isRetrying;
+    }
+
+    boolean isReplaying() {
+        return replaying != null;
+    }
+
+    /** Returns the mode that a setting has in the current attempt. */
+    OnlineDdl modeFor(OnlineDdl setting) {
+        if (replaying == Replay.RESTAGE && setting == OnlineDdl.REQUIRE) {
+            return OnlineDdl.PREFER; // These statements have already been admitted in their ordinary form.
+        }
+        return setting == OnlineDdl.PREFER && (isBlocking || log.isEnding()) ? OnlineDdl.OFF : setting;
+    }
+
+    boolean canReplay() {
+        return isRetrying
+                && !log.isEnding()
+                && log.start() != null
+                && (hasStarted || wantsRestage || host.isMigration());
+    }
+
+    /** Reports that the running statement starts the migration. */
+    void onStart() {
+        hasStarted = isRetrying;
+    }
+
+    void onEnd() {
+        warnings.clear();
+    }
+
+    /** Undoes the running statement and the writes before it, and runs them as a migration. Returns if it cannot. */
+    void restage() {
+        if (isRetrying && !log.isEnding() && !hasStarted && log.recent() != null) {
+            wantsRestage = true;
+            throw Migration.outdated("earlier writes must run again as stages");
+        }
+    }
+
+    /**
+     * Runs a statement or a commit, and repeats it after each replay.
+     *
+     * @param autoCommits whether the attempt owns its transaction, and so can run again after a rollback
+     */
+    <T> T retry(StatementContext context, boolean autoCommits, Supplier<T> attempt) {
+        Position first = log.start();
+        Replay replay = null;
+        TarnException cause = null;
+        isRetrying = true;
+        try {
+            for (int number = 1; ; number++) {
+                try {
+                    if (replay != null) {
+                        replay(replay, Objects.requireNonNull(cause), context);
+                    }
+                    return attempt.get();
+                } catch (TarnException e) {
+                    Transaction open = host.open();
+                    cause = open == null ? e : Objects.requireNonNullElse(open.pendingConflict(), e);
+                    boolean isAlive = open != null && open.migrations().canRewind();
+                    boolean mayReplay = number < MAX_ATTEMPTS
+                            && (isAlive ? canReplay() : autoCommits && !log.isEnding() && (hasStarted || wantsRestage));
+                    replay = mayReplay ? replayFor(cause, isAlive ? open : null, replay) : null;
+                    if (replay == null) {
+                        throw giveUp(cause, context.cancellation());
+                    }
+                    if (!isAlive) {
+                        host.restartUnit();
+                        log.startAt(first);
+                    }
+                }
+            }
+        } catch (RuntimeException | Error e) {
+            if (isRewound) {
+                host.abort(e instanceof TarnException error ? error : TarnException.internal("unexpected " + e));
+            }
+            throw e;
+        } finally {
+            isRetrying = false;
+            isRewound = false;
+            isBlocking = false;
+            hasStarted = false;
+            wantsRestage = false;
+        }
+    }
+
+    /** Returns the replay that may avoid an error, or null if a blocking execution would have that error too. */
+    private @Nullable Replay replayFor(TarnException error, @Nullable Transaction open, @Nullable Replay previous) {
+        if (wantsRestage) {
+            return Replay.RESTAGE;
+        }
+        boolean mayBlock = host.onlineDdl() != OnlineDdl.REQUIRE;
+        if (CONFLICTS.contains(error.code()) || (error.isDeferred() && names.findChanged() != null)) {
+            return mayBlock && (isBlocking || previous == Replay.ONLINE) ? Replay.BLOCK_ALL : Replay.ONLINE;
+        }
+        boolean isUnrepairable = error.code() == ErrorCode.OUT_OF_MEMORY
+                ? !isBlocking && open != null && open.migrations().hasStages()
+                : error.code() == ErrorCode.FEATURE_NOT_SUPPORTED && error.isDeferred();
+        if (!mayBlock || !(isUnrepairable || isDoubtful(error, open))) {
+            return previous != Replay.ONLINE && isDoubtful(error, open) ? Replay.ONLINE : null;
+        }
+        return times.hasAny() || isBlocking || log.recent() == null ? Replay.BLOCK_ALL : Replay.BLOCK_RECENT;
+    }
+
+    /** Returns whether a row that has failed may be valid with one time and dense sequences. */
+    private static boolean isDoubtful(TarnException error, @Nullable Transaction open) {
+        return open != null
+                && RowConversion.isRowError(error)
+                && open.migrations().migration().mayCauseErrors();
+    }
+
+    private TarnException giveUp(TarnException cause, Cancellation cancellation) {
+        isRetrying = false;
+        Transaction open = host.open();
+        TarnException error = host.onlineDdl() == OnlineDdl.REQUIRE && host.isMigration() && isDoubtful(cause, open)
+                ? Migration.mustBlock(
+                        "Only a run with one value of now() and without gaps in its sequences can confirm this error: "
+                                + cause.primaryMessage() + ".")
+                : cause;
+        if (open != null && open.pendingConflict() != null) {
+            open.rollBackIfFailed(cancellation);
+        }
+        return error;
+    }
+
+    private void replay(Replay kind, TarnException cause, StatementContext context) {
+        Cancellation cancellation = context.cancellation();
+        Transaction transaction = host.join(context);
+        Migration migration = transaction.migrations().migration();
+        Position from = Objects.requireNonNull(
+                kind == Replay.RESTAGE || kind == Replay.BLOCK_RECENT ? log.recent() : log.start());
+        boolean yields = kind == Replay.RESTAGE || isDeadlock(cause);
+        // An online replay keeps the row locks of the statements before the migration, and so their results.
+        int keptLocks = yields ? 0 : kind == Replay.ONLINE ? migration.guard().earlierLocks() : Integer.MAX_VALUE;
+        // After a conflict at its start, it locks only what it cannot read in a stage.
+        boolean releasesReads = yields
+                || (kind == Replay.ONLINE
+                        && hasStarted
+                        && !isRewound
+                        && !transaction.migrations().hasChangedSchema());
+        wantsRestage = false;
+        if (kind == Replay.BLOCK_RECENT || kind == Replay.BLOCK_ALL) {
+            StatementLog.Entry entry = log.running();
+            String sql = cause.isDeferred() ? migration.stages().failedSql() : null;
+            warn(
+                    sql != null ? sql : entry != null ? entry.sql : "COMMIT",
+                    cause.code() == ErrorCode.FEATURE_NOT_SUPPORTED || CONFLICTS.contains(cause.code())
+                            ? Objects.requireNonNullElse(cause.detail(), cause.primaryMessage())
+                            : "It has failed online with SQLSTATE " + cause.sqlState() + ".");
+            isBlocking = true;
+            if (!yields) {
+                migration.lockDeferred(cancellation);
+            }
+        } else if (kind == Replay.RESTAGE && !host.onlineDml()) {
+            log.writtenIds().forEach(counts::tolerate);
+        }
+        isRewound = true;
+        hasStarted = true;
+        names.clear();
+        times.truncate(from.timeUses());
+        log.rewind(from);
+        if (releasesReads) {
+            migration.guard().release();
+        }
+        transaction.migrations().rewind(from.transaction(), keptLocks, cancellation);
+        String[] changed = {null};
+        replaying = kind;
+        try {
+            host.replay(() -> changed[0] = log.replay(from, transaction, counts::tolerate, cancellation));
+        } finally {
+            replaying = null;
+        }
+        if (changed[0] != null) {
+            isRetrying = false; // Another replay would have the same result.
+            throw new TarnException(
+                            ErrorCode.SERIALIZATION_FAILURE,
+                            "could not serialize access due to concurrent update",
+                            cause)
+                    .withDetail("Another transaction has changed the result of an earlier statement: "
+                            + quote(changed[0]) + ".")
+                    .withHint(MigrationGuard.RETRY_HINT);
+        }
+        isRewound = false;
+    }
+
+    private static boolean isDeadlock(TarnException error) {
+        return error.code() == ErrorCode.DEADLOCK_DETECTED || error.code() == ErrorCode.MIGRATION_CONFLICT;
+    }
+
+    /** Tells the client and the administrator that a statement makes writers wait. */
+    void warn(String sql, String reason) {
+        if (warnings.add(sql)) {
+            host.database().countFallback();
+            host.warn("statement " + quote(sql) + " blocks writers: " + reason);
+            LOGGER.log(
+                    System.Logger.Level.WARNING,
+                    () -> "statement blocks writers  database: "
+                            + host.database().name() + "  statement: " + Passwords.withoutLiterals(sql) + "  reason: "
+                            + reason);
+        }
+    }
+
+    private static String quote(String sql) {
+        String line = Passwords.redact(sql).strip().replaceAll("\\s+", " ");
+        return '"'
+                + (line.length() > MAX_QUOTED_CHARACTERS ? line.substring(0, MAX_QUOTED_CHARACTERS) + "..." : line)
+                + '"';
+    }
+}
