@@ -58,11 +58,15 @@ final class CommandSession implements SessionControl {
     private final StatementContext context;
     private Set<Long> assumedReadLocks = Set.of();
 
-    CommandSession(DefaultPreparedSql prepared, StatementContext context) {
-        this.session = prepared.session();
+    CommandSession(DefaultSession session, DefaultPreparedSql prepared, StatementContext context) {
+        this.session = session;
         this.prepared = prepared;
         this.parsed = prepared.parsed();
         this.context = context;
+    }
+
+    StatementJobs jobs() {
+        return new StatementJobs(session, prepared, context);
     }
 
     /** Returns the session in which a shared plan is running. */
@@ -201,15 +205,12 @@ final class CommandSession implements SessionControl {
         if (session.nested().isNested() || table.name().isTemporary()) {
             throw new BlockingRequiredException("The job of a partitioned table needs a session of its own.");
         }
-        return database()
-                .jobs()
-                .startStatement(
-                        table, StatementJobs.request(prepared, context, false, indexName), settings, cancellation());
+        return database().jobs().startStatement(table, jobs().request(false, indexName), settings, cancellation());
     }
 
     @Override
     public Job startStatement(OnlineDml statement, TableDef table, JobSettings settings) {
-        StatementJobDef.Request request = StatementJobs.request(statement, prepared, context);
+        StatementJobDef.Request request = jobs().request(statement);
         return database().jobs().startStatement(table, request, settings, cancellation());
     }
 
@@ -250,7 +251,7 @@ final class CommandSession implements SessionControl {
     @Override
     public @Nullable String blockingReason(Statement write) {
         return write instanceof OnlineDml online
-                ? StatementJobs.blockingReason(online, prepared, context)
+                ? jobs().blockingReason(online)
                 : session.migration().choice().blockingReason(write, prepared, context);
     }
 

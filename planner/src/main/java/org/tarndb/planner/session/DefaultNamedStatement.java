@@ -41,6 +41,7 @@ final class DefaultNamedStatement implements PortalStatement {
     /** The upper bound of the estimate, which follows from the parser's token limit. */
     private static final long MAX_PLAN_BYTES = Runtime.getRuntime().maxMemory() / 8;
 
+    private final StatementExecutor executor;
     private final @Nullable DefaultPreparedSql prepared;
     private final @Nullable FixedParameters parameters;
 
@@ -51,11 +52,13 @@ final class DefaultNamedStatement implements PortalStatement {
     long customPlans;
 
     /** Wraps a statement, which is null if the text is empty. */
-    DefaultNamedStatement(@Nullable DefaultPreparedSql prepared) {
-        this(prepared, prepared == null ? null : prepared.fixedParameters());
+    DefaultNamedStatement(StatementExecutor executor, @Nullable DefaultPreparedSql prepared) {
+        this(executor, prepared, prepared == null ? null : prepared.fixedParameters());
     }
 
-    DefaultNamedStatement(@Nullable DefaultPreparedSql prepared, @Nullable FixedParameters parameters) {
+    DefaultNamedStatement(
+            StatementExecutor executor, @Nullable DefaultPreparedSql prepared, @Nullable FixedParameters parameters) {
+        this.executor = executor;
         this.prepared = prepared;
         this.parameters = parameters;
     }
@@ -71,7 +74,7 @@ final class DefaultNamedStatement implements PortalStatement {
 
     /** See {@link DefaultPreparedSql#forCursor}. */
     DefaultNamedStatement forCursor(Cancellation cancellation) {
-        return new DefaultNamedStatement(prepared == null ? null : prepared.forCursor(cancellation));
+        return new DefaultNamedStatement(executor, prepared == null ? null : prepared.forCursor(cancellation));
     }
 
     @Override
@@ -132,10 +135,8 @@ final class DefaultNamedStatement implements PortalStatement {
         }
         // Lazy locks and side effects need a transaction that lasts until the last row is fetched.
         StatementExecutor.Mode mode = new StatementExecutor.Mode(
-                false, onDemand && !prepared.session().transaction().commitsEachStatement());
-        return prepared.session()
-                .executor()
-                .execute(prepared, arguments, StatementExecutor.NO_TIMEOUT, cancellation, mode, null, 0);
+                false, onDemand && !prepared.preparer().transaction().commitsEachStatement());
+        return executor.execute(prepared, arguments, StatementExecutor.NO_TIMEOUT, cancellation, mode, null, 0);
     }
 
     @Override
@@ -210,7 +211,7 @@ final class DefaultNamedStatement implements PortalStatement {
 
     @Override
     public TarnException redact(TarnException error) {
-        return Objects.requireNonNull(prepared).session().checks().redact(error, prepared);
+        return executor.redact(error, Objects.requireNonNull(prepared));
     }
 
     /** Checks the statement of a cursor. EXECUTE cannot start a cycle, because it checks its own target. */
@@ -234,7 +235,12 @@ final class DefaultNamedStatement implements PortalStatement {
         for (ResultColumn column : columns()) {
             for (SqlType type : column.type().withNestedTypes().toList()) {
                 SqlType now = TypeDef.refresh(
-                        type, Objects.requireNonNull(prepared).session().views().latestCatalog());
+                        type,
+                        Objects.requireNonNull(prepared)
+                                .preparer()
+                                .transaction()
+                                .views()
+                                .latestCatalog());
                 if (type.kind() == TypeKind.ENUM
                         ? !now.enumDef().includes(type.enumDef())
                         : type.compositeDef() != null && !numbersOf(type).equals(numbersOf(now))) {

@@ -42,6 +42,7 @@ import org.tarndb.planner.prepare.UntypedPlan;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -56,7 +57,7 @@ import org.tarndb.txn.statement.RowTracker;
  * thread-safe.
  */
 final class DefaultPreparedSql implements PreparedSql, HostStatement {
-    private final DefaultSession session;
+    private final StatementPreparer preparer;
     private ParsedStatement parsed;
     private final StatementKind kind;
     private PlannedStatement planned;
@@ -90,11 +91,11 @@ final class DefaultPreparedSql implements PreparedSql, HostStatement {
 
     private @Nullable RowTracker tracker;
 
-    /** The counters of the latest execution, if {@link StatementTracker} has found any. */
+    /** The counters of the latest execution, if {@link StatisticsRecorder} has found any. */
     StatementStatistics.@Nullable Entry statistics;
 
-    DefaultPreparedSql(DefaultSession session, ParsedStatement parsed, PlannedStatement planned) {
-        this.session = session;
+    DefaultPreparedSql(StatementPreparer preparer, ParsedStatement parsed, PlannedStatement planned) {
+        this.preparer = preparer;
         this.parsed = parsed;
         this.planned = planned;
         this.kind = kindOf(parsed.statement(), planned);
@@ -102,8 +103,8 @@ final class DefaultPreparedSql implements PreparedSql, HostStatement {
 
     /** Creates a statement without parameters that passes its literals to a generic plan while that plan is valid. */
     static DefaultPreparedSql withGenericPlan(
-            DefaultSession session, ParsedStatement shape, PlannedStatement planned, Parameters literals) {
-        DefaultPreparedSql prepared = new DefaultPreparedSql(session, shape, planned);
+            StatementPreparer preparer, ParsedStatement shape, PlannedStatement planned, Parameters literals) {
+        DefaultPreparedSql prepared = new DefaultPreparedSql(preparer, shape, planned);
         prepared.literals = literals;
         return prepared;
     }
@@ -112,7 +113,7 @@ final class DefaultPreparedSql implements PreparedSql, HostStatement {
      * Prepares a statement whose parameter types do not depend on the values, and whose result type must not change.
      */
     static DefaultPreparedSql withFixedTypes(
-            DefaultSession session,
+            StatementPreparer preparer,
             ParsedStatement parsed,
             List<@Nullable ColumnDef> declared,
             Cancellation cancellation) {
@@ -123,17 +124,17 @@ final class DefaultPreparedSql implements PreparedSql, HostStatement {
             // Unlike a function, a procedure takes arguments for its OUT parameters.
             Collections.replaceAll(types, ParameterTypes.VOID, ParameterTypes.UNKNOWN);
         }
-        DefaultPreparedSql prepared = session.preparer()
-                .prepare(types.isEmpty() ? parsed : session.engine().withParameterTypes(parsed, types), cancellation);
+        DefaultPreparedSql prepared = preparer.prepare(
+                types.isEmpty() ? parsed : preparer.engine().withParameterTypes(parsed, types), cancellation);
         if (prepared.isStaleOnFollower(cancellation)) {
-            prepared = session.preparer().prepare(prepared.parsed, cancellation);
+            prepared = preparer.prepare(prepared.parsed, cancellation);
         }
         FixedParameters fixed = FixedParameters.of(prepared, types.subList(0, declared.size()));
         ParsedStatement source = prepared.parsed;
         prepared.fixed = fixed;
         if (fixed.declarations().stream().anyMatch(type -> type.domain() != null)) {
             // Plan again with the inferred domains, so that assignments do not repeat the argument checks.
-            prepared = session.preparer().prepare(prepared.withFixedParameters(prepared.parsed), cancellation);
+            prepared = preparer.prepare(prepared.withFixedParameters(prepared.parsed), cancellation);
             prepared.fixed = fixed;
         }
         prepared.inferredFrom = types.contains(ParameterTypes.UNKNOWN) ? source : null;
@@ -174,7 +175,7 @@ final class DefaultPreparedSql implements PreparedSql, HostStatement {
     /** Returns the statement with fixed types, as described for {@link #withFixedTypes}. */
     DefaultPreparedSql fixTypes(Cancellation cancellation) {
         if (!parameterTypes().isEmpty()) {
-            return withFixedTypes(session, parsed, List.of(), cancellation);
+            return withFixedTypes(preparer, parsed, List.of(), cancellation);
         }
         if (isStaleOnFollower(cancellation)) {
             replan(cancellation);
@@ -185,14 +186,14 @@ final class DefaultPreparedSql implements PreparedSql, HostStatement {
 
     /** Lets a follower catch up before the types of a query are fixed, and returns whether they may have changed. */
     private boolean isStaleOnFollower(Cancellation cancellation) {
-        Database database = session.engine().database();
+        Database database = preparer.engine().database();
         if (!database.isReplicated()
                 || database.isLeader()
                 || !(planned.plan() instanceof QueryPlan)
                 || !(parsed.readsReplicatedData() || privileges().callsRoutines())) {
             return false;
         }
-        session.views().awaitCurrent(cancellation);
+        views().awaitCurrent(cancellation);
         return isStale();
     }
 
@@ -208,7 +209,7 @@ final class DefaultPreparedSql implements PreparedSql, HostStatement {
                 || fixed.declarations().equals(source.parameterTypes())) {
             return source;
         }
-        ParsedStatement typed = session.engine().withParameterTypes(source, new ArrayList<>(fixed.declarations()));
+        ParsedStatement typed = preparer.engine().withParameterTypes(source, new ArrayList<>(fixed.declarations()));
         typed = source.isCursor() ? typed.forCursor() : typed;
         return source.literals().keepsValues() ? typed.withFixedLiterals(source.literals()) : typed;
     }
@@ -229,13 +230,13 @@ final class DefaultPreparedSql implements PreparedSql, HostStatement {
         }
         if (parsed.literals().found()) {
             parsed = withFixedParameters(parsed).withFixedLiterals(kept);
-            planned = session.preparer().prepare(parsed, cancellation).planned;
+            planned = preparer.prepare(parsed, cancellation).planned;
         }
     }
 
     /** Uses the values that another statement keeps for its literals, unless they are out of date. */
     void shareLiterals(DefaultPreparedSql source, Cancellation cancellation) {
-        source.forgetLiteralsIfChanged(session.catalog());
+        source.forgetLiteralsIfChanged(views().view().catalog());
         if (source.parsed.literals().keepsValues()
                 && !source.needsReparse
                 && source.parsed.path().equals(parsed.path())) {
@@ -259,20 +260,18 @@ final class DefaultPreparedSql implements PreparedSql, HostStatement {
         followSearchPath(cancellation);
         if (CursorKeys.selectOf(parsed.statement()) == null
                 || !isTyped()
-                || session.transaction().commitsEachStatement()) {
+                || preparer.transaction().commitsEachStatement()) {
             return this;
         }
         ParsedStatement variant = withFixedParameters(parsed).forCursor();
         DefaultPreparedSql template = cursorTemplate;
-        if (template == null
-                || template.parsed != variant
-                || !session.preparer().canUse(template.planned)) {
-            template = session.preparer().prepare(variant, cancellation);
+        if (template == null || template.parsed != variant || !preparer.canUse(template.planned)) {
+            template = preparer.prepare(variant, cancellation);
             cursorTemplate = template;
         }
-        DefaultPreparedSql cursor = new DefaultPreparedSql(session, variant, template.planned);
+        DefaultPreparedSql cursor = new DefaultPreparedSql(preparer, variant, template.planned);
         cursor.fixed = fixed;
-        cursor.tracker = session.transaction().current().trackRows();
+        cursor.tracker = preparer.transaction().current().trackRows();
         return cursor;
     }
 
@@ -327,12 +326,10 @@ final class DefaultPreparedSql implements PreparedSql, HostStatement {
         if (bind(values)) {
             return this;
         }
-        if (hasStaleTypes(session.views().planningView(parsed).catalog())) {
+        if (hasStaleTypes(views().planningView(parsed).catalog())) {
             replan(cancellation);
         }
-        return bind(values)
-                ? this
-                : variantFor(values, typed -> session.preparer().prepare(typed, cancellation).planned);
+        return bind(values) ? this : variantFor(values, typed -> preparer.prepare(typed, cancellation).planned);
     }
 
     /** Returns whether the parameter types depend on the values, and were inferred from another catalog. */
@@ -348,8 +345,8 @@ final class DefaultPreparedSql implements PreparedSql, HostStatement {
 
     /** Switches a running statement to the plan that a newly prepared one would use for the values. */
     void retype(Parameters values, Function<ParsedStatement, PlannedStatement> planner, Cancellation cancellation) {
-        ParsedStatement source = session.engine().parse(sql(), parsed.path(), cancellation);
-        DefaultPreparedSql inferred = new DefaultPreparedSql(session, source, planner.apply(source));
+        ParsedStatement source = preparer.engine().parse(sql(), parsed.path(), cancellation);
+        DefaultPreparedSql inferred = new DefaultPreparedSql(preparer, source, planner.apply(source));
         if (values.isBatch() && !inferred.parameterTypes().equals(parameterTypes())) {
             throw new TarnException(ErrorCode.DATATYPE_MISMATCH, "parameter types have changed during the batch");
         }
@@ -451,8 +448,8 @@ final class DefaultPreparedSql implements PreparedSql, HostStatement {
         for (int i = 0; i < declared.size(); i++) {
             merged.set(i, types.get(i) != null ? types.get(i) : declared.get(i));
         }
-        ParsedStatement typed = session.engine().withParameterTypes(parsed, ParameterTypes.declarations(merged));
-        DefaultPreparedSql variant = new DefaultPreparedSql(session, typed, planner.apply(typed));
+        ParsedStatement typed = preparer.engine().withParameterTypes(parsed, ParameterTypes.declarations(merged));
+        DefaultPreparedSql variant = new DefaultPreparedSql(preparer, typed, planner.apply(typed));
         variant.origin = origin;
         variant.declared = merged;
         return variant;
@@ -460,33 +457,31 @@ final class DefaultPreparedSql implements PreparedSql, HostStatement {
 
     @Override
     public void followSearchPath(Cancellation cancellation) {
-        if (needsReparse || !Objects.equals(session.searchPath(), parsed.path())) {
+        if (needsReparse || !Objects.equals(searchPath(), parsed.path())) {
             replan(cancellation);
         }
     }
 
     /** Returns whether the statement's names may now denote other objects. */
     boolean isStale() {
-        return !planned.isBoundTo(session.views().planningView(parsed).catalog())
-                || !session.searchPath().equals(parsed.path());
+        return !planned.isBoundTo(views().planningView(parsed).catalog())
+                || !searchPath().equals(parsed.path());
     }
 
     void replan(Cancellation cancellation) {
         requireSameInference(
-                session.views().planningView(parsed).catalog(),
-                source -> session.preparer().prepare(source, cancellation).planned);
+                views().planningView(parsed).catalog(), source -> preparer.prepare(source, cancellation).planned);
         boolean keepsLiterals = parsed.literals().keepsValues();
-        if (keepsLiterals && !needsReparse && session.searchPath().equals(parsed.path())) {
-            forgetLiteralsIfChanged(session.views().planningView(parsed).catalog());
-            setPlanned(parsed, session.preparer().prepare(parsed, cancellation).planned);
+        if (keepsLiterals && !needsReparse && searchPath().equals(parsed.path())) {
+            forgetLiteralsIfChanged(views().planningView(parsed).catalog());
+            setPlanned(parsed, preparer.prepare(parsed, cancellation).planned);
             return;
         }
-        ParsedStatement reparsed =
-                session.engine().parse(sql(), session.searchPath(), parsed.variables(), cancellation);
+        ParsedStatement reparsed = preparer.engine().parse(sql(), searchPath(), parsed.variables(), cancellation);
         if (fixed != null) {
-            fixed.requireTypes(session.views().planningView(parsed).catalog());
+            fixed.requireTypes(views().planningView(parsed).catalog());
         }
-        DefaultPreparedSql fresh = session.preparer().prepare(withFixedParameters(reparsed), cancellation);
+        DefaultPreparedSql fresh = preparer.prepare(withFixedParameters(reparsed), cancellation);
         if (keepsLiterals) {
             fresh.fixLiterals(cancellation);
         }
@@ -500,8 +495,16 @@ final class DefaultPreparedSql implements PreparedSql, HostStatement {
         return !(planned.plan() instanceof UntypedPlan);
     }
 
-    DefaultSession session() {
-        return session;
+    private SessionReadViews views() {
+        return preparer.transaction().views();
+    }
+
+    private SearchPath searchPath() {
+        return preparer.settings().searchPath();
+    }
+
+    StatementPreparer preparer() {
+        return preparer;
     }
 
     @Override
@@ -531,7 +534,7 @@ final class DefaultPreparedSql implements PreparedSql, HostStatement {
         forgetLiteralsIfChanged(catalog);
         return literals == null
                 ? withFixedParameters(parsed)
-                : session.engine().parse(sql(), parsed.path(), cancellation);
+                : preparer.engine().parse(sql(), parsed.path(), cancellation);
     }
 
     void setPlanned(ParsedStatement source, PlannedStatement newer) {

@@ -200,8 +200,9 @@ public final class DefaultRemoteSession implements RemoteSession, ClientConnecti
         for (int oid : parameterOids) {
             types.add(declaredType(oid));
         }
-        DefaultNamedStatement statement =
-                count == 0 ? new DefaultNamedStatement(null, new FixedParameters(session, types)) : prepare(sql, types);
+        DefaultNamedStatement statement = count == 0
+                ? new DefaultNamedStatement(session.executor(), null, new FixedParameters(session.preparer(), types))
+                : prepare(sql, types);
         while (awaitsNewParameterTypes(statement)) {
             statement = prepare(sql, types);
         }
@@ -258,13 +259,14 @@ public final class DefaultRemoteSession implements RemoteSession, ClientConnecti
         Cancellation cancellation = start(sql, session.newCancellation());
         // Only a statement without parameters can share a generic plan, which infers types by looser rules.
         if (types.isEmpty() && sql.indexOf('$') < 0 && !transaction.hasFailed()) {
-            DefaultPreparedSql prepared = session.engine().prepare(session, sql, cancellation);
-            return new DefaultNamedStatement(prepared.fixTypes(cancellation));
+            DefaultPreparedSql prepared = session.preparer().prepare(sql, cancellation);
+            return new DefaultNamedStatement(session.executor(), prepared.fixTypes(cancellation));
         }
         ParsedStatement parsed = session.engine().parse(sql, session.searchPath(), cancellation);
         requireRunnable(parsed.statement());
         return new DefaultNamedStatement(
-                DefaultPreparedSql.withFixedTypes(session, parsed, new ArrayList<>(types), cancellation));
+                session.executor(),
+                DefaultPreparedSql.withFixedTypes(session.preparer(), parsed, new ArrayList<>(types), cancellation));
     }
 
     /** Returns the declaration of a parameter, whose type is UNKNOWN if it must be inferred. */

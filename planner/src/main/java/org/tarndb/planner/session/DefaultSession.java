@@ -167,9 +167,18 @@ public final class DefaultSession implements Session {
         this.indexes = new SessionIndexes(transaction, settings, stack, triggers, routines);
         this.rowEvaluator = new SessionRowEvaluator(transaction, settings, stack, triggers, indexes);
         this.nested = new RoutineStatements(this);
-        this.preparer = new StatementPreparer(this);
+        this.preparer = new StatementPreparer(engine, transaction, settings, stack, statements, portals);
         this.validator = new PlanValidator(transaction, settings, preparer, checks);
-        this.runner = new PlanRunner(transaction, settings, stack, nested, validator, checks, sentNotices, memory);
+        this.runner = new PlanRunner(
+                transaction,
+                settings,
+                stack,
+                nested,
+                validator,
+                checks,
+                sentNotices,
+                memory,
+                (prepared, context) -> new CommandSession(this, prepared, context));
         this.executor = new StatementExecutor(this);
     }
 
@@ -214,9 +223,10 @@ public final class DefaultSession implements Session {
     @Override
     public Result execute(PreparedSql statement, Parameters parameters, long timeoutNanos, Cancellation cancellation) {
         if (statement instanceof PreparedScript script) {
-            return script.execute(this, parameters, timeoutNanos, cancellation);
+            requireOpen();
+            return script.execute(this, engine.timer(), parameters, timeoutNanos, cancellation);
         }
-        if (statement instanceof DefaultPreparedSql prepared && prepared.session() == this) {
+        if (statement instanceof DefaultPreparedSql prepared && prepared.preparer() == preparer) {
             return executor.execute(prepared, parameters, timeoutNanos, cancellation, Mode.NORMAL, null, 0);
         }
         throw new IllegalArgumentException("the statement was prepared by another session");
@@ -273,10 +283,6 @@ public final class DefaultSession implements Session {
     @Override
     public RowBuffer newBuffer(List<ResultColumn> columns) {
         return ResultBuffer.inSession(columns, memory);
-    }
-
-    SessionMemory memory() {
-        return memory;
     }
 
     @Override

@@ -17,6 +17,7 @@ import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.ParameterRef;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.prepare.PlannedStatement;
+import org.tarndb.planner.settings.SessionSettings;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ObjectAddress;
@@ -32,7 +33,8 @@ import org.tarndb.storage.type.TypeKind;
  * be a valid value of its type even if the plan does not read it. Not thread-safe.
  */
 final class FixedParameters {
-    private final DefaultSession session;
+    private final SessionReadViews views;
+    private final SessionSettings settings;
     private final List<ColumnDef> declarations;
     private final boolean hasUserTypes;
     private List<SqlType> types;
@@ -44,8 +46,9 @@ final class FixedParameters {
     /** The search path and user for which the checks were compiled, or null if the checks are stale. */
     private @Nullable SearchPath checksPath;
 
-    FixedParameters(DefaultSession session, List<ColumnDef> declarations) {
-        this.session = session;
+    FixedParameters(StatementPreparer preparer, List<ColumnDef> declarations) {
+        this.views = preparer.transaction().views();
+        this.settings = preparer.settings();
         this.declarations = new ArrayList<>(declarations);
         this.types = declarations.stream().map(ColumnDef::type).toList();
         this.hasUserTypes = declarations.stream()
@@ -71,7 +74,7 @@ final class FixedParameters {
                             ? declaration
                             : ParameterTypes.declaration(i < used.size() ? used.get(i) : SqlType.TEXT));
         }
-        return new FixedParameters(prepared.session(), declarations);
+        return new FixedParameters(prepared.preparer(), declarations);
     }
 
     List<ColumnDef> declarations() {
@@ -81,7 +84,7 @@ final class FixedParameters {
     /** Returns the base types as the session currently sees them. Only those of domains have modifiers. */
     List<SqlType> types() {
         if (hasUserTypes) {
-            refresh(session.views().forPlanning(session.view()).catalog());
+            refresh(views.forPlanning(views.view()).catalog());
         }
         return types;
     }
@@ -138,24 +141,30 @@ final class FixedParameters {
                 // Text is read like an untyped literal. The fields of an interval type give the unit of a number.
                 Expr literal = new Literal(given.equals(SqlType.TEXT) ? SqlType.UNKNOWN : given, value);
                 SqlType target = type.kind() == TypeKind.INTERVAL ? type : type.unconstrained();
-                value = ExprCompiler.compile(BindContext.of(current, session.searchPath())
+                value = ExprCompiler.compile(BindContext.of(current, settings.searchPath())
                                 .coercer()
                                 .coerce(literal, target))
                         .value(context);
             }
             if (declarations.get(i).domain() != null) {
-                value = Casts.assign(value, type.unconstrained(), type, "$" + (i + 1), session.zone(), session.style());
+                value = Casts.assign(
+                        value,
+                        type.unconstrained(),
+                        type,
+                        "$" + (i + 1),
+                        settings.info().zone(),
+                        settings.info().style());
             }
             arguments.set(i, type, value);
         }
-        if (!session.searchPath().equals(checksPath)) {
-            BindContext binder = BindContext.of(current, session.searchPath());
+        if (!settings.searchPath().equals(checksPath)) {
+            BindContext binder = BindContext.of(current, settings.searchPath());
             checks = IntStream.range(0, types.size())
                     .mapToObj(i -> DomainBinder.check(new ParameterRef(i, types.get(i)), declarations.get(i), binder))
                     .filter(check -> !(check instanceof ParameterRef))
                     .map(ExprCompiler::compile)
                     .toList();
-            checksPath = session.searchPath();
+            checksPath = settings.searchPath();
         }
         checks.forEach(check -> check.value(context));
         if (!checks.isEmpty()) {

@@ -59,24 +59,24 @@ final class GenericPlans {
             new LruCache<>(CAPACITY, key -> PlanCache.slots(key.path, key.text, key.types.size()));
 
     /** Prepares a statement whose text is not in the plan cache. */
-    DefaultPreparedSql prepare(DefaultSession session, String sql, Cancellation cancellation) {
+    DefaultPreparedSql prepare(StatementPreparer preparer, String sql, Cancellation cancellation) {
         SqlTokens tokens = new SqlTokens(sql);
         StatementShape shape = StatementShape.of(tokens);
         if (shape == null) {
-            return session.preparer().prepareCustom(tokens, cancellation);
+            return preparer.prepareCustom(tokens, cancellation);
         }
         List<@Nullable SqlType> types = new ArrayList<>();
         for (Object value : shape.values()) {
             types.add(typeOf(value));
         }
-        Key key = new Key(session.searchPath(), shape.text(), types);
+        Key key = new Key(preparer.settings().searchPath(), shape.text(), types);
         Candidate candidate = candidates.get(key);
-        DefaultPreparedSql instance = candidate == null ? null : instantiate(candidate, session, sql, shape.values());
+        DefaultPreparedSql instance = candidate == null ? null : instantiate(candidate, preparer, sql, shape.values());
         if (instance != null) {
-            session.engine().countPlanHit();
+            preparer.engine().countPlanHit();
             return instance;
         }
-        DefaultPreparedSql custom = session.preparer().prepareCustom(tokens, cancellation);
+        DefaultPreparedSql custom = preparer.prepareCustom(tokens, cancellation);
         candidates.put(key, candidate == null ? skipping(0) : evaluate(candidate, key, custom, shape, cancellation));
         return custom;
     }
@@ -94,19 +94,16 @@ final class GenericPlans {
     }
 
     private static @Nullable DefaultPreparedSql instantiate(
-            Candidate candidate, DefaultSession session, String sql, List<Object> values) {
+            Candidate candidate, StatementPreparer preparer, String sql, List<Object> values) {
         ParsedStatement parsed = candidate.parsed().get();
         PlannedStatement planned = candidate.planned().get();
-        if (parsed == null
-                || planned == null
-                || candidate.matches() < REQUIRED_MATCHES
-                || !session.preparer().canUse(planned)) {
+        if (parsed == null || planned == null || candidate.matches() < REQUIRED_MATCHES || !preparer.canUse(planned)) {
             return null;
         }
         Parameters literals = toParameters(values, planned);
         return literals == null
                 ? null
-                : DefaultPreparedSql.withGenericPlan(session, parsed.withSql(sql), planned, literals);
+                : DefaultPreparedSql.withGenericPlan(preparer, parsed.withSql(sql), planned, literals);
     }
 
     private static @Nullable Parameters toParameters(List<Object> values, PlannedStatement planned) {
@@ -170,15 +167,14 @@ final class GenericPlans {
                 || !custom.planned().snapshotSources().isEmpty()) {
             return skipping(RETRY_INTERVAL);
         }
-        SqlEngine engine = custom.session().engine();
+        SqlEngine engine = custom.preparer().engine();
         try {
             ParsedStatement parsed = engine.withParameterTypes(
                     engine.parse(key.text(), key.path(), cancellation), ParameterTypes.declarations(key.types()));
-            PlannedStatement planned = custom.session().preparer().plan(parsed, cancellation);
+            PlannedStatement planned = custom.preparer().plan(parsed, cancellation);
             Parameters literals = toParameters(shape.values(), planned);
-            PlannedStatement variant = literals == null
-                    ? null
-                    : custom.session().preparer().forValues(parsed, planned, literals, cancellation);
+            PlannedStatement variant =
+                    literals == null ? null : custom.preparer().forValues(parsed, planned, literals, cancellation);
             PlannedStatement earlier = candidate.planned().get();
             boolean again = earlier != null && earlier.variants() == planned.variants();
             return variant != null

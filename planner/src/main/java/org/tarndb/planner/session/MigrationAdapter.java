@@ -165,7 +165,7 @@ record MigrationAdapter(DefaultSession session) implements MigrationHost {
 
     @Override
     public SessionControl control(HostStatement statement, StatementContext context, Set<Long> assumedReadLocks) {
-        CommandSession control = new CommandSession((DefaultPreparedSql) statement, context);
+        CommandSession control = new CommandSession(session, (DefaultPreparedSql) statement, context);
         control.assumeReadLocks(assumedReadLocks);
         return control;
     }
@@ -198,7 +198,9 @@ record MigrationAdapter(DefaultSession session) implements MigrationHost {
             PrivilegeCollector privileges,
             PlanGuards guards,
             ReadView view) {
-        return new StatementPlanner(session, statement.parsed(), view, context, privileges, guards).queries();
+        return session.preparer()
+                .planner(statement.parsed(), view, context, privileges, guards)
+                .queries();
     }
 
     @Override

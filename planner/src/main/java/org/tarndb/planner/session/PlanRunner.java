@@ -1,6 +1,7 @@
 package org.tarndb.planner.session;
 
 import java.util.Objects;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.statement.Backup;
@@ -55,7 +56,8 @@ record PlanRunner(
         PlanValidator validator,
         AccessChecks checks,
         SentNotices sentNotices,
-        SessionMemory memory) {
+        SessionMemory memory,
+        BiFunction<DefaultPreparedSql, StatementContext, CommandSession> commands) {
     /** The maximum number of attempts for an auto-commit statement that conflicts with concurrent schema changes. */
     private static final int MAX_ATTEMPTS = 10;
 
@@ -81,8 +83,7 @@ record PlanRunner(
             StatementBody<Result> body = writeBody(prepared, context, mode, limit);
             outcome = migration != null && mayBeStage(plan)
                     ? migration.choice().write(prepared, context, () -> write(prepared, context, body))
-                    : inTransaction(
-                            prepared, false, prepared.sql(), context.cancellation(), body, Transaction::execute);
+                    : write(prepared, context, body);
         }
         return prepared.planned().plan() instanceof ExportPlan export ? export(export, outcome, context) : outcome;
     }
@@ -280,13 +281,14 @@ record PlanRunner(
             return command(prepared, context, migration); // The job stores its arguments with the types of the plan.
         }
         if (job != null && plan instanceof OnlineDmlPlan online && context.isOutermost()) {
-            StatementJobs.runDml(job, online, prepared, context);
+            commands.apply(prepared, context).jobs().runDml(job, online);
             return Result.ofCount(0);
         }
         if (job != null && plan instanceof DdlCommand ddl && context.isOutermost()) {
             transaction.current().migrations().executeJob(job, context.cancellation(), () -> {
-                StatementJobs.requireSameObjects(job, prepared, context);
-                ddl.runInJob(new CommandSession(prepared, context), job.tableId());
+                CommandSession control = commands.apply(prepared, context);
+                control.jobs().requireSameObjects(job);
+                ddl.runInJob(control, job.tableId());
                 return 0;
             });
             return Result.ofCount(0);
@@ -302,7 +304,7 @@ record PlanRunner(
                 && !explain.options().analyze()) {
             return migration.choice().explain(explain, prepared, context);
         }
-        return plan.execute(new CommandSession(prepared, context));
+        return plan.execute(commands.apply(prepared, context));
     }
 
     /** Returns whether a command changes the session in a way that affects statements of other users. */

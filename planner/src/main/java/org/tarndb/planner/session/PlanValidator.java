@@ -67,7 +67,7 @@ record PlanValidator(
 
     private PlannedStatement replan(DefaultPreparedSql prepared, ReadView view, StatementContext context) {
         ParsedStatement parsed = prepared.parsedForReplanning(view.catalog(), context.cancellation());
-        PlannedStatement planned = prepared.session().engine().plan(prepared.session(), parsed, view, context);
+        PlannedStatement planned = preparer.plan(parsed, view, context);
         // The old plan stays if this fails, so that an automatic retry cannot hide the error from the client.
         DefaultPreparedSql.requireSameEncoding(prepared.planned(), planned);
         prepared.setPlanned(parsed, planned);

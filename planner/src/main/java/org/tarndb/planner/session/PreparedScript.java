@@ -15,6 +15,7 @@ import org.tarndb.planner.api.PreparedSql;
 import org.tarndb.planner.api.Result;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.Rows;
+import org.tarndb.planner.api.Session;
 import org.tarndb.planner.api.StatementKind;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.TarnException;
@@ -81,16 +82,20 @@ record PreparedScript(
     }
 
     /** Runs the statements until one fails. */
-    Result execute(DefaultSession session, Parameters parameters, long timeoutNanos, Cancellation cancellation) {
-        session.requireOpen();
+    Result execute(
+            Session session,
+            StatementTimer timers,
+            Parameters parameters,
+            long timeoutNanos,
+            Cancellation cancellation) {
+
         cancellation.throwIfCancelled();
         if (statements.isEmpty()) {
             return new Result(null, 0, List.of());
         }
         List<Result> results = new ArrayList<>();
         Cancellation timed = cancellation.newChild();
-        Cancellation.Registration timer =
-                timeoutNanos == 0 ? null : session.engine().timer().schedule(timed, timeoutNanos);
+        Cancellation.Registration timer = timeoutNanos == 0 ? null : timers.schedule(timed, timeoutNanos);
         try (timer) {
             session.runAsUnit(() -> executeAll(session, parameters, timed, results), timed);
         } catch (RuntimeException | Error e) {
@@ -100,8 +105,7 @@ record PreparedScript(
         return new Result(results.get(0).rows(), results.get(0).updateCount(), results.subList(1, results.size()));
     }
 
-    private void executeAll(
-            DefaultSession session, Parameters parameters, Cancellation cancellation, List<Result> results) {
+    private void executeAll(Session session, Parameters parameters, Cancellation cancellation, List<Result> results) {
         for (ScriptStatement statement : statements) {
             ParameterRange range = ranges.get(results.size());
             try {
@@ -115,7 +119,7 @@ record PreparedScript(
     }
 
     /** Completes a query, so that its errors and side effects precede the next statement. */
-    private static Result buffer(Result result, DefaultSession session) {
+    private static Result buffer(Result result, Session session) {
         Rows rows = result.rows();
         return rows == null ? result : Result.ofRows(session.materialize(rows, 0));
     }

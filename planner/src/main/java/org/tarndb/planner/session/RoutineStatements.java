@@ -165,13 +165,12 @@ final class RoutineStatements {
 
         @Override
         public Result execute(String sql, Parameters parameters) {
-            return joinAndRun(
-                    () -> session.engine().prepare(session, sql, caller.cancellation()), parameters, false, 0);
+            return joinAndRun(() -> session.preparer().prepare(sql, caller.cancellation()), parameters, false, 0);
         }
 
         @Override
         public Result executeReadOnly(String sql, Parameters parameters) {
-            return joinAndRun(() -> session.engine().prepare(session, sql, caller.cancellation()), parameters, true, 0);
+            return joinAndRun(() -> session.preparer().prepare(sql, caller.cancellation()), parameters, true, 0);
         }
 
         @Override
@@ -337,7 +336,10 @@ final class RoutineStatements {
             }
             DefaultPreparedSql prepared = ((DefaultPreparedSql) query).forCursor(caller.cancellation());
             DefaultPortal portal = new DefaultPortal(
-                    new DefaultNamedStatement(prepared), values, column -> false, session.newCancellation());
+                    new DefaultNamedStatement(session.executor(), prepared),
+                    values,
+                    column -> false,
+                    session.newCancellation());
             String key = name == null || name.isEmpty() ? session.portals().newPortalName() : name;
             session.portals().add(key, portal, prepared.sql(), true);
             try (Cancellation.Registration link = portal.cancellation().follow(caller.cancellation())) {

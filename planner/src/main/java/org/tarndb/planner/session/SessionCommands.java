@@ -198,7 +198,7 @@ final class SessionCommands {
 
     static CommandPlan planExecute(StatementPlanner planner, SessionStatement.Execute node) {
         DefaultNamedStatement statement =
-                planner.session().statements().statement(node.name().text());
+                planner.statements().statement(node.name().text());
         DefaultPreparedSql prepared = statement.prepared();
         checkArguments(planner, node, statement.parameterTypes());
         return new Delegation(
@@ -210,7 +210,7 @@ final class SessionCommands {
 
     static CommandPlan planCreateTableAsExecute(StatementPlanner planner, SessionStatement.CreateTableAsExecute node) {
         DefaultNamedStatement query =
-                planner.session().statements().statement(node.source().name().text());
+                planner.statements().statement(node.source().name().text());
         checkArguments(planner, node.source(), query.parameterTypes());
         return new Delegation(null, List.of(), true, commands -> commands.createTableAs(query, node));
     }
@@ -223,12 +223,12 @@ final class SessionCommands {
         Cancellation cancellation = control.cancellation();
         String sql = node.createClause() + SqlPrinter.print(query) + (node.withData() ? "" : " WITH NO DATA");
         DefaultPreparedSql create = DefaultPreparedSql.withFixedTypes(
-                session,
+                session.preparer(),
                 session.engine().parse(sql, session.searchPath(), cancellation),
                 new ArrayList<>(source.declarations()),
                 cancellation);
         create.shareLiterals(Objects.requireNonNull(source.prepared()), cancellation);
-        return execute(new DefaultNamedStatement(create), node.source());
+        return execute(new DefaultNamedStatement(session.executor(), create), node.source());
     }
 
     /** Checks that the arguments of EXECUTE can be assigned to the parameters. */
@@ -252,20 +252,19 @@ final class SessionCommands {
 
     static CommandPlan planDeclare(StatementPlanner planner, SessionStatement.Declare node) {
         Cancellation cancellation = planner.context().cancellation();
-        DefaultNamedStatement query =
-                prepare(planner.session(), node.query(), planner.parsed().parameterTypes(), cancellation);
-        DefaultPreparedSql prepared = Objects.requireNonNull(query.prepared());
-        List<ColumnDef> parameters =
-                Objects.requireNonNull(prepared.fixedParameters()).declarations();
+        DefaultPreparedSql prepared =
+                prepare(planner.preparer(), node.query(), planner.parsed().parameterTypes(), cancellation);
+        FixedParameters fixed = Objects.requireNonNull(prepared.fixedParameters());
+        List<ColumnDef> parameters = fixed.declarations();
         for (int i = 0; i < parameters.size(); i++) {
             planner.context().parameterTargets().put(i, parameters.get(i));
         }
         String sql = planner.parsed().sql();
-        return Command.of(query.parameterTypes(), control -> new SessionCommands(control).declare(node, query, sql));
+        return Command.of(fixed.types(), control -> new SessionCommands(control).declare(node, prepared, sql));
     }
 
     static CommandPlan planFetch(StatementPlanner planner, SessionStatement.Fetch node) {
-        DefaultPortal cursor = planner.session().portals().portal(node.name().text());
+        DefaultPortal cursor = planner.portals().portal(node.name().text());
         return new Delegation(
                 null,
                 node.move() ? List.of() : cursor.statement().columns(),
@@ -285,16 +284,20 @@ final class SessionCommands {
             boolean inferred = type.builtinName().equals("unknown") && !type.array();
             types.add(inferred ? null : ParameterTypes.declaration(TypeNames.declare(type, names)));
         }
-        DefaultNamedStatement statement = prepare(session, node.statement(), types, control.cancellation());
-        Objects.requireNonNull(statement.prepared()).fixLiterals(control.cancellation());
-        session.statements().add(node.name().text(), statement, sql, true);
+        DefaultPreparedSql prepared = prepare(session.preparer(), node.statement(), types, control.cancellation());
+        prepared.fixLiterals(control.cancellation());
+        session.statements()
+                .add(node.name().text(), new DefaultNamedStatement(session.executor(), prepared), sql, true);
     }
 
-    private static DefaultNamedStatement prepare(
-            DefaultSession session, Statement statement, List<@Nullable ColumnDef> types, Cancellation cancellation) {
-        ParsedStatement parsed =
-                session.engine().parse(SqlPrinter.print(statement), session.searchPath(), cancellation);
-        return new DefaultNamedStatement(DefaultPreparedSql.withFixedTypes(session, parsed, types, cancellation));
+    private static DefaultPreparedSql prepare(
+            StatementPreparer preparer,
+            Statement statement,
+            List<@Nullable ColumnDef> types,
+            Cancellation cancellation) {
+        ParsedStatement parsed = preparer.engine()
+                .parse(SqlPrinter.print(statement), preparer.settings().searchPath(), cancellation);
+        return DefaultPreparedSql.withFixedTypes(preparer, parsed, types, cancellation);
     }
 
     private Result execute(DefaultNamedStatement statement, SessionStatement.Execute node) {
@@ -303,11 +306,10 @@ final class SessionCommands {
         List<SqlType> types = statement.parameterTypes();
         Parameters values = new Parameters(types.size());
         if (!types.isEmpty()) {
-            DefaultNamedStatement arguments = prepare(
-                    session,
-                    Select.of(node.arguments(), List.of(), null, node.name().position()),
-                    List.of(),
-                    cancellation);
+            Select select =
+                    Select.of(node.arguments(), List.of(), null, node.name().position());
+            DefaultNamedStatement arguments = new DefaultNamedStatement(
+                    session.executor(), prepare(session.preparer(), select, List.of(), cancellation));
             if (!arguments.parameterTypes().isEmpty()) {
                 throw new TarnException(ErrorCode.UNDEFINED_PARAMETER, "parameters are not allowed in EXECUTE");
             }
@@ -331,17 +333,17 @@ final class SessionCommands {
         }
     }
 
-    private void declare(SessionStatement.Declare node, DefaultNamedStatement query, String sql) {
+    private void declare(SessionStatement.Declare node, DefaultPreparedSql query, String sql) {
         boolean autoCommits = session.transaction().commitsEachStatement();
         if (autoCommits && !node.hold()) {
             throw new TarnException(
                     ErrorCode.NO_ACTIVE_TRANSACTION, "DECLARE CURSOR can only be used in transaction blocks");
         }
-        if (node.hold() && Objects.requireNonNull(query.prepared()).planned().plan() instanceof LockingPlan) {
+        if (node.hold() && query.planned().plan() instanceof LockingPlan) {
             throw StatementErrors.unsupported("a locking clause in a cursor WITH HOLD", node.name());
         }
         DefaultPortal cursor = new DefaultPortal(
-                query.forCursor(control.cancellation()),
+                new DefaultNamedStatement(session.executor(), query.forCursor(control.cancellation())),
                 control.context().parameters().copy(),
                 column -> false,
                 session.newCancellation());

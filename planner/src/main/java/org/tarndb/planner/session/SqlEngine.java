@@ -9,43 +9,25 @@ import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.SqlTokens;
-import org.tarndb.parser.ast.query.Query;
-import org.tarndb.parser.ast.statement.DmlStatement;
 import org.tarndb.parser.ast.statement.SessionStatement;
-import org.tarndb.parser.ast.statement.Statement;
-import org.tarndb.parser.ast.statement.WithStatement;
 import org.tarndb.parser.error.ParseException;
-import org.tarndb.parser.script.ScriptSplitter;
-import org.tarndb.parser.script.ScriptStatement;
-import org.tarndb.planner.analyzer.PrivilegeCollector;
-import org.tarndb.planner.analyzer.RequiredPrivileges;
 import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.api.Server;
 import org.tarndb.planner.api.ServerSettings;
-import org.tarndb.planner.exec.statement.StatementContext;
-import org.tarndb.planner.exec.statement.StatementPlan;
 import org.tarndb.planner.function.ClientConnection;
 import org.tarndb.planner.function.Variables;
-import org.tarndb.planner.optimizer.statistics.PlanGuards;
-import org.tarndb.planner.optimizer.statistics.PlanVariants;
-import org.tarndb.planner.prepare.ParameterTyping;
 import org.tarndb.planner.prepare.ParsedStatement;
 import org.tarndb.planner.prepare.PlanCache;
-import org.tarndb.planner.prepare.PlannedStatement;
 import org.tarndb.planner.prepare.QueryPlanners;
 import org.tarndb.planner.system.InformationSchema;
-import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.SearchPath;
-import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.error.Cancellation;
-import org.tarndb.storage.error.ErrorCategory;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.metrics.Metrics;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.access.ExternalAccess;
-import org.tarndb.txn.view.ReadView;
 
 /**
  * The SQL layer of one open database. Creates sessions and owns the parser, planner and plan cache that they share.
@@ -230,12 +212,24 @@ public final class SqlEngine implements AutoCloseable {
         return new TarnException(ErrorCode.DATABASE_CLOSED, "database \"" + database.name() + "\" is closed");
     }
 
-    /** Prepares a statement, reusing the plan for its text or its shape if there is one. */
-    DefaultPreparedSql prepare(DefaultSession session, String sql, Cancellation cancellation) {
-        ParsedStatement cached = cache.get(session.searchPath(), sql, List.of());
-        return cached != null
-                ? session.preparer().prepare(cached, cancellation)
-                : genericPlans.prepare(session, sql, cancellation);
+    /** Counts a miss of the plan cache, and lets the preloader catch up. */
+    void beforePlanning(ParsedStatement parsed) {
+        if (!(parsed.statement() instanceof SessionStatement)) {
+            planMisses.increment();
+        }
+        if (preloader != null) {
+            preloader.beforePlanning();
+        }
+    }
+
+    /** Returns the cache entry for a statement, or null. */
+    @Nullable
+    ParsedStatement cached(String sql, SearchPath searchPath) {
+        return cache.get(searchPath, sql, List.of());
+    }
+
+    GenericPlans genericPlans() {
+        return genericPlans;
     }
 
     void countPlanHit() {
@@ -244,7 +238,7 @@ public final class SqlEngine implements AutoCloseable {
 
     /** Returns the cache entry for a statement, parsing it on a miss. */
     ParsedStatement parse(String sql, SearchPath searchPath, Cancellation cancellation) {
-        ParsedStatement cached = cache.get(searchPath, sql, List.of());
+        ParsedStatement cached = cached(sql, searchPath);
         return cached != null ? cached : parse(new SqlTokens(sql), searchPath, cancellation);
     }
 
@@ -271,113 +265,8 @@ public final class SqlEngine implements AutoCloseable {
         return variables == null ? parsed : cache.add(parsed.withVariables(variables));
     }
 
-    /** Returns the cached plan if it is valid for this execution, or else plans the statement. */
-    PlannedStatement plan(DefaultSession session, ParsedStatement parsed, ReadView view, StatementContext context) {
-        PlannedStatement planned = parsed.planFor(view, context);
-        if (planned != null) {
-            planHits.increment();
-            return planned;
-        }
-        try {
-            planned = planVariant(session, parsed, view, context, new PlanVariants<>());
-        } catch (TarnException e) {
-            ReadView newest = ErrorCategory.of(e).isOneOf(ErrorCategory.DATA, ErrorCategory.STATEMENT)
-                    ? session.views().newerDefinitions(view)
-                    : null;
-            // Clients retry a serialization failure, but not an error that only the read snapshot's schema causes.
-            throw newest != null && avoidsError(session, parsed, newest, context, e)
-                    ? NewestDefinitions.conflict("In the read snapshot, " + e.primaryMessage() + ".")
-                    : e;
-        }
-        // A plan for a catalog with uncommitted changes is of no use to other sessions.
-        if (!(parsed.statement() instanceof SessionStatement)
-                && planned.isBoundTo(database.confirmed().catalog())) {
-            parsed.setPlan(planned);
-        }
-        return planned;
-    }
-
-    /** Returns the statement to plan. A running body has old names if an object was renamed after the call began. */
-    private Statement withCurrentNames(ParsedStatement parsed, Catalog catalog) {
-        Variables variables = parsed.variables();
-        StoredSql body = variables == null ? null : variables.body();
-        StoredSql current = body == null ? null : body.resolve(catalog);
-        if (body == null || current == null || current.equals(body)) {
-            return parsed.statement();
-        }
-        int position = ScriptSplitter.split(body.text()).stream()
-                .map(ScriptStatement::text)
-                .toList()
-                .indexOf(parsed.sql());
-        return parser.parse(ScriptSplitter.split(current.text()).get(position).text());
-    }
-
     public void setPreloader(Preloader loader) {
         preloader = loader;
-    }
-
-    private boolean avoidsError(
-            DefaultSession session,
-            ParsedStatement parsed,
-            ReadView view,
-            StatementContext context,
-            TarnException error) {
-        try {
-            planVariant(session, parsed, view, context, new PlanVariants<>());
-            return true;
-        } catch (TarnException e) {
-            // The values of parameters can still resolve a type error.
-            return ParameterTyping.isTypeError(e) && !ParameterTyping.isTypeError(error);
-        }
-    }
-
-    /** Plans a statement for the values of an execution. */
-    PlannedStatement planVariant(
-            DefaultSession session,
-            ParsedStatement parsed,
-            ReadView view,
-            StatementContext context,
-            PlanVariants<PlannedStatement> variants) {
-        if (!(parsed.statement() instanceof SessionStatement)) {
-            planMisses.increment();
-        }
-        if (preloader != null) {
-            preloader.beforePlanning();
-        }
-        try {
-            PrivilegeCollector privileges = new PrivilegeCollector();
-            PlanGuards guards = new PlanGuards(view, context);
-            context.zoneConversions().clear();
-            StatementPlan plan = new StatementPlanner(session, parsed, view, context, privileges, guards)
-                    .plan(withCurrentNames(parsed, view.catalog()));
-            RequiredPrivileges required = privileges.result();
-            parsed.literals().dependOn(required, view.catalog(), parsed.path());
-            PlannedStatement planned = PlannedStatement.of(
-                    plan,
-                    context.parameterTargets(),
-                    view,
-                    context.snapshotSources(),
-                    required,
-                    guards.neededBy(plan.operators()),
-                    variants);
-            planned.zoneConversions().addAll(context.zoneConversions());
-            return isPortable(parsed, privileges, planned) ? planned.asPortableIn(view.catalog()) : planned;
-        } catch (StackOverflowError e) {
-            // The nesting limits assume a thread stack of the default size. Planning changes no shared state.
-            throw new TarnException(ErrorCode.STATEMENT_TOO_COMPLEX, "statement is too complex")
-                    .withDetail("The stack depth limit was exceeded.");
-        }
-    }
-
-    /** Returns whether a plan depends only on definitions, and not on its database or the time of planning. */
-    private static boolean isPortable(ParsedStatement parsed, PrivilegeCollector privileges, PlannedStatement planned) {
-        Statement statement = parsed.statement();
-        return (statement instanceof Query || statement instanceof DmlStatement || statement instanceof WithStatement)
-                && !privileges.readsSystemView()
-                && !parsed.literals().found()
-                && planned.asOfNodes().isEmpty()
-                && planned.snapshotSources().isEmpty()
-                && planned.snapshotScans().isEmpty();
     }
 
     /** Returns the number of open sessions. */

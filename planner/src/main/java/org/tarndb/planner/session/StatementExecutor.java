@@ -45,7 +45,7 @@ final class StatementExecutor {
     private final StatementStack stack;
     private final RoutineStatements nested;
     private final PlanRunner runner;
-    private final StatementTracker statistics;
+    private final StatisticsRecorder statistics;
 
     /** Null unless the connection has named a user. */
     @Nullable
@@ -65,7 +65,8 @@ final class StatementExecutor {
         this.stack = session.stack();
         this.nested = session.nested();
         this.runner = session.runner();
-        this.statistics = new StatementTracker(session);
+        this.statistics =
+                new StatisticsRecorder(engine, settings.identity(), session.processId(), () -> session.job() != null);
     }
 
     /**
@@ -97,7 +98,7 @@ final class StatementExecutor {
             if (parameters.count() != statement.parameterTypes().size() || !parameters.isComplete()) {
                 requireParameters(statement, parameters);
             }
-            long limitNanos = timeoutNanos == 0 ? settings.timeoutNanos() : limitNanos(timeoutNanos);
+            long limitNanos = limitNanos(timeoutNanos, settings);
             if (limitNanos != 0 && !isInstant(statement)) {
                 // The timer may fire late, when the caller is already reusing its cancellation for the next execution.
                 cancellation = cancellation.newChild();
@@ -110,8 +111,9 @@ final class StatementExecutor {
                 statement.useCustomPlan(cancellation);
             }
             DefaultPreparedSql prepared = statement.forValues(parameters, cancellation);
-            long start =
-                    routine == null && !stack.isReplaying() ? statistics.start(statement) : StatementTracker.UNTRACKED;
+            long start = routine == null && !stack.isReplaying()
+                    ? statistics.start(statement)
+                    : StatisticsRecorder.UNTRACKED;
 
             // 2. Push the statement.
             StatementContext context = stack.newContext(prepared.planArguments(parameters), cancellation);
@@ -142,7 +144,7 @@ final class StatementExecutor {
                 if (caller == null && transaction.commitsAfterNested()) {
                     session.commitUnit(cancellation);
                 }
-                if (start != StatementTracker.UNTRACKED) {
+                if (start != StatisticsRecorder.UNTRACKED) {
                     statistics.finish(statement, parameters, outcome, start);
                 }
                 Rows unread = outcome.rows();
@@ -161,13 +163,18 @@ final class StatementExecutor {
             result = release(outcome, context, pin);
         } catch (TarnException e) {
             stack.afterError(e);
-            throw session.checks().redact(e, statement);
+            throw redact(e, statement);
         } finally {
             if (timer != null || log != null) {
                 result = closeAfter(closeAfter(result, timer), log);
             }
         }
         return Objects.requireNonNull(result);
+    }
+
+    /** Returns an error of a statement without the data that the user must not see. */
+    TarnException redact(TarnException error, DefaultPreparedSql statement) {
+        return session.checks().redact(error, statement);
     }
 
     /** Runs a client's statement, which a migration may attempt several times, and repeat later. */
@@ -307,7 +314,7 @@ final class StatementExecutor {
     }
 
     /** Returns the shorter of the caller's timeout and {@code statement_timeout}, or 0 for none. */
-    long limitNanos(long timeoutNanos) {
+    static long limitNanos(long timeoutNanos, SessionSettings settings) {
         if (timeoutNanos == NO_TIMEOUT) {
             return 0;
         }
@@ -347,7 +354,7 @@ final class StatementExecutor {
     void runInternal(String description, Cancellation parent, Parameters parameters, Consumer<StatementScope> action) {
         // A routine can loop forever, even in a commit that is not a statement and so has no cancellation or timeout.
         Cancellation cancellation = session.newCancellation();
-        long limitNanos = stack.running() == null ? limitNanos(0) : 0;
+        long limitNanos = stack.running() == null ? settings.timeoutNanos() : 0;
         StatementContext context = stack.newContext(parameters, cancellation);
         try (Cancellation.Registration link = cancellation.follow(parent);
                 Cancellation.Registration timer =

@@ -34,28 +34,37 @@ import org.tarndb.txn.job.StatementJob;
 
 /** The transfer of an online UPDATE, DELETE or change of a partitioned table from its session to that of its job. */
 final class StatementJobs {
-    private StatementJobs() {}
+    private final DefaultSession session;
+    private final DefaultPreparedSql prepared;
+    private final StatementContext context;
+
+    StatementJobs(DefaultSession session, DefaultPreparedSql prepared, StatementContext context) {
+        this.session = session;
+        this.prepared = prepared;
+        this.context = context;
+    }
 
     /** Checks that a job can run the statement, and returns what the job must store. */
-    static Request request(OnlineDml statement, DefaultPreparedSql prepared, StatementContext context) {
-        DefaultSession session = prepared.session();
+    Request request(OnlineDml statement) {
+
         if (session.nested().isNested()) {
             throw new TarnException(
                     ErrorCode.ACTIVE_TRANSACTION,
                     OnlineDmlPlan.tag(statement) + " ... ONLINE cannot be executed from a function");
         }
-        String reason = blockingReason(statement, prepared, context);
+        String reason = blockingReason(statement);
         if (reason != null) {
             throw OnlineDmlPlan.cannotRun(reason);
         }
-        return request(prepared, context, OnlineDmlPlan.deletes(statement), null);
+        return request(OnlineDmlPlan.deletes(statement), null);
     }
 
     /** Returns why no job can run a statement, or null. */
-    static @Nullable String blockingReason(OnlineDml statement, DefaultPreparedSql prepared, StatementContext context) {
-        DefaultSession session = prepared.session();
+    @Nullable
+    String blockingReason(OnlineDml statement) {
+
         // The privileges of a plan omit the types and the sequences that it uses.
-        Stream<SchemaObject> others = mentionedObjects(prepared)
+        Stream<SchemaObject> others = mentionedObjects()
                 .filter(object ->
                         object instanceof SequenceDef || !object.kind().isRelation());
         return Stream.concat(prepared.privileges().requirements().stream().map(used -> used.object()), others)
@@ -67,19 +76,18 @@ final class StatementJobs {
     }
 
     /** Runs the data statement of a job. */
-    static void runDml(StatementJob job, OnlineDmlPlan plan, DefaultPreparedSql prepared, StatementContext context) {
-        requireSameObjects(job, prepared, context);
+    void runDml(StatementJob job, OnlineDmlPlan plan) {
+        requireSameObjects(job);
         if (plan.dml().table().id() != job.tableId()) {
             throw changedName();
         }
         context.setStatementTime(DateTimes.toInstant(job.request().nowMicros()));
-        prepared.session().migration().choice().runJob(job, plan, prepared, context);
+        session.migration().choice().runJob(job, plan, prepared, context);
     }
 
     /** @param indexName null for a data statement, and otherwise the {@link Request#indexName} */
-    static Request request(
-            DefaultPreparedSql prepared, StatementContext context, boolean deletes, @Nullable String indexName) {
-        DefaultSession session = prepared.session();
+    Request request(boolean deletes, @Nullable String indexName) {
+
         Parameters values = context.parameters();
         List<Argument> arguments = new ArrayList<>();
         for (SqlType type : prepared.parameterTypes()) {
@@ -100,18 +108,18 @@ final class StatementJobs {
                 DateTimes.toMicros(context.statementTime()),
                 indexName != null,
                 Objects.requireNonNullElse(indexName, ""),
-                namedObjects(prepared, context));
+                namedObjects());
     }
 
     /** Returns every object whose name occurs as a word in a statement. */
-    private static Stream<SchemaObject> mentionedObjects(DefaultPreparedSql prepared) {
-        Catalog catalog = prepared.session().catalog();
+    private Stream<SchemaObject> mentionedObjects() {
+        Catalog catalog = session.catalog();
         return Identifiers.mentionedIn(prepared.sql()).stream().flatMap(word -> catalog.objectsWithName(word).stream());
     }
 
     /** Throws UNDEFINED_TABLE if a name in a job's statement no longer refers to the same object. */
-    static void requireSameObjects(StatementJob job, DefaultPreparedSql prepared, StatementContext context) {
-        if (!namedObjects(prepared, context).equals(job.request().named())) {
+    void requireSameObjects(StatementJob job) {
+        if (!namedObjects().equals(job.request().named())) {
             throw changedName();
         }
     }
@@ -122,10 +130,10 @@ final class StatementJobs {
     }
 
     /** Returns the relations and columns to which the names in a statement refer. */
-    private static List<ObjectAddress> namedObjects(DefaultPreparedSql prepared, StatementContext context) {
+    private List<ObjectAddress> namedObjects() {
         if (prepared.planned().plan() instanceof DdlCommand ddl) { // DDL resolves its names only while it runs.
-            Set<Long> locked = ddl.lockedIds(new CommandSession(prepared, context));
-            return mentionedObjects(prepared)
+            Set<Long> locked = ddl.lockedIds(new CommandSession(session, prepared, context));
+            return mentionedObjects()
                     .filter(object -> locked.contains(object.id()))
                     .sorted(Comparator.comparingLong(SchemaObject::id))
                     .map(ObjectAddress::of)

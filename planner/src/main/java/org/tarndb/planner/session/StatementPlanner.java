@@ -42,6 +42,7 @@ import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.exec.statement.StatementPlan;
 import org.tarndb.planner.function.Variables;
 import org.tarndb.planner.optimizer.statistics.PlanGuards;
+import org.tarndb.planner.portal.Portals;
 import org.tarndb.planner.prepare.ParsedStatement;
 import org.tarndb.planner.prepare.QueryPlanners;
 import org.tarndb.storage.catalog.ColumnDef;
@@ -56,7 +57,9 @@ import org.tarndb.txn.view.ReadView;
  * shared between sessions, so they must not retain this object.
  */
 record StatementPlanner(
-        DefaultSession session,
+        StatementPreparer preparer,
+        NamedStatements statements,
+        Portals portals,
         ParsedStatement parsed,
         ReadView view,
         StatementContext context,
@@ -77,7 +80,7 @@ record StatementPlanner(
     }
 
     QueryPlanner queries() {
-        QueryPlanner planner = session.engine()
+        QueryPlanner planner = preparer.engine()
                 .planners()
                 .create(parsed.path(), view, parameterTypes(), parsed.variables(), context, privileges, guards);
         if (!(parsed.statement() instanceof Copy)) { // PostgreSQL analyzes COPY in each execution.
@@ -88,7 +91,7 @@ record StatementPlanner(
 
     /** Returns a source of query planners for the catalog that is current when the statement runs. */
     BiFunction<ReadView, StatementContext, QueryPlanner> queriesAtExecution() {
-        QueryPlanners planners = session.engine().planners();
+        QueryPlanners planners = preparer.engine().planners();
         SearchPath path = parsed.path();
         return (current, running) -> planners.create(
                 path, current, List.of(), null, running, new PrivilegeCollector(), new PlanGuards(current, running));
@@ -123,7 +126,7 @@ record StatementPlanner(
     }
 
     StatementPlan show(ShowCatalog node) {
-        return new ShowCatalogPlan(node, parsed.path(), session.engine().database());
+        return new ShowCatalogPlan(node, parsed.path(), preparer.engine().database());
     }
 
     StatementPlan explain(Explain node) {
@@ -158,7 +161,7 @@ record StatementPlanner(
 
     /** Returns the planner of a query whose rows are stored. {@code stored} is null except for a materialized view. */
     private CreateTableAsPlan.SourcePlanner sources(@Nullable StoredSql stored) {
-        QueryPlanners planners = session.engine().planners();
+        QueryPlanners planners = preparer.engine().planners();
         SearchPath path = stored != null ? SearchPath.DEFAULT : parsed.path();
         List<@Nullable ColumnDef> types = stored != null ? List.of() : parameterTypes();
         Variables variables = stored != null ? null : parsed.variables();

@@ -1,6 +1,7 @@
 package org.tarndb.planner.session;
 
 import java.util.SplittableRandom;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.NormalizedStatement;
 import org.tarndb.parser.ast.statement.SessionStatement;
@@ -14,6 +15,7 @@ import org.tarndb.planner.exec.statement.QueryPlan;
 import org.tarndb.planner.function.StatementStatistics;
 import org.tarndb.planner.function.StatementStatistics.Entry;
 import org.tarndb.planner.prepare.ParsedStatement;
+import org.tarndb.planner.settings.SessionIdentity;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.env.Clock;
@@ -24,14 +26,16 @@ import org.tarndb.txn.Database;
  * A fast query is timed in a random sample of its calls, because two readings of the clock would add a tenth to a lookup
  * by key. Not thread-safe.
  */
-final class StatementTracker {
+final class StatisticsRecorder {
     /** The result of {@link #start} for an execution that does not count. */
     static final long UNTRACKED = Long.MIN_VALUE;
 
     private static final long UNTIMED = Long.MIN_VALUE + 1;
     private static final int SAMPLE_INTERVAL = 128;
 
-    private final DefaultSession session;
+    private final StatementStatistics statistics;
+    private final SessionIdentity identity;
+    private final BooleanSupplier isJob;
     private final Database database;
     private final Clock clock;
     private final SplittableRandom random;
@@ -41,11 +45,13 @@ final class StatementTracker {
 
     private boolean isEnabled;
 
-    StatementTracker(DefaultSession session) {
-        this.session = session;
-        this.database = session.engine().database();
+    StatisticsRecorder(SqlEngine engine, SessionIdentity identity, long seed, BooleanSupplier isJob) {
+        this.statistics = engine.server().statementStatistics;
+        this.identity = identity;
+        this.isJob = isJob;
+        this.database = engine.database();
         this.clock = database.env().clock();
-        this.random = new SplittableRandom(session.processId());
+        this.random = new SplittableRandom(seed);
     }
 
     /** Returns the value to pass to {@link #finish} if the execution succeeds. */
@@ -61,7 +67,7 @@ final class StatementTracker {
 
     private long startTracking(DefaultPreparedSql statement) {
         Entry entry = statement.statistics;
-        long user = session.identity().current().id();
+        long user = identity.current().id();
         if (entry == null || entry.isRemoved() || entry.key.userId() != user) {
             entry = entryOf(statement.parsed(), user);
             statement.statistics = entry;
@@ -84,14 +90,16 @@ final class StatementTracker {
                 || node instanceof SessionStatement.Execute
                 || node instanceof SessionStatement.Declare
                 || node instanceof SessionStatement.Fetch
-                || session.job() != null) {
+                || isJob.getAsBoolean()) {
             return null;
         }
         NormalizedStatement normalized = parsed.normalized();
         // The same names denote other tables in another search path.
         long queryId = normalized.hash() * 31 + parsed.path().schemas().hashCode();
-        var key = new StatementStatistics.Key(user, session.definition().oid(), queryId);
-        StatementStatistics statistics = session.services().statementStatistics();
+        long databaseOid =
+                database.confirmedVersion().catalog().access().database().oid();
+        var key = new StatementStatistics.Key(user, databaseOid, queryId);
+
         Entry entry = statistics.find(key);
         return entry != null ? entry : statistics.add(key, normalized.text(), clock.now());
     }
