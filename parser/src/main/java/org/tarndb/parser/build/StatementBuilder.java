@@ -47,9 +47,9 @@ import org.tarndb.parser.ast.statement.ShowVariable;
 import org.tarndb.parser.ast.statement.Shutdown;
 import org.tarndb.parser.ast.statement.StartTransaction;
 import org.tarndb.parser.ast.statement.Statement;
-import org.tarndb.parser.ast.statement.TransactionModes;
-import org.tarndb.parser.ast.statement.TransactionModes.IsolationLevel;
-import org.tarndb.parser.ast.statement.TransactionModes.TransactionDurability;
+import org.tarndb.parser.ast.statement.TransactionModeList;
+import org.tarndb.parser.ast.statement.TransactionModeList.IsolationLevel;
+import org.tarndb.parser.ast.statement.TransactionModeList.TransactionDurability;
 import org.tarndb.parser.ast.statement.WithStatement;
 import org.tarndb.parser.grammar.TarnParser;
 import org.tarndb.parser.grammar.TarnParser.DropBehaviorContext;
@@ -475,9 +475,9 @@ final class StatementBuilder extends TarnParserBaseVisitor<Statement> {
                 : new OnlineClause(context.NOWAIT() != null, options(context.optionList()), source.position(context));
     }
 
-    private TransactionModes modes(@Nullable TransactionModesContext context, Position statementPosition) {
+    private TransactionModeList modes(@Nullable TransactionModesContext context, Position statementPosition) {
         if (context == null) {
-            return new TransactionModes(null, null, null, null, statementPosition);
+            return new TransactionModeList(null, null, null, null, statementPosition);
         }
         IsolationLevel isolation = null;
         Boolean readOnly = null;
@@ -498,7 +498,7 @@ final class StatementBuilder extends TarnParserBaseVisitor<Statement> {
                 durability = durability(mode);
             }
         }
-        return new TransactionModes(isolation, readOnly, deferrable, durability, source.position(context));
+        return new TransactionModeList(isolation, readOnly, deferrable, durability, source.position(context));
     }
 
     private static TransactionDurability durability(TransactionModeContext mode) {

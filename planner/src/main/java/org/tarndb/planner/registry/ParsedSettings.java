@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.ast.statement.TransactionModes.IsolationLevel;
+import org.tarndb.parser.ast.statement.TransactionModeList.IsolationLevel;
 import org.tarndb.planner.api.ConnectionProperty;
 import org.tarndb.planner.api.ConnectionSettings;
 import org.tarndb.planner.api.ServerSettings;

@@ -83,7 +83,8 @@ record PlanRunner(
             StatementBody<Result> body = writeBody(prepared, context, mode, limit);
             outcome = migration != null && mayBeStage(plan)
                     ? migration.choice().write(prepared, context, () -> write(prepared, context, body))
-                    : write(prepared, context, body);
+                    : inTransaction(
+                            prepared, false, prepared.sql(), context.cancellation(), body, Transaction::execute);
         }
         return prepared.planned().plan() instanceof ExportPlan export ? export(export, outcome, context) : outcome;
     }

@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.statement.SetTransaction;
-import org.tarndb.parser.ast.statement.TransactionModes.IsolationLevel;
+import org.tarndb.parser.ast.statement.TransactionModeList.IsolationLevel;
 import org.tarndb.planner.analyzer.SessionLiterals;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.PreparedSql;

@@ -23,8 +23,8 @@ import org.tarndb.parser.ast.statement.SetVariable;
 import org.tarndb.parser.ast.statement.Shutdown;
 import org.tarndb.parser.ast.statement.StartTransaction;
 import org.tarndb.parser.ast.statement.Statement;
-import org.tarndb.parser.ast.statement.TransactionModes;
-import org.tarndb.parser.ast.statement.TransactionModes.IsolationLevel;
+import org.tarndb.parser.ast.statement.TransactionModeList;
+import org.tarndb.parser.ast.statement.TransactionModeList.IsolationLevel;
 import org.tarndb.parser.ast.type.TypeName;
 import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.planner.analyzer.ExpressionBinder;
@@ -128,13 +128,13 @@ final class SessionCommands {
     }
 
     /** Changes the modes of the current transaction. */
-    private static void setModes(DefaultSession session, TransactionModes modes) {
+    private static void setModes(DefaultSession session, TransactionModeList modes) {
         session.modes().setTransactionModes(modes.isolation(), modes.readOnly());
         setDeferrable(session, modes, "");
         setDurability(modes, session.modes()::setNextDurability);
     }
 
-    private static void setDeferrable(DefaultSession session, TransactionModes modes, String prefix) {
+    private static void setDeferrable(DefaultSession session, TransactionModeList modes, String prefix) {
         if (modes.deferrable() != null) {
             if (prefix.isEmpty()) {
                 session.modes().requireNotStarted("transaction modes");
@@ -148,7 +148,7 @@ final class SessionCommands {
         }
     }
 
-    private static void setDurability(TransactionModes modes, Consumer<Durability> setter) {
+    private static void setDurability(TransactionModeList modes, Consumer<Durability> setter) {
         if (modes.durability() != null) {
             setter.accept(Durability.valueOf(modes.durability().name()));
         }

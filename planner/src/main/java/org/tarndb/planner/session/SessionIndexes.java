@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
-import org.tarndb.parser.ast.statement.TransactionModes.IsolationLevel;
+import org.tarndb.parser.ast.statement.TransactionModeList.IsolationLevel;
 import org.tarndb.planner.constraint.IndexFunctions;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.function.SessionInfo;

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.statement.OnlineDml;
-import org.tarndb.parser.ast.statement.TransactionModes.IsolationLevel;
+import org.tarndb.parser.ast.statement.TransactionModeList.IsolationLevel;
 import org.tarndb.planner.analyzer.ParameterTypes;
 import org.tarndb.planner.analyzer.RequiredPrivileges.Requirement;
 import org.tarndb.planner.api.Parameters;

@@ -37,7 +37,7 @@ import java.util.regex.Matcher;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.Identifier;
-import org.tarndb.parser.ast.statement.TransactionModes.IsolationLevel;
+import org.tarndb.parser.ast.statement.TransactionModeList.IsolationLevel;
 import org.tarndb.planner.function.Extension;
 import org.tarndb.planner.function.SessionInfo;
 import org.tarndb.planner.function.SessionServices.SettingInfo;

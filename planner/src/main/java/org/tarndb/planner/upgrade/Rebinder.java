@@ -10,7 +10,6 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +18,7 @@ import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.error.ParseException;
+import org.tarndb.parser.script.Highlighter;
 import org.tarndb.parser.script.ScriptSplitter;
 import org.tarndb.parser.script.ScriptStatement;
 import org.tarndb.planner.analyzer.AggregateBinder;
@@ -76,9 +76,6 @@ import org.tarndb.txn.view.VersionReadView;
  * IDs, so every node and every restore gets the same definitions. SQL that has references is kept. Not thread-safe.
  */
 final class Rebinder {
-    /** Matches a string, or else captures the two parts of a called name. */
-    private static final Pattern CALL = Pattern.compile(
-            "'[^']*'|(?<![\\w.])((?:\"[^\"]*\")+|[\\w$\\P{ASCII}]+)\\.((?:\"[^\"]*\")+|[\\w$\\P{ASCII}]+)(?=\\()");
 
     private final DatabaseVersion version;
     private final Catalog catalog;
@@ -336,27 +333,41 @@ final class Rebinder {
     /** Converts only the calls in a query that cannot be bound, because the columns of a table snapshot are unknown. */
     private StoredSql withRoutineIds(StoredSql sql) {
         List<SqlReference> references = new ArrayList<>();
-        String template = CALL.matcher(sql.text()).replaceAll(call -> {
-            List<String> parts = call.group(1) == null ? null : Identifiers.split(call.group(), '.');
-            List<RoutineDef> called = parts == null
-                    ? List.of()
-                    : Lists.filter(
-                            catalog.routines(new ObjectName(parts.get(0), parts.get(1))),
-                            routine -> sql.uses().contains(ObjectAddress.of(routine)));
-            if (called.isEmpty()) {
-                return "$0";
-            } else if (called.size() > 1) {
-                throw new TarnException(
-                        ErrorCode.FEATURE_NOT_SUPPORTED,
-                        "a query of a table snapshot calls several overloads of " + call.group());
+        String text = sql.text();
+        List<String> tokens = Lists.map(Highlighter.highlight(text), span -> text.substring(span.start(), span.end()));
+        StringBuilder template = new StringBuilder();
+        for (int i = 0; i < tokens.size(); i++) {
+            boolean isCall = i + 3 < tokens.size()
+                    && tokens.get(i + 1).equals(".")
+                    && tokens.get(i + 3).equals("(")
+                    && (i == 0 || !tokens.get(i - 1).equals("."));
+            RoutineDef routine = isCall ? calledBy(sql, String.join("", tokens.subList(i, i + 3))) : null;
+            if (routine == null) {
+                template.append(tokens.get(i));
+            } else {
+                references.add(new SqlReference.Name(
+                        ObjectAddress.of(routine), true, false, routine.name().schema()));
+                references.add(new SqlReference.Name(
+                        ObjectAddress.of(routine), false, false, routine.name().name()));
+                template.append(StoredSql.PLACEHOLDER + "." + StoredSql.PLACEHOLDER);
+                i += 2;
             }
-            RoutineDef routine = called.get(0);
-            references.add(new SqlReference.Name(
-                    ObjectAddress.of(routine), true, false, routine.name().schema()));
-            references.add(new SqlReference.Name(
-                    ObjectAddress.of(routine), false, false, routine.name().name()));
-            return StoredSql.PLACEHOLDER + "." + StoredSql.PLACEHOLDER;
-        });
-        return new StoredSql(template, sql.uses(), references);
+        }
+        return new StoredSql(template.toString(), sql.uses(), references);
+    }
+
+    /** Returns the routine with a qualified name among those that some SQL uses, or null. */
+    private @Nullable RoutineDef calledBy(StoredSql sql, String name) {
+        List<String> parts = Identifiers.split(name, '.');
+        List<RoutineDef> called = parts == null || parts.size() != 2
+                ? List.of()
+                : Lists.filter(
+                        catalog.routines(new ObjectName(parts.get(0), parts.get(1))),
+                        routine -> sql.uses().contains(ObjectAddress.of(routine)));
+        if (called.size() > 1) {
+            throw new TarnException(
+                    ErrorCode.FEATURE_NOT_SUPPORTED, "a query of a table snapshot calls several overloads of " + name);
+        }
+        return called.isEmpty() ? null : called.get(0);
     }
 }

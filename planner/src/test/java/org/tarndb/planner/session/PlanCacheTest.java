@@ -88,8 +88,7 @@ class PlanCacheTest {
                     (DefaultPreparedSql) client.session().prepare("SELECT id FROM t ORDER BY id OFFSET ? LIMIT ?");
             PlannedStatement first = page.planned();
             for (long rows : new long[] {1, 20, 32, 1000}) {
-                PlannedStatement chosen = page.session()
-                        .preparer()
+                PlannedStatement chosen = page.preparer()
                         .forValues(page.parsed(), first, Client.parameters(0L, rows), Cancellation.never());
                 assertEquals(rows <= 32, chosen.plan() == first.plan(), "LIMIT " + rows);
             }

@@ -7,7 +7,6 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -349,10 +348,7 @@ public record IndexShape(
                 .distinct()
                 .flatMap(name -> catalog.schemas().stream()
                         .flatMap(schema -> catalog.routines(new ObjectName(schema, name)).stream()))
-                .filter(routine -> Pattern.compile(
-                                "(?i)(?<!\\w)" + Pattern.quote(routine.name().schema()) + "(?!\\w)")
-                        .matcher(schemas)
-                        .find())
+                .filter(routine -> StoredSql.hasWord(schemas, routine.name().schema(), true))
                 .map(ObjectAddress::of)
                 .toList();
     }

@@ -224,11 +224,16 @@ public final class StoredSql {
 
     /** Returns whether the SQL may use a name for a column, a FROM item or a parameter. */
     private boolean mentions(String name) {
-        return Pattern.compile("(?<!\\w)" + Pattern.quote(name.replace("\"", "\"\"")) + "(?!\\w)")
-                        .matcher(template.text)
-                        .find()
+        return hasWord(template.text, name.replace("\"", "\"\""), false)
                 || template.references.stream()
                         .anyMatch(reference -> reference instanceof SqlReference.Alias alias && alias.hasLabel(name));
+    }
+
+    /** Returns whether a word occurs in SQL, including its strings, which a routine may execute. */
+    public static boolean hasWord(String text, String word, boolean ignoresCase) {
+        return Pattern.compile("(?<!\\w)" + Pattern.quote(word) + "(?!\\w)", ignoresCase ? Pattern.CASE_INSENSITIVE : 0)
+                .matcher(text)
+                .find();
     }
 
     /** Returns a copy of an expression for a table whose columns have other numbers. */

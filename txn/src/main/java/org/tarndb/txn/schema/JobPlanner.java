@@ -9,7 +9,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -38,6 +37,7 @@ import org.tarndb.storage.catalog.RowConversion;
 import org.tarndb.storage.catalog.RowConversion.Step;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SequenceDef;
+import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -253,10 +253,8 @@ public final class JobPlanner {
     private static boolean mayName(RoutineDef routine, SchemaObject object) {
         return routine.id() == object.id()
                 || (routine.form() == RoutineDef.Form.STRING
-                        && Pattern.compile("(?i)(?<!\\w)"
-                                        + Pattern.quote(object.name().name()) + "(?!\\w)")
-                                .matcher(routine.body().text())
-                                .find());
+                        && StoredSql.hasWord(
+                                routine.body().text(), object.name().name(), true));
     }
 
     private RowConversion conversion(List<CheckDef> checks, List<SchemaObject> uncommitted) {

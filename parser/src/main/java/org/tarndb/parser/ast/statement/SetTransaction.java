@@ -10,4 +10,7 @@ import org.tarndb.parser.ast.Position;
  * @param snapshot the ID of the snapshot to import, or null
  */
 public record SetTransaction(
-        boolean session, TransactionModes modes, @Nullable String snapshot, Position position) implements Statement {}
+        boolean session,
+        TransactionModeList modes,
+        @Nullable String snapshot,
+        Position position) implements Statement {}

@@ -5,7 +5,7 @@ import org.tarndb.parser.ast.Node;
 import org.tarndb.parser.ast.Position;
 
 /** The modes of START TRANSACTION or SET TRANSACTION. Omitted modes are null. */
-public record TransactionModes(
+public record TransactionModeList(
         @Nullable IsolationLevel isolation,
         @Nullable Boolean readOnly,
         @Nullable Boolean deferrable,
