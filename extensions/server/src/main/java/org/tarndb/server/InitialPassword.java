@@ -79,6 +79,7 @@ final class InitialPassword implements AutoCloseable {
             Path file = configuredFile != null ? configuredFile : usedFile;
             if (file == null) {
                 file = Files.createTempFile("tarn-", ".password");
+                file.toFile().deleteOnExit(); // A named in-memory database usually stays open until then.
             }
             usedFile = file;
             String password = Files.exists(file)

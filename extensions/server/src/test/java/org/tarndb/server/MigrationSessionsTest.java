@@ -54,7 +54,7 @@ class MigrationSessionsTest {
     void losesNoWrite(String script, String setting, String dml, String protocol, String engine) throws SQLException {
         String address = "mem:" + UUID.randomUUID();
         ExecutorService threads = Executors.newCachedThreadPool();
-        try (TestServer server = new TestServer(address + ";listen=0;default_engine=" + engine);
+        try (TestServer server = new TestServer(address + ";keep_open=false;listen=0;default_engine=" + engine);
                 Connection migration = connect(server, address, protocol);
                 Connection writer = connect(server, address, protocol)) {
             TestServer.run(migration, "SET online_ddl = " + setting + "; SET online_dml = " + dml);
@@ -184,7 +184,7 @@ class MigrationSessionsTest {
     @ValueSource(strings = {"embedded", "simple", "extended"})
     void fallbackWarnsAndIsCounted(String protocol) throws SQLException {
         String address = "mem:" + UUID.randomUUID();
-        try (TestServer server = new TestServer(address + ";listen=0");
+        try (TestServer server = new TestServer(address + ";keep_open=false;listen=0");
                 Connection migration = connect(server, address, protocol);
                 Statement statement = migration.createStatement()) {
             server.run("""
@@ -215,7 +215,7 @@ class MigrationSessionsTest {
     @ValueSource(strings = {"embedded", "extended"})
     void noRowIsNewerThanTheTimeThatTheClientHasRead(String protocol) throws SQLException {
         String address = "mem:" + UUID.randomUUID();
-        try (TestServer server = new TestServer(address + ";listen=0");
+        try (TestServer server = new TestServer(address + ";keep_open=false;listen=0");
                 Connection migration = connect(server, address, protocol)) {
             server.run("CREATE TABLE t (at timestamptz DEFAULT now()); SET lock_timeout = '1ms'");
             TestServer.run(migration, "SET online_ddl = prefer; BEGIN; ALTER TABLE t ADD n int");

@@ -14,12 +14,14 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.KeyStore;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.BitSet;
@@ -30,6 +32,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.OS;
@@ -43,6 +46,7 @@ import org.tarndb.planner.api.ServerSettings;
 import org.tarndb.planner.api.Session;
 import org.tarndb.planner.api.SessionFactory;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.testkit.ChildJvm;
 import org.tarndb.storage.testkit.ExternalPrograms;
 
 /** Authentication, TLS, and the administration of the server and its connections. */
@@ -71,6 +75,26 @@ class SecurityTest {
                     .close();
             assertFalse(Files.exists(file));
         }
+    }
+
+    /** Prints the warning that names the password file, and exits without closing the database. */
+    static final class InMemoryServer {
+        public static void main(String[] args) throws SQLException {
+            System.out.print(DriverManager.getConnection("jdbc:tarn:mem:exit;listen=0")
+                    .getWarnings()
+                    .getMessage());
+            System.exit(0);
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void exitDeletesTemporaryPasswordFile() throws Exception {
+        Process server = ChildJvm.of(InMemoryServer.class.getName()).start();
+        String warning = new String(server.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertEquals(0, server.waitFor());
+        assertTrue(warning.endsWith(".password"), warning);
+        assertFalse(Files.exists(Path.of(warning.replaceFirst(".* is in ", ""))));
     }
 
     @Test
