@@ -85,6 +85,24 @@ final class Bootstrap {
                 .equals(List.of(config.self));
     }
 
+    /**
+     * Returns whether all other members answer, and too few of them run a Raft server to elect a leader. No leader can
+     * then replace this node's copied files, as after the whole cluster was moved.
+     */
+    boolean isMajorityCopied() {
+        List<Member> members =
+                membership().map(LogDirectory.Membership::members).orElse(config.peers);
+        int running = 0;
+        for (Member member : members) {
+            try {
+                running += member.equals(config.self) || context.client().clusterOf(member) == null ? 0 : 1;
+            } catch (IOException e) {
+                return false;
+            }
+        }
+        return running <= members.size() / 2;
+    }
+
     private void validate(Contact contact) {
         LogPosition position = replica.position();
         // Without a leader, it may be the peer that is in the wrong cluster.
@@ -195,9 +213,11 @@ final class Bootstrap {
 
     /** Returns the log index that a copy must include, or the maximum if this node cannot know it. */
     private long requiredIndex(UUID cluster, boolean logIntact) {
+        LogDirectory directory = new LogDirectory(config, cluster);
         return logIntact
                 ? replica.appliedIndex()
-                : LogDirectory.ifIntact(new LogDirectory(config, cluster)::readWatermark)
+                : LogDirectory.ifIntact(directory::readWatermark)
+                        .filter(watermark -> !directory.isCopy())
                         .map(watermark -> Math.max(watermark.index(), replica.appliedIndex()))
                         .orElse(Long.MAX_VALUE);
     }

@@ -3,6 +3,7 @@ package org.tarndb.replication;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -12,6 +13,7 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.util.ProtoUtils;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.checkpoint.DatabaseFiles;
 import org.tarndb.storage.env.FileHandle;
 import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.error.ErrorCode;
@@ -28,6 +30,7 @@ import org.tarndb.txn.commit.LogPosition;
 final class LogDirectory {
     private static final SectionType MEMBERSHIP = new SectionType("TARN-MEM", 1, "membership file");
     private static final SectionType WATERMARK = new SectionType("TARN-ACK", 1, "log watermark");
+    private static final SectionType ORIGIN = new SectionType("TARN-ORG", 1, "origin file");
     private static final int MAX_FILE_BYTES = 1 << 20;
 
     private final FileSystem files;
@@ -38,6 +41,8 @@ final class LogDirectory {
     private final Path membershipFile;
     private final Path watermarkFile;
     private final Path damageMarker;
+    private final Path originFile;
+    private final Path identityFile;
 
     /**
      * The content of the membership file.
@@ -55,6 +60,8 @@ final class LogDirectory {
         this.membershipFile = path.resolve("membership");
         this.watermarkFile = path.resolve("watermark");
         this.damageMarker = path.resolve("damaged-run");
+        this.originFile = path.resolve("origin");
+        this.identityFile = config.directory.resolveSibling(DatabaseFiles.IDENTITY_NAME);
     }
 
     /** Returns the directories of the clusters in which the node has run a Raft server. */
@@ -83,6 +90,44 @@ final class LogDirectory {
                 files.syncDirectory(other.path);
             }
         }
+    }
+
+    /** Returns whether the files were copied since {@link #recordOrigin}, and so may be older than the node's last state. */
+    boolean isCopy() {
+        List<String> recorded = readOrigin();
+        List<String> identity = fingerprints(identityFile);
+        if (recorded.isEmpty() || identity.isEmpty()) {
+            return false;
+        }
+        // A tool that restores only changed files leaves the identity file alone, but replaces the watermark.
+        return Collections.disjoint(recorded, identity)
+                || (recorded.containsAll(identity)
+                        && files.exists(watermarkFile)
+                        && Collections.disjoint(recorded, fingerprints(watermarkFile)));
+    }
+
+    /** Declares that the files have everything that the node has acknowledged. */
+    void recordOrigin() {
+        String text =
+                String.join("\n", fingerprints(identityFile)) + "\n" + String.join("\n", fingerprints(watermarkFile));
+        replace(originFile, FileSection.encode(ORIGIN, text.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    private List<String> readOrigin() {
+        return ifIntact(() -> StandardCharsets.UTF_8
+                        .decode(read(originFile, ORIGIN))
+                        .toString()
+                        .lines()
+                        .toList())
+                .orElse(List.of());
+    }
+
+    private List<String> fingerprints(Path file) {
+        return files.exists(file)
+                ? files.fingerprints(file).stream()
+                        .map(value -> file.getFileName() + " " + value)
+                        .toList()
+                : List.of();
     }
 
     boolean hasDamageMarker() {
@@ -206,6 +251,7 @@ final class LogDirectory {
         files.createDirectories(path);
         replace(watermarkFile, encode(new Watermark.Value(Math.max(term, knownTerm), index)));
         writeMembers(members);
+        recordOrigin();
     }
 
     /** Makes the creation, renaming and deletion of segments durable. Returns the open segment, if any. */

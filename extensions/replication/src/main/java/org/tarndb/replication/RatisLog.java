@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.format.FileErrors;
 import org.tarndb.txn.cluster.Cluster;
 import org.tarndb.txn.cluster.NodeStatus;
 import org.tarndb.txn.commit.LogPosition;
@@ -52,7 +53,7 @@ final class RatisLog implements ReplicatedLog {
     private volatile @Nullable LogPosition checkpointed;
     private volatile @Nullable RaftNode node;
 
-    /** The server that answers peers until this node has a cluster. */
+    /** The server that answers peers until this node has a cluster, or has verified that its files are current. */
     private volatile @Nullable RaftServer placeholder;
 
     /** Why the log may lack something that this node has acknowledged, or null. */
@@ -107,12 +108,22 @@ final class RatisLog implements ReplicatedLog {
             if (directory().hasDamageMarker()) {
                 replica.verifyRuns();
             }
-            startNode(bootstrap);
+            if (directory().isCopy() && !bootstrap.isAlone()) {
+                logDamage = FileErrors.corrupted(
+                        "the node's files were restored or copied, and may lack acknowledged commits");
+                startPlaceholder();
+            } else {
+                startNode(bootstrap);
+            }
         } else if (LogDirectory.used(config).isEmpty()) {
-            placeholder = config.startServer(config.directory.resolve("none"), null, new BaseStateMachine());
+            startPlaceholder();
         }
         loop(() -> supervise(bootstrap));
         loop(this::send);
+    }
+
+    private void startPlaceholder() {
+        placeholder = config.startServer(config.directory.resolve("none"), null, new BaseStateMachine());
     }
 
     private void loop(Runnable step) {
@@ -142,7 +153,11 @@ final class RatisLog implements ReplicatedLog {
                 watch(running, bootstrap);
             } else {
                 if (id() == null || (damage() != null && !bootstrap.isAlone())) {
-                    bootstrap.acquire(id() != null && logDamage == null);
+                    if (id() != null && directory().isCopy() && bootstrap.isMajorityCopied()) {
+                        directory().recordOrigin();
+                    } else {
+                        bootstrap.acquire(id() != null && logDamage == null);
+                    }
                     logDamage = null;
                     setProblem("");
                 }
@@ -201,6 +216,7 @@ final class RatisLog implements ReplicatedLog {
             members.forEach(member -> config.requireSecure(member.address()));
             replica().deleteDamagedFiles();
             directory.retireOthers(config);
+            directory.recordOrigin();
             directory.setDamageMarker(members.size() > 1 && replica().damage() != null);
             stopNode(problem);
             node = new RaftNode(context(), checkpoint, directory, members);

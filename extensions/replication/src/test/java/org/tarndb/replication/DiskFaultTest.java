@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.tarndb.replication.TestCluster.assertFails;
 
+import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -128,6 +129,54 @@ class DiskFaultTest {
         cluster.stop(node);
         Files.delete(file(node, ".*\\.manifest"));
         Files.write(manifest, bytes);
+    }
+
+    private void copy(String from, String to) throws IOException {
+        Path source = directory.resolve(from);
+        for (Path path : walk(source).toList()) {
+            Files.copy(path, directory.resolve(to).resolve(source.relativize(path)));
+        }
+    }
+
+    private void replace(String node, String copy) throws IOException {
+        Files.move(directory.resolve(node), directory.resolve(copy + "-replaced"));
+        Files.move(directory.resolve(copy), directory.resolve(node));
+    }
+
+    @Test
+    @Tag("slow")
+    void restoredDirectoryDoesNotElectNodeThatLacksCommit() throws Exception {
+        startWithRows();
+        cluster.stop("b");
+        copy("b", "old");
+        start("b");
+        assertRows(1000);
+        cluster.stop("c");
+        insertUpTo(1001);
+        cluster.stop("a");
+        cluster.stop("b");
+        replace("b", "old");
+
+        start("b");
+        start("c");
+        cluster.awaitLocal("b", "role <> 'JOINING' OR error LIKE '%restored or copied%could not reach%'");
+        assertEquals("JOINING", cluster.local("b", "role"));
+        start("a");
+        assertRows(1001);
+    }
+
+    @Test
+    @Tag("slow")
+    void movedClusterStarts() throws Exception {
+        startWithRows();
+        cluster.close();
+        for (String node : NODES) {
+            copy(node, node + "-copy");
+            replace(node, node + "-copy");
+            start(node);
+        }
+        insertUpTo(1001);
+        assertRows(1001);
     }
 
     private UUID clusterId(String node) throws SQLException {

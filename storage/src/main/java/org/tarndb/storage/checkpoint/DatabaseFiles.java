@@ -45,6 +45,8 @@ import org.tarndb.storage.journal.JournalFiles;
  */
 public final class DatabaseFiles implements AutoCloseable {
     public static final String RAFT_NAME = "raft";
+
+    public static final String IDENTITY_NAME = DatabaseIdentity.FILE_NAME;
     public static final String DATABASES_NAME = "databases";
 
     private static final String DAMAGED_NAME = "damaged";
