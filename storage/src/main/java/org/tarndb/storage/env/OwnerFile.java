@@ -37,6 +37,9 @@ final class OwnerFile implements AutoCloseable {
     /** The position of the start time in /proc/PID/stat, counted from the field after the command. */
     private static final int START_FIELD = 19;
 
+    private static final long OWN_PID = ProcessHandle.current().pid();
+    private static final @Nullable String OWN_START = startOf(OWN_PID);
+
     /** The files of this class loader, by the directory that they protect. */
     private static final Map<Path, OwnerFile> OWNED = new ConcurrentHashMap<>();
 
@@ -70,7 +73,7 @@ final class OwnerFile implements AutoCloseable {
 
     /** Tells the owner from a later process with its ID, and from the owner of the file that this one is a copy of. */
     private static boolean isOwner(long pid, Path path, String recorded) throws IOException {
-        if (pid == ProcessHandle.current().pid()) {
+        if (pid == OWN_PID) {
             return false;
         }
         Object inode = inodeOf(path);
@@ -146,9 +149,9 @@ final class OwnerFile implements AutoCloseable {
                 throw LocalLease.inUse(path, "another process");
             }
             OwnerFile owned = new OwnerFile(path, file);
-            long pid = ProcessHandle.current().pid();
             try {
-                file.write((description + "\n" + pid + "\n" + startOf(pid) + " " + owned.inode + "\n").getBytes(UTF_8));
+                file.write(
+                        (description + "\n" + OWN_PID + "\n" + OWN_START + " " + owned.inode + "\n").getBytes(UTF_8));
             } catch (IOException e) {
                 requireDiskFull(e);
             }

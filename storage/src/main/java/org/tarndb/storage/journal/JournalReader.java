@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.env.FileSystem;
+import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.format.FileErrors;
 import org.tarndb.storage.journal.JournalEnd.SegmentInfo;
 import org.tarndb.storage.journal.SegmentReader.Frame;
@@ -32,6 +33,10 @@ public final class JournalReader implements AutoCloseable {
 
     private final List<SegmentInfo> finished = new ArrayList<>();
     private @Nullable SegmentReader segment;
+
+    /** The offset at which the next segment continues. A writer that has lost the directory can append after it. */
+    private long segmentEnd;
+
     private long offset;
     private long lastCsn;
     /** The offset up to which the current segment is known to have been forced. */
@@ -96,7 +101,24 @@ public final class JournalReader implements AutoCloseable {
             offset = JournalLayout.headerBytes(files);
             forcedTo = JournalLayout.headerBytes(files);
             lastCsn = segment.header().previousCsn();
+            findSegmentEnd(segment.header().salt());
         }
+    }
+
+    private void findSegmentEnd(long salt) {
+        segmentEnd = remaining.stream()
+                .skip(1)
+                .findFirst()
+                .map(name -> {
+                    try (SegmentReader following = SegmentReader.open(files, name, databaseId)) {
+                        SegmentHeader header = following.header();
+                        return header.previousSalt() == salt ? header.previousEnd() : Long.MAX_VALUE;
+                    } catch (TarnException e) {
+                        FileErrors.requireDamage(e); // It is reported after the records that precede it.
+                        return Long.MAX_VALUE;
+                    }
+                })
+                .orElse(Long.MAX_VALUE);
     }
 
     /** Advances to the next record. Returns false at the end of the journal. */
@@ -134,6 +156,9 @@ public final class JournalReader implements AutoCloseable {
 
     /** Reads one record. If no complete record remains, returns false and leaves {@code offset} after the last one. */
     private boolean nextInSegment(SegmentReader reader) {
+        if (offset == segmentEnd) {
+            return false;
+        }
         Frame frame = reader.frameAt(offset);
         if (frame != null && frame.has(JournalLayout.FLAG_CLOSED)) {
             forcedTo = frame.syncedTo();
@@ -218,6 +243,7 @@ public final class JournalReader implements AutoCloseable {
         offset = JournalLayout.headerBytes(files);
         forcedTo = JournalLayout.headerBytes(files);
         lastCsn = following.header().previousCsn();
+        findSegmentEnd(following.header().salt());
     }
 
     private void checkLink(SegmentReader previous, SegmentReader following) {

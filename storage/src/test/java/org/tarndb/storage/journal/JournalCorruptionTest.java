@@ -63,6 +63,23 @@ class JournalCorruptionTest {
         assertEquals(8, JournalFixture.read(files, 0).records().size());
     }
 
+    /** A former owner of the directory was suspended after its check, and writes once its successor has continued. */
+    @Test
+    void ignoresLateWriteOfFormerOwner() throws InterruptedException {
+        JournalFixture former = JournalFixture.open(JournalFixture.ONE_SEGMENT);
+        former.append(1, new byte[1]);
+        JournalFixture successor = JournalFixture.open(former.files, 0, JournalFixture.ONE_SEGMENT, 2);
+        successor.append(2, new byte[2]);
+        former.append(2, new byte[99]);
+        former.journal.close();
+        successor.journal.close();
+        assertEquals(
+                List.of(1, 2),
+                JournalFixture.read(former.files, 0).records().values().stream()
+                        .map(record -> record.length)
+                        .toList());
+    }
+
     /** No later frame proves that the last record was forced, so its corruption looks like a torn write. */
     @Test
     void treatsOnlyLastRecordAsTornWithoutWatermark() throws InterruptedException {
