@@ -2,6 +2,7 @@ package org.tarndb.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.tarndb.cli.ShellRun.csv;
 
@@ -14,6 +15,7 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -208,6 +210,49 @@ class BackupTrustTest {
         }
         tarn(0, "backups", backups, "--check");
         assertRestores(102, "--backup", "1");
+    }
+
+    /** Commits a row, and waits until the archive's error matches a pattern. */
+    private static void insertAndAwaitError(Statement statement, String pattern) throws SQLException {
+        statement.execute("INSERT INTO t VALUES (0)");
+        statement.execute("CHECKPOINT");
+        String query = "SELECT FROM information_schema.tarn_database WHERE coalesce(archive_error, '') LIKE '" + pattern
+                + "' AND (archive_error IS NOT NULL OR archived_csn = confirmed_csn)";
+        assertTimeoutPreemptively(Duration.ofMinutes(1), () -> {
+            while (!statement.executeQuery(query).next()) {
+                Thread.sleep(10);
+            }
+        });
+    }
+
+    @Test
+    void archiveReportsOlderCopyOfRepositoryUntilNextBackup() throws Exception {
+        copy("backups", "older");
+        try (Connection owner = DriverManager.getConnection("jdbc:tarn:" + db + ";allowed_locations=*");
+                Statement statement = owner.createStatement()) {
+            insertAndAwaitError(statement, "");
+        }
+        swap("backups", "older");
+        try (Connection owner = DriverManager.getConnection("jdbc:tarn:" + db + ";allowed_locations=*");
+                Statement statement = owner.createStatement()) {
+            insertAndAwaitError(statement, "%has a gap%");
+            statement.execute("BACKUP TO '" + backups + "'");
+            insertAndAwaitError(statement, "");
+        }
+        assertRestores(103);
+    }
+
+    @Test
+    void archiveKeepsRecordsWhileRepositoryIsMissing() throws Exception {
+        Files.createDirectory(directory.resolve("unmounted"));
+        swap("backups", "unmounted");
+        try (Connection owner = DriverManager.getConnection("jdbc:tarn:" + db + ";allowed_locations=*");
+                Statement statement = owner.createStatement()) {
+            insertAndAwaitError(statement, "%is empty%");
+            swap("backups", "unmounted");
+            insertAndAwaitError(statement, "");
+        }
+        assertRestores(102);
     }
 
     @Test

@@ -103,6 +103,15 @@ public final class Archiver implements AutoCloseable {
     // Confined to the thread.
     private final Map<BackupLocation, BackupRepository> repositories = new HashMap<>();
 
+    /** The last commit that was uploaded to each open repository, if a restore could reach it. */
+    private final Map<BackupLocation, CommitPoint> verified = new HashMap<>();
+
+    /** The last commit that was uploaded to each repository with a gap. */
+    private final Map<BackupLocation, CommitPoint> unreachable = new HashMap<>();
+
+    /** The location that the database has written, or had when it was opened. It cannot be empty. */
+    private @Nullable BackupLocation established;
+
     /** The server's location for which {@link #joinServer} has last succeeded. */
     private @Nullable BackupLocation joined;
 
@@ -129,6 +138,7 @@ public final class Archiver implements AutoCloseable {
         this.unsealed = database.archiveDirectory().resolve("unsealed");
         this.confirmed = stored.recovered().state().version();
         this.enabled = hasArchive(confirmed);
+        this.established = BackupLocation.ofArchive(confirmed.catalog());
         this.journalEndCsn = replicated ? confirmed.csn() : Long.MAX_VALUE;
         this.sealed = CommitPoint.of(
                 stored.checkpoints().latest().map(Checkpoint::version).orElseGet(DatabaseVersion::empty));
@@ -478,6 +488,11 @@ public final class Archiver implements AutoCloseable {
         if (failure != null) {
             throw failure;
         }
+        unreachable.keySet().retainAll(locations);
+        for (BackupLocation location : unreachable.keySet()) {
+            throw FileErrors.corrupted("archive in \"" + location.address() + "\" has a gap after the newest backup")
+                    .withHint("Create a new backup.");
+        }
     }
 
     /** Backs up a database that is younger than the server's backups, because its records need a starting point. */
@@ -499,9 +514,19 @@ public final class Archiver implements AutoCloseable {
 
     private void upload(List<ArchiveFile> batch, BackupLocation location, boolean thenForget) {
         BackupRepository repository = repository(location);
+        boolean continues = false;
         if (!batch.isEmpty()) {
             location.authorize(accessTo(location), files);
+            if (location.equals(established) && repository.isEmpty()) {
+                throw FileErrors.corrupted("archive location \"" + repository.address + "\" is empty")
+                        .withHint("Mount its volume, or create a new backup there.");
+            }
             backups.get().claim(repository);
+            established = location.equals(BackupLocation.ofArchive(confirmed.catalog())) ? location : established;
+            CommitPoint previous = verified.remove(location);
+            continues = previous != null
+                    && repository.lastArchived().filter(previous::isWithin).isPresent()
+                    && batch.get(0).previous().equals(previous);
         }
         for (ArchiveFile file : batch) {
             repository.store.putFile(file.key(), pathOf(file));
@@ -511,6 +536,22 @@ public final class Archiver implements AutoCloseable {
             if (thenForget) {
                 forget(file);
             }
+        }
+        if (!batch.isEmpty()) {
+            verify(location, batch.get(batch.size() - 1).last(), continues);
+        } else if (unreachable.containsKey(location)) {
+            verify(location, unreachable.get(location), false);
+        }
+    }
+
+    /** Reports a repository that has lost records, as by a return to an earlier state, until it has a new backup. */
+    private void verify(BackupLocation location, CommitPoint last, boolean continues) {
+        BackupRepository repository = repository(location);
+        if (continues || repository.reaches(last.csn())) {
+            unreachable.remove(location);
+            verified.put(location, last);
+        } else {
+            unreachable.put(location, last);
         }
     }
 
@@ -522,6 +563,7 @@ public final class Archiver implements AutoCloseable {
     private void closeRepositories() {
         List<BackupRepository> open = List.copyOf(repositories.values());
         repositories.clear();
+        verified.clear();
         open.forEach(BackupRepository::close);
     }
 

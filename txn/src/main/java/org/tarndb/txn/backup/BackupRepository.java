@@ -6,6 +6,7 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -584,6 +585,22 @@ final class BackupRepository implements AutoCloseable {
                 .map(POINT_NAME::matcher)
                 .filter(Matcher::matches)
                 .map(name -> CommitPoint.parse(name, 1));
+    }
+
+    /** Returns whether the archive files continue the newest backup up to a CSN, as far as their names show. */
+    boolean reaches(long csn) {
+        List<BackupInfo> backups = backups();
+        long reached = backups.isEmpty()
+                ? csn
+                : backups.get(backups.size() - 1).point().csn();
+        List<ArchiveFile> files = new ArrayList<>(archiveFiles());
+        files.sort(Comparator.comparingLong(file -> file.previous().csn()));
+        for (ArchiveFile file : files) {
+            reached = file.previous().csn() <= reached
+                    ? Math.max(reached, file.last().csn())
+                    : reached;
+        }
+        return reached >= csn;
     }
 
     /** Returns the highest CSN that the archive or a backup has reached. */
