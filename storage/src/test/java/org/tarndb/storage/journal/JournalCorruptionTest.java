@@ -102,7 +102,7 @@ class JournalCorruptionTest {
         SimulatedFileSystem files = journal(false);
         Path last = files.list(JournalFixture.DIRECTORY).get(1);
         byte[] original = files.contents(last);
-        int lastRecord = (int) (original.length - JournalLayout.frameBytes(17 * 4));
+        int lastRecord = original.length - JournalLayout.frameBytes(17 * 4);
         for (int length = lastRecord + 1; length < original.length; length++) {
             files.setContents(last, Arrays.copyOf(original, length));
             assertTornTail(files, last, lastRecord, 7);
