@@ -193,7 +193,7 @@ public final class Backups {
                     long nowMicros = DateTimes.toMicros(env.clock().now());
                     ConfirmedState state = pipeline.confirmedState();
                     if (tried.containsAll(listedIn(state.version()).keySet())) {
-                        backup = job.backUp(state, ownerId(), nowMicros, others.values());
+                        backup = new BackupWriter(job).backUp(state, ownerId(), nowMicros, others.values());
                     }
                 }
             }
@@ -237,7 +237,7 @@ public final class Backups {
             claim(job.repository);
             job.repository.lock(main.nodeId.get()); // Retention has the same, so neither waits after a crash.
             long nowMicros = DateTimes.toMicros(env.clock().now());
-            return job.backUp(pipeline.confirmedState(), ownerId(), nowMicros, List.of());
+            return new BackupWriter(job).backUp(pipeline.confirmedState(), ownerId(), nowMicros, List.of());
         } finally {
             addingToServer.unlock();
         }
@@ -294,7 +294,7 @@ public final class Backups {
     public List<CheckResult> check(BackupLocation location, ExternalAccess access, Cancellation cancellation) {
         try (BackupJob job = start(location, access, cancellation)) {
             job.repository.unlock(ownerId(), false);
-            return job.check(archiver, oid -> archiverOf(Long.parseLong(oid)));
+            return new RepositoryCheck(job).check(archiver, oid -> archiverOf(Long.parseLong(oid)));
         }
     }
 
@@ -334,14 +334,14 @@ public final class Backups {
             job.repository.unlock(ownerId(), change == EncryptionChange.ADD);
             Env copyEnv =
                     KeyFile.forCopy(env, path, own == null || change == EncryptionChange.REMOVE ? null : own.key());
-            return job.restore(target, path, copyEnv, warnings);
+            return new Restore(job).restore(target, path, copyEnv, warnings);
         }
     }
 
     /** Creates a database in an empty directory from a pinned version. The two share keys and, if possible, runs. */
     public void copy(DatabaseVersion version, Path directory, Cancellation cancellation) {
         FileSystem files = env.files();
-        DatabaseVersion forked = BackupJob.withFixedLayers(version);
+        DatabaseVersion forked = BackupWriter.withFixedLayers(version);
         Set<Run> shared = new HashSet<>();
         NamedStore.allOf(forked).forEach(named -> shared.addAll(named.store().runs()));
         DatabaseFiles.createCopy(env, directory, copy -> {
@@ -357,7 +357,7 @@ public final class Backups {
                     }
                 }
                 long inlineBytes =
-                        BackupJob.inlineBytes(NamedStore.allOf(forked).size());
+                        BackupWriter.inlineBytes(NamedStore.allOf(forked).size());
                 checkpoints.write(
                         NamedStore.replaceAll(
                                 forked,
