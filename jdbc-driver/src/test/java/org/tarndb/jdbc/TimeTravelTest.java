@@ -130,7 +130,7 @@ class TimeTravelTest {
         run(connection, "CREATE TABLE u (spare int, a int, b int)");
         run(connection, "INSERT INTO u VALUES (1, 2, 3)");
         run(connection, "CREATE FUNCTION f(numeric) RETURNS text RETURN $1::text");
-        run(connection, "CREATE VIEW old AS SELECT f(a) FROM u AS OF CSN " + csn());
+        run(connection, "CREATE VIEW old AS SELECT f(a) FROM u" + asOfNow());
         run(connection, "CREATE VIEW present AS SELECT f(1) FROM u FOR SYSTEM_TIME AS OF now() RIGHT JOIN t ON false");
         for (String sql : List.of(
                 "CREATE FUNCTION f(int) RETURNS text RETURN 'newer'",
@@ -155,8 +155,32 @@ class TimeTravelTest {
     }
 
     @Test
+    void definitionCannotStoreCsn() throws SQLException {
+        String count = "(SELECT count(*) FROM t AS OF CSN " + csn() + ")";
+        for (String sql : List.of(
+                "CREATE VIEW v AS SELECT " + count,
+                "CREATE MATERIALIZED VIEW v AS SELECT " + count,
+                "CREATE POLICY p ON t USING (id < " + count + ")",
+                "CREATE FUNCTION f() RETURNS bigint RETURN " + count)) {
+            assertEquals(
+                    "0A000",
+                    assertThrows(SQLException.class, () -> run(connection, sql)).getSQLState(),
+                    sql);
+        }
+        run(connection, "CREATE TABLE saved AS SELECT " + count);
+        assertEquals(2L, queryValue("TABLE saved"));
+    }
+
+    /** Returns a clause that selects the current version, once no later commit can have its time. */
+    private String asOfNow() throws SQLException {
+        Object now = queryValue("SELECT clock_timestamp()::text");
+        run(connection, "DO $$ BEGIN WHILE clock_timestamp() <= '" + now + "' LOOP END LOOP; END $$");
+        return " FOR SYSTEM_TIME AS OF '" + now + "'";
+    }
+
+    @Test
     void viewReportsColumnThatIsNewerThanItsPoint() throws SQLException {
-        String past = "t AS OF CSN " + csn();
+        String past = "t" + asOfNow();
         run(connection, "ALTER TABLE t ADD later int");
         run(connection, "CREATE VIEW mixed AS SELECT t.later, p.id FROM t, " + past + " p");
         assertEquals(4, column(connection, "TABLE mixed").size());

@@ -394,6 +394,7 @@ public record CreateRoutinePlan(
                     : analysis.get();
             SelectItem result =
                     body.atomic() ? null : ((Select) statement).items().get(0);
+            QueryReferences.rejectFixedCsn(statement);
             StoredSql stored = new BodyReferences(context, result).store(statement);
             if (!isAggregate()) {
                 QueryReferences.requireUnambiguous("body", () -> bindAgain(ddl, routine, stored));

@@ -66,6 +66,7 @@ public record CreateViewPlan(BiFunction<ReadView, StatementContext, QueryPlanner
         tree.find(QualifiedName.class).stream()
                 .flatMap(name -> Stream.ofNullable(tree.of(name).relation))
                 .forEach(table -> ddl.session().authorizer().requireOnSchema(table.schema(), Privilege.USAGE));
+        QueryReferences.rejectFixedCsn(query);
         StoredSql stored = new QueryReferences(planner.context()).store(query);
         QueryPlanner again = planner(ddl);
         again.context().withCompleteTree();

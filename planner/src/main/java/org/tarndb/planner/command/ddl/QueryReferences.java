@@ -13,6 +13,7 @@ import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.ColumnReference;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.FunctionCall;
+import org.tarndb.parser.ast.expression.Parameter;
 import org.tarndb.parser.ast.expression.WholeRow;
 import org.tarndb.parser.ast.query.Join;
 import org.tarndb.parser.ast.query.NamedTable;
@@ -25,6 +26,7 @@ import org.tarndb.parser.ast.type.TypeName;
 import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.OutputColumn;
+import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.analyzer.TypeNames;
 import org.tarndb.planner.catalog.ColumnLabels;
 import org.tarndb.planner.expr.RowField;
@@ -66,6 +68,27 @@ class QueryReferences extends ObjectReferences {
                             .withHint("Give each FROM item a distinct alias, and list the columns.")
                     : e;
         }
+    }
+
+    /**
+     * Throws FEATURE_NOT_SUPPORTED if a new definition determines a CSN itself, instead of taking it from its caller.
+     *
+     */
+    static void rejectFixedCsn(Node root) {
+        for (NamedTable table : find(NamedTable.class, root)) {
+            if (table.asOf() instanceof NamedTable.AsOf.AtCsn at && !isArgument(at.csn())) {
+                throw StatementErrors.unsupported("AS OF CSN in a stored definition", table)
+                        .withDetail("A CSN denotes another commit once a dump has been loaded.")
+                        .withHint("Use FOR SYSTEM_TIME AS OF, or pass the CSN to a function.");
+            }
+        }
+    }
+
+    /** An AS OF clause cannot read the columns of its query, so without a table, a name is a routine's parameter. */
+    private static boolean isArgument(Node value) {
+        return find(TableReference.class, value).isEmpty()
+                && !(find(Parameter.class, value).isEmpty()
+                        && find(ColumnReference.class, value).isEmpty());
     }
 
     @Override
