@@ -3,9 +3,7 @@ package org.tarndb.importer;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.storage.catalog.ColumnDef;
 
 /** A column to copy. It gets the first of its mappings that Tarn supports and that all of its values fit. */
 final class Column {
@@ -32,20 +30,6 @@ final class Column {
         this.name = name;
         this.reader = reader;
         this.mappings = mappings;
-    }
-
-    static boolean isSystemName(String name) {
-        return ColumnDef.SYSTEM_NAMES.contains(name.toLowerCase(Locale.ROOT));
-    }
-
-    /** Appends an underscore to the name of a system column, such as {@code xmin}, which a table cannot declare. */
-    static String avoidSystemName(String name) {
-        return ColumnDef.SYSTEM_NAMES.contains(name) ? name + "_" : name;
-    }
-
-    /** Returns whether {@link #avoidSystemName} has changed the name. */
-    boolean isRenamed() {
-        return name.endsWith("_") && isSystemName(sourceName.replace("\"", ""));
     }
 
     Mapping mapping() {

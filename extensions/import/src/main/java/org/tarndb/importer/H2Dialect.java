@@ -32,18 +32,26 @@ final class H2Dialect {
         }
     }
 
-    private H2Dialect() {}
+    /** The lowest precision that a version of H2 gives to a computed column. */
+    private static final int UNLIMITED_PRECISION = 65535;
+
+    final Names names = new Names(H2Dialect::fold);
 
     /** Converts a name in upper case to lower case, so that it still needs no quotes. */
-    static String fold(String name) {
-        return Column.avoidSystemName(
-                name.equals(name.toUpperCase(Locale.ROOT)) ? name.toLowerCase(Locale.ROOT) : name);
+    private static String fold(String name) {
+        return name.equals(name.toUpperCase(Locale.ROOT)) ? name.toLowerCase(Locale.ROOT) : name;
     }
 
-    static String name(Tokens name) {
-        String last = Identifiers.quote(fold(name.unquoted(name.size() - 1)));
-        String schema = name.size() == 1 ? "public" : Identifiers.quote(fold(name.unquoted(0)));
+    String name(Tokens name) {
+        String last = names.quoted(name.unquoted(name.size() - 1));
+        String schema = name.size() == 1 ? "public" : names.quoted(name.unquoted(0));
         return schema.equals("public") ? last : schema + "." + last;
+    }
+
+    /** Returns a name with its schema, so that a built-in type such as {@code money} cannot hide it. */
+    String typeName(Tokens name) {
+        return (name.size() == 1 ? "public" : names.quoted(name.unquoted(0))) + "."
+                + names.quoted(name.unquoted(name.size() - 1));
     }
 
     /** Returns a built-in type. H2 1.4 keeps the alias with which a column was declared. */
@@ -57,7 +65,7 @@ final class H2Dialect {
         }
         String name = type.toString().toUpperCase(Locale.ROOT).replaceAll(" \\(.*?\\)", "");
         Tokens arguments = type.inside(type.firstGroup());
-        String size = arguments.get(0).matches("\\d{1,7}") ? "(" + arguments.get(0) + ")" : "";
+        String size = arguments.get(0).matches("\\d{1,9}") ? "(" + arguments.get(0) + ")" : "";
         String digits = size.matches("\\([0-5]\\)") ? size : "";
         return switch (name) {
             case "BOOLEAN", "BOOL", "BIT" -> Type.of(Mapping.BOOLEAN);
@@ -65,19 +73,25 @@ final class H2Dialect {
             case "INTEGER", "INT", "INT4", "MEDIUMINT", "SIGNED", "SERIAL" -> Type.of(Mapping.BIGINT.as("integer"));
             case "BIGINT", "INT8", "LONG", "IDENTITY", "BIGSERIAL" -> Type.of(Mapping.BIGINT);
             case "REAL", "FLOAT4" -> Type.of(Mapping.exact("real", Float.class));
-            case "DOUBLE", "DOUBLE PRECISION", "FLOAT", "FLOAT8" -> Type.of(Mapping.DOUBLE);
+            case "DOUBLE", "DOUBLE PRECISION", "FLOAT8" -> Type.of(Mapping.DOUBLE);
+            case "FLOAT" ->
+                Type.of(size.matches("\\((1?\\d|2[0-4])\\)") ? Mapping.exact("real", Float.class) : Mapping.DOUBLE);
             case "NUMERIC", "DECIMAL", "DEC", "NUMBER" ->
-                size.isEmpty()
-                        ? Type.of(Mapping.NUMERIC)
-                        : Type.of(Mapping.decimal(
-                                Integer.parseInt(arguments.get(0)),
-                                arguments.size() > 2
-                                        ? Integer.parseInt(
-                                                arguments.from(2).toString().replace(" ", ""))
-                                        : 0));
+                size.isEmpty() || Integer.parseInt(arguments.get(0)) >= UNLIMITED_PRECISION
+                        ? Type.of(Mapping.SCALED_NUMERIC)
+                        : Type.of(List.of(
+                                Mapping.decimal(
+                                        Integer.parseInt(arguments.get(0)),
+                                        arguments.size() > 2
+                                                ? Integer.parseInt(arguments
+                                                        .from(2)
+                                                        .toString()
+                                                        .replace(" ", ""))
+                                                : 0),
+                                Mapping.SCALED_NUMERIC.reported()));
             case "DECFLOAT" -> new Type(H2Dialect::readDecimalFloat, List.of(Mapping.NUMERIC));
             case "CHARACTER VARYING", "VARCHAR", "VARCHAR2", "NVARCHAR", "NVARCHAR2", "VARCHAR_CASESENSITIVE" ->
-                Type.of(List.of(Mapping.TEXT.as("varchar" + size), Mapping.TEXT));
+                Type.of(List.of(Mapping.TEXT.as("varchar" + size), Mapping.TEXT.reported()));
             case "VARCHAR_IGNORECASE" -> Type.of(Mapping.ignoringCase(Mapping.TEXT.as("varchar" + size)));
             case "CHARACTER", "CHAR", "NCHAR" ->
                 Type.of(Mapping.of(
@@ -159,13 +173,13 @@ final class H2Dialect {
         return Mapping.TEXT.converter().convert(text.substring(0, end));
     }
 
-    static String translate(Tokens tokens) {
+    String translate(Tokens tokens) {
         List<String> result = new ArrayList<>();
         for (int i = 0; i < tokens.size(); i++) {
             String token = tokens.get(i);
             if (tokens.isGroup(i)) {
                 result.add("(" + translate(tokens.inside(i)) + ")");
-            } else if (token.startsWith("\"") || token.startsWith("U&\"") || Column.isSystemName(token)) {
+            } else if (token.startsWith("\"") || token.startsWith("U&\"") || names.isReplaced(token)) {
                 result.add(name(tokens.slice(i, i + 1)));
             } else if (token.startsWith("X'")) {
                 result.add("'\\x" + token.substring(2) + "::bytea");

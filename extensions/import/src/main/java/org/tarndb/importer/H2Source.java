@@ -1,8 +1,6 @@
 package org.tarndb.importer;
 
 import static java.util.stream.Collectors.joining;
-import static org.tarndb.importer.H2Dialect.name;
-import static org.tarndb.importer.H2Dialect.translate;
 
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -15,6 +13,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import org.tarndb.importer.H2Dialect.Type;
+import org.tarndb.importer.TarnImport.Difference;
 import org.tarndb.parser.Identifiers;
 
 /**
@@ -37,6 +36,27 @@ final class H2Source extends Source {
             "CHECK",
             "INVISIBLE");
 
+    private static final Set<String> MODIFIERS = Set.of(
+            "FORCE", "CACHED", "MEMORY", "UNIQUE", "NULLS", "NOT", "ALL", "DISTINCT", "HASH", "ON", "OR", "REPLACE");
+
+    /** A statement of the script, divided at the name of its object. */
+    private record Definition(Tokens sql, int kind, Tokens name, Tokens rest) {
+        static Definition of(Tokens sql) {
+            int kind = 1;
+            while (MODIFIERS.contains(sql.upper(kind))) {
+                kind++;
+            }
+            int start = sql.is(kind + 1, "IF", "NOT", "EXISTS") ? kind + 4 : kind + 1;
+            Tokens name = sql.nameAt(start);
+            return new Definition(sql, kind, name, sql.from(start + name.size()));
+        }
+
+        String command() {
+            return sql.upper(0) + " " + sql.upper(kind);
+        }
+    }
+
+    private final H2Dialect dialect = new H2Dialect();
     private final List<Step> before = new ArrayList<>();
     private final List<Step> after = new ArrayList<>();
     private final List<Step> foreignKeys = new ArrayList<>();
@@ -57,15 +77,19 @@ final class H2Source extends Source {
                     "H2 before 1.4.200 has no consistent reads; close the database and import its file", "0A000");
         }
         connection.setAutoCommit(false);
-        List<Tokens> script = query("SCRIPT NODATA NOPASSWORDS").stream()
+        List<Definition> script = query("SCRIPT NODATA NOPASSWORDS").stream()
                 .map(row -> Tokens.of(row[0], Tokens.H2))
                 .filter(statement -> statement.size() > 0)
+                .map(Definition::of)
                 .toList();
+        dialect.names.declare("schema", List.of(), "PUBLIC");
+        script.forEach(this::declare);
+        changes.addAll(dialect.names.resolve());
         script.forEach(this::add);
         // The script leaves out synonyms.
         try (ResultSet synonyms = connection.getMetaData().getTables(null, null, null, new String[] {"SYNONYM"})) {
             while (synonyms.next()) {
-                last.add(Step.unsupported("synonym " + H2Dialect.fold(synonyms.getString("TABLE_NAME"))));
+                last.add(Step.unsupported("synonym " + dialect.names.get(synonyms.getString("TABLE_NAME"))));
             }
         }
         if (!connection.getMetaData().getDatabaseProductVersion().matches("1\\.([0-3]|4\\.1([0-8]|9[0-4])).*")) {
@@ -91,50 +115,58 @@ final class H2Source extends Source {
         return steps;
     }
 
-    private void add(Tokens sql) {
-        int kind = 1;
-        while (Set.of(
-                        "FORCE",
-                        "CACHED",
-                        "MEMORY",
-                        "UNIQUE",
-                        "NULLS",
-                        "NOT",
-                        "ALL",
-                        "DISTINCT",
-                        "HASH",
-                        "ON",
-                        "OR",
-                        "REPLACE")
-                .contains(sql.upper(kind))) {
-            kind++;
+    private void declare(Definition definition) {
+        Tokens rest = definition.rest;
+        String command = definition.command();
+        boolean constraint = rest.is(0, "ADD", "CONSTRAINT");
+        if (!constraint && !command.matches("CREATE (SCHEMA|DOMAIN|SEQUENCE|TABLE|INDEX|VIEW)")) {
+            return;
         }
-        int start = sql.is(kind + 1, "IF", "NOT", "EXISTS") ? kind + 4 : kind + 1;
-        Tokens name = sql.nameAt(start);
-        Tokens rest = sql.from(start + name.size());
-        switch (sql.upper(0) + " " + sql.upper(kind)) {
+        Tokens name = constraint ? rest.nameAt(2) : definition.name;
+        String last = name.unquoted(name.size() - 1);
+        List<String> schema = name.size() == 1 ? List.of() : List.of(name.unquoted(0));
+        String kind = constraint ? "CONSTRAINT" : definition.sql.upper(definition.kind);
+        dialect.names.declare(kind.toLowerCase(Locale.ROOT), schema, last);
+        if (command.matches("CREATE (TABLE|VIEW)")) {
+            Tokens head = kind.equals("VIEW") ? rest.slice(0, rest.find("AS")) : rest;
+            for (Tokens column : head.inside(head.firstGroup()).splitAtCommas()) {
+                dialect.names.declare("column", List.of(name.unquoted(0), last), column.unquoted(0));
+            }
+        }
+    }
+
+    private void add(Definition definition) {
+        Tokens sql = definition.sql;
+        int kind = definition.kind;
+        Tokens name = definition.name;
+        Tokens rest = definition.rest;
+        switch (definition.command()) {
             case "CREATE SCHEMA" ->
-                before.add(new Step("schema " + name(name), "CREATE SCHEMA IF NOT EXISTS " + name(name)));
+                before.add(
+                        new Step("schema " + dialect.name(name), "CREATE SCHEMA IF NOT EXISTS " + dialect.name(name)));
             case "CREATE DOMAIN" -> addDomain(name, rest.from(1));
-            case "CREATE SEQUENCE" -> addSequence(name(name), rest);
+            case "CREATE SEQUENCE" -> addSequence(dialect.name(name), rest);
             case "CREATE TABLE" -> addTable(name, rest);
             case "CREATE INDEX" -> addIndex(sql.slice(0, kind), name, rest);
             case "CREATE VIEW" -> addView(name, rest);
-            case "ALTER TABLE", "ALTER DOMAIN" -> addConstraint(sql.upper(kind), name(name), rest);
+            case "ALTER TABLE", "ALTER DOMAIN" ->
+                addConstraint(
+                        sql.upper(kind), sql.is(kind, "DOMAIN") ? dialect.typeName(name) : dialect.name(name), rest);
             case "CREATE PRIMARY" ->
-                setPrimaryKey(name(sql.nameAt(sql.find("ON") + 1)), "", sql.inside(sql.firstGroup()));
+                setPrimaryKey(dialect.name(sql.nameAt(sql.find("ON") + 1)), "", sql.inside(sql.firstGroup()));
             case "CREATE USER" -> {
                 if (!name.unquoted(0).equalsIgnoreCase(user)) {
-                    last.add(Step.unsupported("user " + name(name)));
+                    last.add(Step.unsupported("user " + dialect.name(name)));
                 }
             }
             default -> {
                 if (sql.is(0, "COMMENT")) {
-                    last.add(new Step("comment on " + name(name), translate(sql)));
+                    last.add(new Step("comment on " + dialect.name(name), dialect.translate(sql)));
                 } else if (!sql.is(0, "SET") || sql.upper(1).matches("(DATABASE_)?COLLATION")) {
                     // The rest of the statement can contain a password or source code.
                     Tokens head = sql.until(Set.of("AS", "FOR", "CALL", "BEFORE", "AFTER", "INSTEAD", "COMMENT"));
-                    String object = translate(head.slice(0, head.firstGroup())).replaceFirst("^CREATE (FORCE )?", "");
+                    String object =
+                            dialect.translate(head.slice(0, head.firstGroup())).replaceFirst("^CREATE (FORCE )?", "");
                     last.add(Step.unsupported(object.toLowerCase(Locale.ROOT)));
                 }
             }
@@ -171,14 +203,15 @@ final class H2Source extends Source {
     /** Returns the type at the start of a definition. An enum becomes a type named after its column or domain. */
     private Type type(Tokens definition, Tokens owner, String suffix) {
         Tokens type = definition.until(CLAUSES);
-        Type domain = type.size() == type.nameAt(0).size() ? domains.get(name(type)) : null;
+        Type domain = type.size() == type.nameAt(0).size() ? domains.get(dialect.name(type)) : null;
         if (domain != null) {
             return domain;
         }
         if (type.is(0, "ENUM") && type.size() == 2) {
-            String name = (owner.size() == 1 ? "" : name(owner.slice(0, 1)) + ".")
-                    + Identifiers.quote(H2Dialect.fold(owner.unquoted(owner.size() - 1)) + suffix + "_enum");
-            before.add(new Step("type " + name, "CREATE TYPE " + name + " AS ENUM " + translate(type.from(1))));
+            String name = (owner.size() == 1 ? "" : dialect.name(owner.slice(0, 1)) + ".")
+                    + Identifiers.quote(dialect.names.unused(
+                            dialect.names.get(owner.unquoted(owner.size() - 1)) + suffix + "_enum"));
+            before.add(new Step("type " + name, "CREATE TYPE " + name + " AS ENUM " + dialect.translate(type.from(1))));
             return Type.of(Mapping.TEXT.as(name));
         }
         Step collation = new Step("collation nocase", Mapping.CREATE_NOCASE);
@@ -189,37 +222,46 @@ final class H2Source extends Source {
     }
 
     private void addDomain(Tokens sourceName, Tokens definition) {
-        String name = name(sourceName);
+        String name = dialect.name(sourceName);
+        String qualified = dialect.typeName(sourceName);
         Type base = type(definition, sourceName, "");
         Mapping first = base.mappings().get(0);
         before.add(new Step("domain " + name, "CREATE DOMAIN " + name + " AS " + first.type()));
-        List<Mapping> mappings = new ArrayList<>(List.of(first.as(name)));
+        List<Mapping> mappings = new ArrayList<>(List.of(first.as(qualified)));
         base.mappings().forEach(mapping -> mappings.add(mapping.change() == null ? mapping.reported() : mapping));
         domains.put(name, new Type(base.reader(), mappings));
-        addClauses(definition, "domain " + name, "ALTER DOMAIN " + name, "");
+        addClauses(definition, "domain " + name, "ALTER DOMAIN " + qualified, "");
     }
 
     private void addTable(Tokens sourceName, Tokens rest) {
-        Table table = new Table(sourceName.toString(), name(sourceName));
+        Table table = new Table(sourceName.toString(), dialect.name(sourceName));
         tables.put(table.name, table);
+        // After a restart, H2 lists a materialized view only as this table.
+        if (sourceName.unquoted(sourceName.size() - 1).endsWith("$1")) {
+            changes.add(new Difference(
+                    "table " + table.name, "copied without a query: H2 stores a materialized view under such a name"));
+        }
         addComment("TABLE " + table.name, rest);
         for (Tokens element : rest.inside(rest.firstGroup()).splitAtCommas()) {
             Tokens definition = element.from(1);
-            Type type = type(definition, sourceName, "_" + H2Dialect.fold(element.unquoted(0)));
+            Type type = type(definition, sourceName, "_" + dialect.names.get(element.unquoted(0)));
             Column column = new Column(
-                    element.get(0), name(element.slice(0, 1)), type.reader(), Mapping.withFallbacks(type.mappings()));
+                    element.get(0),
+                    dialect.name(element.slice(0, 1)),
+                    type.reader(),
+                    Mapping.withFallbacks(type.mappings()));
             table.columns.add(column);
             column.notNull = definition.has("NOT", "NULL");
             int as = definition.find("AS");
             if (definition.has("AS", "IDENTITY") || definition.has("SEQUENCE")) {
                 String options = definition.has("SEQUENCE")
-                        ? identitySequences.get(name(definition.nameAt(definition.find("SEQUENCE") + 1)))
+                        ? identitySequences.get(dialect.name(definition.nameAt(definition.find("SEQUENCE") + 1)))
                         : sequenceOptions(definition.inside(as + 2));
                 String kind = definition.has("ALWAYS") ? "ALWAYS" : "BY DEFAULT";
                 after.add(table.alter(column, "identity", "ADD GENERATED " + kind + " AS IDENTITY (" + options + ")"));
             } else if (as >= 0) {
                 column.generation = "GENERATED ALWAYS AS ("
-                        + translate(definition.from(as + 1).until(CLAUSES)) + ") STORED";
+                        + dialect.translate(definition.from(as + 1).until(CLAUSES)) + ") STORED";
             }
             addClauses(definition, table.describe(column), "ALTER TABLE " + table.name, " ALTER " + column.name);
             addComment("COLUMN " + table.name + "." + column.name, definition);
@@ -230,7 +272,7 @@ final class H2Source extends Source {
     private void addClauses(Tokens definition, String object, String alter, String column) {
         boolean identity = definition.has("AS", "IDENTITY") || definition.has("SEQUENCE");
         for (int i = 0; i < definition.size(); i++) {
-            String value = translate(definition.from(i + 1).until(CLAUSES));
+            String value = dialect.translate(definition.from(i + 1).until(CLAUSES));
             if (definition.is(i, "DEFAULT", "ON", "NULL") || definition.is(i, "NULL_TO_DEFAULT")) {
                 if (!identity) {
                     last.add(Step.unsupported("clause DEFAULT ON NULL of " + object));
@@ -255,17 +297,17 @@ final class H2Source extends Source {
             Tokens text = definition.slice(start, definition.is(start, "STRINGDECODE") ? start + 2 : start + 1);
             last.add(new Step(
                     "comment on " + object.toLowerCase(Locale.ROOT),
-                    "COMMENT ON " + object + " IS " + translate(text)));
+                    "COMMENT ON " + object + " IS " + dialect.translate(text)));
         }
     }
 
     private void addConstraint(String kind, String owner, Tokens action) {
         if (!action.is(0, "ADD", "CONSTRAINT")) {
-            last.add(Step.unsupported(translate(action) + " of " + owner));
+            last.add(Step.unsupported(dialect.translate(action) + " of " + owner));
             return;
         }
         Tokens sourceName = action.nameAt(2);
-        String name = name(sourceName.from(sourceName.size() - 1));
+        String name = dialect.name(sourceName.from(sourceName.size() - 1));
         Tokens body = action.from(2 + sourceName.size());
         addComment("CONSTRAINT " + name + " ON " + (kind.equals("DOMAIN") ? "DOMAIN " : "") + owner, body);
         while (body.size() > 0
@@ -284,7 +326,7 @@ final class H2Source extends Source {
         }
         String sql = body.is(0, "UNIQUE")
                 ? body.slice(0, body.firstGroup()) + " " + columns(body.inside(body.firstGroup()))
-                : translate(new Tokens(kept, Tokens.H2));
+                : dialect.translate(new Tokens(kept, Tokens.H2));
         (body.is(0, "FOREIGN") ? foreignKeys : after)
                 .add(new Step(
                         "constraint " + name + " on " + owner,
@@ -298,28 +340,31 @@ final class H2Source extends Source {
         }
     }
 
-    private static String columns(Tokens keys) {
-        return keys.splitAtCommas().stream().map(key -> name(key.slice(0, 1))).collect(joining(", ", "(", ")"));
+    private String columns(Tokens keys) {
+        return keys.splitAtCommas().stream()
+                .map(key -> dialect.name(key.slice(0, 1)))
+                .collect(joining(", ", "(", ")"));
     }
 
     /** Adds an index without H2's order of nulls, which would not serve Tarn's default order. */
     private void addIndex(Tokens modifiers, Tokens sourceName, Tokens rest) {
-        String name = name(sourceName.from(sourceName.size() - 1));
-        addComment("INDEX " + name(sourceName), rest);
-        String keys = translate(rest.from(rest.size() - 1)).replaceAll(" NULLS (FIRST|LAST)", "");
+        String name = dialect.name(sourceName.from(sourceName.size() - 1));
+        addComment("INDEX " + dialect.name(sourceName), rest);
+        String keys = dialect.translate(rest.from(rest.size() - 1)).replaceAll(" NULLS (FIRST|LAST)", "");
         String nulls = modifiers.has("NOT") || modifiers.has("ALL")
                 ? " " + modifiers.from(modifiers.find("NULLS")).slice(0, 3)
                 : "";
         after.add(new Step(
                 "index " + name,
                 "CREATE " + (modifiers.has("UNIQUE") ? "UNIQUE " : "") + "INDEX " + name + " ON "
-                        + name(rest.nameAt(rest.find("ON") + 1)) + " " + keys + nulls));
+                        + dialect.name(rest.nameAt(rest.find("ON") + 1)) + " " + keys + nulls));
     }
 
     private void addView(Tokens sourceName, Tokens rest) {
-        Step.View view = new Step.View(sourceName.toString(), name(sourceName));
+        Step.View view = new Step.View(sourceName.toString(), dialect.name(sourceName));
         int as = rest.find("AS");
-        String sql = "CREATE VIEW " + view.name() + " " + translate(rest.from(rest.isGroup(as - 1) ? as - 1 : as));
+        String sql =
+                "CREATE VIEW " + view.name() + " " + dialect.translate(rest.from(rest.isGroup(as - 1) ? as - 1 : as));
         last.add(new Step("view " + view.name(), sql, view));
         addComment("VIEW " + view.name(), rest.slice(0, as));
     }

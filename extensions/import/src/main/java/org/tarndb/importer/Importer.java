@@ -12,6 +12,7 @@ import org.tarndb.storage.error.Plurals;
 /** Creates a source's objects in the target, in an order that satisfies their dependencies. */
 final class Importer {
     private static final Set<String> MISSING_DEPENDENCY = Set.of("42P01", "42704", "42883", "3F000");
+    private static final Set<String> NAME_IN_USE = Set.of("42P07", "42710");
     private static final Set<String> VIOLATED_BY_ROWS = Set.of("23503", "23514");
 
     private final Source source;
@@ -26,6 +27,7 @@ final class Importer {
 
     TarnImport.Result run() throws SQLException {
         target.execute("SET TIME ZONE 'UTC'");
+        target.differences.addAll(source.changes);
         List<Step> steps = new ArrayList<>(runSteps(source.before()).keySet());
         Map<String, Long> rows = new LinkedHashMap<>();
         for (Table table : source.tables()) {
@@ -36,7 +38,11 @@ final class Importer {
             } catch (SQLException e) {
                 monitor.check();
                 String state = e.getSQLState() == null ? "58030" : e.getSQLState();
-                throw new SQLException("could not copy table " + table.name + ": " + Target.reason(e), state, e);
+                String advice = NAME_IN_USE.contains(state)
+                        ? ". In Tarn, a table cannot have the name of a sequence, type or primary key; rename one of them in the source"
+                        : "";
+                throw new SQLException(
+                        "could not copy table " + table.name + ": " + Target.reason(e) + advice, state, e);
             }
         }
         source.copyOtherData(target, monitor);

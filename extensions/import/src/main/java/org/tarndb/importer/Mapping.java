@@ -51,6 +51,12 @@ record Mapping(
     static final Mapping BIGINT = of("bigint", Long.class, Mapping::toLong);
     static final Mapping DOUBLE = of("double precision", Double.class, Mapping::toDouble);
     static final Mapping NUMERIC = of("numeric", BigDecimal.class, Mapping::toDecimal);
+    /** The mapping of decimal values whose trailing zeros count, unlike those of {@link #NUMERIC}. */
+    static final Mapping SCALED_NUMERIC = of(
+            "numeric",
+            BigDecimal.class,
+            value -> value instanceof BigDecimal number ? number.setScale(Math.max(0, number.scale())) : null);
+
     static final Mapping BOOLEAN = of("boolean", Boolean.class, Mapping::toBoolean);
     static final Mapping DATE =
             of("date", LocalDate.class, value -> parseTime(value) instanceof LocalDate date ? date : null);
@@ -98,7 +104,7 @@ record Mapping(
         return List.of(string.as(string.type + " COLLATE nocase"), string.reporting("compared case-sensitively"));
     }
 
-    static List<Mapping> decimal(int precision, int scale) {
+    static Mapping decimal(int precision, int scale) {
         Converter limited = value -> {
             BigDecimal number = toDecimal(value);
             boolean fits = number != null
@@ -106,10 +112,10 @@ record Mapping(
                     && (number.signum() == 0 || number.precision() - number.scale() <= precision - scale);
             return fits ? number : null;
         };
-        return List.of(of("numeric(" + precision + ", " + scale + ")", BigDecimal.class, limited), NUMERIC);
+        return of("numeric(" + precision + ", " + scale + ")", BigDecimal.class, limited);
     }
 
-    /** Returns the mappings of a time or timestamp type: the exact one, and one that drops nanoseconds. */
+    /** Returns the mappings of a time or timestamp type: the exact one, and those that drop offsets or nanoseconds. */
     static List<Mapping> time(String type, Class<? extends Temporal> javaClass) {
         Converter precise = value -> {
             Object time = parseTime(value);
@@ -123,8 +129,18 @@ record Mapping(
         Converter exact = value -> precise.convert(value) instanceof Temporal time && nanos(time) == 0 ? time : null;
         Converter truncated = value ->
                 precise.convert(value) instanceof Temporal time ? time.minus(nanos(time), ChronoUnit.NANOS) : null;
+        if (javaClass != OffsetDateTime.class) {
+            return List.of(
+                    of(type, javaClass, exact), of(type, javaClass, truncated).reporting("truncated to microseconds"));
+        }
+        Converter utc = value -> parseTime(value) instanceof OffsetDateTime time
+                        && time.getOffset().equals(ZoneOffset.UTC)
+                ? exact.convert(time)
+                : null;
         return List.of(
-                of(type, javaClass, exact), of(type, javaClass, truncated).reporting("truncated to microseconds"));
+                of(type, javaClass, utc),
+                of(type, javaClass, exact).reporting("converted to UTC"),
+                of(type, javaClass, truncated).reporting("converted to UTC and truncated to microseconds"));
     }
 
     Mapping array() {

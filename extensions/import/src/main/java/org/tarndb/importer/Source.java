@@ -7,10 +7,14 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import org.tarndb.importer.TarnImport.Difference;
 
 /** A database that is being imported. The constructor starts the transaction in which everything is read. */
 abstract class Source {
     final Connection connection;
+
+    /** The differences that follow from the definitions alone. */
+    final List<Difference> changes = new ArrayList<>();
 
     Source(Connection connection) {
         this.connection = connection;

@@ -16,7 +16,6 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.Identifier;
 
 /** The translation of SQLite's names, types and expressions. Anything unknown is left for Tarn to reject. */
@@ -28,11 +27,14 @@ final class SqliteDialect {
     private static final String UTC_NOW = "date_trunc('second', now() AT TIME ZONE 'UTC')";
 
     /** The names of all tables, views and columns. */
-    final Set<String> names = new HashSet<>();
+    final Set<String> known = new HashSet<>();
+
+    /** The names are declared in lower case. */
+    final Names names = new Names(name -> name);
 
     /** Converts a name to lower case, because SQLite ignores case even in quotes. */
-    static String name(String name) {
-        return Identifiers.quote(Column.avoidSystemName(Identifier.fold(name)));
+    String name(String name) {
+        return names.quoted(Identifier.fold(name));
     }
 
     /** Returns the mappings of a declared type. SQLite enforces neither the type nor its length. */
@@ -53,7 +55,7 @@ final class SqliteDialect {
             mappings.add(DOUBLE);
         } else if (decimal.matches()) {
             int scale = decimal.group(2) == null ? 0 : Integer.parseInt(decimal.group(2));
-            mappings.addAll(Mapping.decimal(Integer.parseInt(decimal.group(1)), scale));
+            mappings.addAll(List.of(Mapping.decimal(Integer.parseInt(decimal.group(1)), scale), NUMERIC));
         } else if (type.matches("(NUMERIC|DECIMAL|NUMBER|MONEY).*")) {
             mappings.add(NUMERIC);
         } else if (type.matches("DATE|(DATETIME|TIMESTAMP).*")) {
@@ -117,7 +119,7 @@ final class SqliteDialect {
             String token = tokens.get(i);
             String previous = tokens.upper(i - 1);
             boolean compared =
-                    previous.matches("==?|<>|!=|IN") && names.contains(Identifier.fold(tokens.unquoted(i - 2)));
+                    previous.matches("==?|<>|!=|IN") && known.contains(Identifier.fold(tokens.unquoted(i - 2)));
             if (tokens.isGroup(i)) {
                 result.add("("
                         + translate(
@@ -165,16 +167,16 @@ final class SqliteDialect {
     private String word(Tokens tokens, int i) {
         String token = tokens.get(i);
         String previous = tokens.upper(i - 1);
-        boolean known = names.contains(Identifier.fold(tokens.unquoted(i)));
+        boolean isKnown = known.contains(Identifier.fold(tokens.unquoted(i)));
         boolean operand = BEFORE_OPERAND.contains(previous);
-        if (token.startsWith("\"") && !known && operand && !tokens.is(i + 1, ".") && !tokens.isGroup(i + 1)) {
+        if (token.startsWith("\"") && !isKnown && operand && !tokens.is(i + 1, ".") && !tokens.isGroup(i + 1)) {
             return Tokens.literal(tokens.unquoted(i)); // SQLite reads an unknown name in double quotes as a string.
         }
         if (token.startsWith("'") ? previous.equals("AS") : "\"`[".indexOf(token.charAt(0)) >= 0) {
             return name(tokens.unquoted(i));
         }
         // A name such as "user" or "end" is reserved only in Tarn.
-        if (known
+        if (isKnown
                 && !token.startsWith("'")
                 && Character.isLetter(token.charAt(0))
                 && !tokens.isGroup(i + 1)
@@ -192,7 +194,7 @@ final class SqliteDialect {
             case "IFNULL" -> "coalesce";
             case "INSTR" -> tokens.isGroup(i + 1) ? "strpos" : token;
             case "REAL" -> previous.equals("AS") ? "float8" : token;
-            default -> Column.isSystemName(token) ? name(token) : token;
+            default -> names.isReplaced(Identifier.fold(token)) ? name(token) : token;
         };
     }
 }

@@ -2,7 +2,6 @@ package org.tarndb.importer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
-import static org.tarndb.importer.SqliteDialect.name;
 import static org.tarndb.parser.Identifiers.alwaysQuote;
 
 import java.sql.Connection;
@@ -38,6 +37,32 @@ final class SqliteSource extends Source {
                     AND name NOT IN (SELECT name FROM pragma_table_list WHERE type = 'shadow')""")) {
             definitions.add(new Definition(row[0], row[1], Tokens.of(row[2], Tokens.SQLITE)));
         }
+        for (Definition definition : definitions) {
+            if (!definition.type.equals("trigger")) {
+                declare(definition);
+            }
+        }
+        changes.addAll(dialect.names.resolve());
+    }
+
+    private void declare(Definition definition) throws SQLException {
+        String name = Identifier.fold(definition.name);
+        dialect.names.declare(definition.type, List.of(), name);
+        if (definition.type.equals("index") || !isReadable(definition)) {
+            return;
+        }
+        dialect.known.add(name);
+        for (String[] column : columns(definition)) {
+            dialect.known.add(Identifier.fold(column[0]));
+            dialect.names.declare("column", List.of(name), Identifier.fold(column[0]));
+        }
+        for (Tokens element : definition.type.equals("table") ? elements(definition) : List.<Tokens>of()) {
+            for (int i = 0; i < element.size(); i++) {
+                if (element.is(i, "CONSTRAINT")) {
+                    dialect.names.declare("constraint", List.of(name), Identifier.fold(element.unquoted(i + 1)));
+                }
+            }
+        }
     }
 
     @Override
@@ -50,15 +75,10 @@ final class SqliteSource extends Source {
 
     @Override
     List<Table> tables() throws SQLException {
-        for (Definition definition : definitions) {
-            if (Set.of("table", "view").contains(definition.type) && isReadable(definition)) {
-                dialect.names.add(Identifier.fold(definition.name));
-                columns(definition).forEach(column -> dialect.names.add(Identifier.fold(column[0])));
-            }
-        }
+
         for (Definition definition : definitions) {
             if (definition.sql.is(1, "VIRTUAL")) {
-                steps.add(Step.unsupported("module of virtual table " + name(definition.name)));
+                steps.add(Step.unsupported("module of virtual table " + dialect.name(definition.name)));
             }
             if (definition.type.equals("table") && isReadable(definition)) {
                 tables.put(definition, table(definition));
@@ -98,7 +118,7 @@ final class SqliteSource extends Source {
     }
 
     private Table table(Definition definition) throws SQLException {
-        Table table = new Table(alwaysQuote(definition.name), name(definition.name));
+        Table table = new Table(alwaysQuote(definition.name), dialect.name(definition.name));
         List<Tokens> elements = elements(definition);
         if (definition.sql.upper(definition.sql.find("USING") + 1).matches("FTS\\d")) {
             table.columns.add(new Column("rowid", "rowid", SqliteSource::read, SqliteDialect.mappings("INTEGER", "")));
@@ -107,7 +127,10 @@ final class SqliteSource extends Source {
             Tokens element = elements.isEmpty() ? Tokens.of("", Tokens.SQLITE) : elements.get(table.columns.size());
             String collation = element.has("COLLATE") ? element.unquoted(element.find("COLLATE") + 1) : "BINARY";
             Column column = new Column(
-                    alwaysQuote(row[0]), name(row[0]), SqliteSource::read, SqliteDialect.mappings(row[1], collation));
+                    alwaysQuote(row[0]),
+                    dialect.name(row[0]),
+                    SqliteSource::read,
+                    SqliteDialect.mappings(row[1], collation));
             column.notNull = row[2].equals("1");
             if (element.has("AS")) {
                 column.generation = "GENERATED ALWAYS AS (" + dialect.translate(element.inside(element.find("AS") + 1))
@@ -141,11 +164,11 @@ final class SqliteSource extends Source {
             addConstraints(entry.getKey(), entry.getValue());
         }
         for (Definition definition : definitions) {
-            String object = definition.type + " " + name(definition.name);
+            String object = definition.type + " " + dialect.name(definition.name);
             if (definition.type.equals("index")) {
                 addIndex(object, definition);
             } else if (definition.type.equals("view") && isReadable(definition)) {
-                Step.View view = new Step.View(alwaysQuote(definition.name), name(definition.name));
+                Step.View view = new Step.View(alwaysQuote(definition.name), dialect.name(definition.name));
                 String query = dialect.translate(definition.sql.from(definition.sql.find("AS")));
                 steps.add(new Step(
                         object, "CREATE VIEW " + view.name() + " " + list(columns(definition), 0) + " " + query, view));
@@ -157,16 +180,18 @@ final class SqliteSource extends Source {
         for (Map.Entry<Definition, Table> entry : tables.entrySet()) {
             addForeignKeys(entry.getKey(), entry.getValue());
         }
-        String version = query("PRAGMA user_version").get(0)[0];
-        if (!version.equals("0")) {
-            steps.add(Step.unsupported("setting user_version = " + version));
+        for (String setting : List.of("user_version", "application_id")) {
+            String value = query("PRAGMA " + setting).get(0)[0];
+            if (!value.equals("0")) {
+                steps.add(Step.unsupported("setting " + setting + " = " + value));
+            }
         }
         return steps;
     }
 
-    private static Column column(Table table, String name) {
+    private Column column(Table table, String name) {
         return table.columns.stream()
-                .filter(column -> column.name.equals(name(name)))
+                .filter(column -> column.name.equals(dialect.name(name)))
                 .findFirst()
                 .orElseThrow();
     }
@@ -237,8 +262,10 @@ final class SqliteSource extends Source {
         }
     }
 
-    private static String constraintName(Tokens element, int start) {
-        return element.is(start - 2, "CONSTRAINT") ? "CONSTRAINT " + name(element.unquoted(start - 1)) + " " : "";
+    private String constraintName(Tokens element, int start) {
+        return element.is(start - 2, "CONSTRAINT")
+                ? "CONSTRAINT " + dialect.name(element.unquoted(start - 1)) + " "
+                : "";
     }
 
     /** Translates index keys. A key that is not a column gets the parentheses that Tarn requires. */
@@ -250,7 +277,7 @@ final class SqliteSource extends Source {
                     : key.size();
             end = key.is(end - 2, "COLLATE") ? end - 2 : end;
             String value = end == 1 && !key.isGroup(0)
-                    ? name(key.unquoted(0))
+                    ? dialect.name(key.unquoted(0))
                     : "(" + dialect.translate(key.slice(0, end)) + ")";
             String collation = key.is(end, "COLLATE") ? " " + dialect.translate(key.slice(end, end + 2)) : "";
             result.add(value + collation + (key.size() > 1 && key.is(key.size() - 1, "DESC") ? " DESC" : ""));
@@ -261,11 +288,11 @@ final class SqliteSource extends Source {
     private void addIndex(String object, Definition index) {
         Tokens sql = index.sql;
         int group = sql.firstGroup();
-        String table = name(sql.unquoted(group - 1));
+        String table = dialect.name(sql.unquoted(group - 1));
         steps.add(new Step(
                 object,
-                "CREATE " + (sql.is(1, "UNIQUE") ? "UNIQUE " : "") + "INDEX " + name(index.name) + " ON " + table + " ("
-                        + keys(sql.inside(group)) + ") " + dialect.translate(sql.from(group + 1))));
+                "CREATE " + (sql.is(1, "UNIQUE") ? "UNIQUE " : "") + "INDEX " + dialect.name(index.name) + " ON "
+                        + table + " (" + keys(sql.inside(group)) + ") " + dialect.translate(sql.from(group + 1))));
     }
 
     private void addForeignKeys(Definition definition, Table table) throws SQLException {
@@ -294,12 +321,12 @@ final class SqliteSource extends Source {
             String referenced = !first[1].isEmpty() ? list(rows, 1) : parentKey.isEmpty() ? "" : list(parentKey, 0);
             steps.add(table.alter(
                     "foreign key " + table.name + " " + list(rows, 0),
-                    "ADD " + names.get(i) + "FOREIGN KEY " + list(rows, 0) + " REFERENCES " + name(first[2]) + " "
-                            + referenced + " ON UPDATE " + first[3] + " ON DELETE " + first[4] + timings.get(i)));
+                    "ADD " + names.get(i) + "FOREIGN KEY " + list(rows, 0) + " REFERENCES " + dialect.name(first[2])
+                            + " " + referenced + " ON UPDATE " + first[3] + " ON DELETE " + first[4] + timings.get(i)));
         }
     }
 
-    private static String list(List<String[]> rows, int field) {
-        return rows.stream().map(row -> name(row[field])).collect(joining(", ", "(", ")"));
+    private String list(List<String[]> rows, int field) {
+        return rows.stream().map(row -> dialect.name(row[field])).collect(joining(", ", "(", ")"));
     }
 }

@@ -54,9 +54,6 @@ final class TableCopier {
             }
         }
         for (Column column : columns) {
-            if (column.isRenamed()) {
-                target.report(table.describe(column), "renamed: a system column has the name " + column.sourceName);
-            }
             String change = column.change();
             if (change != null) {
                 target.report(table.describe(column), change);

@@ -36,6 +36,52 @@ class H2ImportTest extends ImportFixture {
     }
 
     @Test
+    void renamesWhatTarnWouldTruncateRejectOrConfuse() throws Exception {
+        String stem = "n".repeat(63);
+        assertImports(
+                create("""
+                        CREATE SCHEMA pg_app;
+                        CREATE TABLE pg_app.t AS SELECT 1 n;
+                        CREATE TABLE pg_class ("" INT, a INT, "a" INT CHECK ("a" > a));
+                        INSERT INTO pg_class VALUES (1, 2, 3);
+                        CREATE TABLE "same" AS SELECT 4 n;
+                        CREATE TABLE same AS SELECT 5 n;
+                        CREATE TABLE wide (STEMx ENUM('x'), STEMy ENUM('y'));
+                        CREATE INDEX STEMz ON wide (STEMy);
+                        INSERT INTO wide VALUES ('x', 'y');
+                        CREATE VIEW v AS SELECT "a" - a d FROM pg_class;""".replace("STEM", stem)),
+                "schema _pg_app: renamed",
+                "table _pg_class: renamed",
+                "column _pg_class._: renamed",
+                "column _pg_class.a_: renamed",
+                "table same_: renamed",
+                "column wide." + stem + ": renamed",
+                "column wide." + stem.substring(1) + "_: renamed",
+                "index " + stem.substring(2) + "_2: renamed");
+        assertEquals("1|2|3|4|5|1|1|x|y", query("SELECT * FROM _pg_class, same_, same, _pg_app.t, v, wide"));
+        assertRejects("23514", "INSERT INTO _pg_class VALUES (1, 3, 2)");
+    }
+
+    @Test
+    void explainsNameThatSequenceAndTableShare() throws Exception {
+        TarnImport clash = TarnImport.from(create("CREATE SEQUENCE item; CREATE TABLE item (id INT PRIMARY KEY)"));
+        assertTrue(assertThrows(SQLException.class, () -> clash.into(target()))
+                .getMessage()
+                .contains("rename one of them"));
+    }
+
+    @Test
+    void keepsScaleOfDecimalsAndDomainNamedLikeBuiltInType() throws Exception {
+        assertImports(create("""
+                        CREATE DOMAIN money AS DECIMAL(6, 3) CHECK (VALUE > 0);
+                        CREATE TABLE t (a NUMERIC(2000, 2), b money, c FLOAT(10), d DECIMAL(5, 2) ARRAY);
+                        INSERT INTO t VALUES (1.5, 2, 0.1, ARRAY[100]);
+                        CREATE MATERIALIZED VIEW m AS SELECT 1 n;"""), "column t.a: stored as numeric", "table \"m$1\": copied without a query");
+        assertEquals("1.50|2.000|0.1|{100.00}", query("TABLE t"));
+        assertRejects("23514", "INSERT INTO t (b) VALUES (0)");
+    }
+
+    @Test
     void copiesSchemaAndRowsWithoutChangingFile() throws Exception {
         String file = create("""
                 CREATE SCHEMA app;
@@ -85,7 +131,7 @@ class H2ImportTest extends ImportFixture {
                 INSERT INTO t VALUES (TRUE, -128, 0.1, CAST('NaN' AS DOUBLE), 1e20, 'a', 'x', X'01', X'02',
                     '1500-01-01',
                     '01:02:03.4', '01:00:00+02', '2024-01-01 01:00:00+01', INTERVAL '1 02:00:00' DAY TO SECOND,
-                    INTERVAL '1-2' YEAR TO MONTH, JSON '{"a":1}', ARRAY[1, NULL], ARRAY['a,b'], X'03', 0.5);"""));
+                    INTERVAL '1-2' YEAR TO MONTH, JSON '{"a":1}', ARRAY[1, NULL], ARRAY['a,b'], X'03', 0.5);"""), "column t.m: converted to UTC", "column t.u: stored as numeric");
         assertEquals(
                 "t|-128|0.1|NaN|100000000000000000000|a  |x|\\x01|\\x0200|1500-01-01|01:02:03.4|01:00:00+02"
                         + "|2024-01-01 00:00:00+00|26:00:00|1 year 2 mons|{\"a\":1}|{1,NULL}|{\"a,b\"}|\\x03|0.5",

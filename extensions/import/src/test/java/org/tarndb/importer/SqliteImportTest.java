@@ -31,6 +31,23 @@ class SqliteImportTest extends ImportFixture {
     }
 
     @Test
+    void renamesLongEmptyAndReservedNames() throws Exception {
+        String stem = "é".repeat(31);
+        assertImports(
+                create("""
+                CREATE TABLE pg_type ("" INT PRIMARY KEY, STEMab INT, STEMac INT CHECK (STEMac > STEMab));
+                CREATE TABLE child (n INT REFERENCES PG_TYPE);
+                INSERT INTO pg_type VALUES (1, 2, 3);""".replace("STEM", stem)),
+                "table _pg_type: renamed",
+                "column _pg_type._: renamed",
+                "column _pg_type.\"" + stem + "a\": renamed",
+                "column _pg_type.\"" + stem + "_\": renamed");
+        assertEquals("1|2|3", query("TABLE _pg_type"));
+        assertRejects("23514", "INSERT INTO _pg_type VALUES (2, 3, 2)");
+        assertRejects("23503", "INSERT INTO child VALUES (2)");
+    }
+
+    @Test
     void renamesColumnsThatHaveSystemNames() throws Exception {
         assertImports(create("""
                 CREATE TABLE box (xmin INT UNIQUE, "XMax" INT DEFAULT 9, other_ INT, CHECK (0 + xmax - xmin > 0));
@@ -81,7 +98,7 @@ class SqliteImportTest extends ImportFixture {
                     5, '');
                 INSERT INTO User (id) VALUES (41);
                 DELETE FROM User WHERE id = 41;
-                INSERT INTO [Order Item] (`order`, line, price, end) VALUES (1, 1, 1.5, '2024-01-31');"""));
+                INSERT INTO [Order Item] (`order`, line, price, end) VALUES (1, 1, 1.5, '2024-01-31');"""), "column \"user\".seen: converted to UTC");
         assertEquals(
                 "1|Adalbert|t|é|2024-02-29 12:00:00.5|2024-02-29 11:00:00+00|5|",
                 query("SELECT * FROM \"user\" u WHERE u.user = 'ADALBERT'"));
