@@ -76,14 +76,3 @@ CREATE OPERATOR = (FUNCTION = near, LEFTARG = int, RIGHTARG = int);
 --> ERROR 0A000
 CREATE OPERATOR <~~> (FUNCTION = near, LEFTARG = int, RIGHTARG = int, COMMUTATOR = <~~>);
 --> ERROR 0A000
-CREATE VIEW nearby AS SELECT 1 <~> 2;
---> ERROR 0A000
-CREATE TABLE nearby (a int CHECK (a <~> 2));
---> ERROR 0A000
-CREATE TABLE nearby (a int);
-CREATE INDEX ON nearby (a) WHERE a <~> 2;
---> ERROR 0A000
-ALTER TABLE nearby ADD b bool DEFAULT (1 <~> 2);
---> ERROR 0A000
-CREATE FUNCTION nearby() RETURNS bool RETURN 1 <~> 2;
---> ERROR 0A000

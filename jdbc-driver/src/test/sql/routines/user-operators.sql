@@ -100,3 +100,41 @@ DROP FUNCTION near(text, text);
 DROP FUNCTION near(text, text) CASCADE;
 SELECT count(*) FROM pg_operator WHERE oprname = '<~>';
 --> 0
+
+-- Stored SQL
+CREATE FUNCTION gap(int, int) RETURNS int IMMUTABLE RETURN abs($1 - $2);
+CREATE FUNCTION gap(numeric, numeric) RETURNS numeric IMMUTABLE RETURN -1;
+CREATE OPERATOR <-> (FUNCTION = gap, LEFTARG = int, RIGHTARG = int);
+CREATE TABLE pair (a int, b int DEFAULT 1 <-> 4, gap int GENERATED ALWAYS AS (a <-> '9') STORED,
+  CHECK ((a <-> b) < 5), CHECK (a + 100 LIKE '1%'));
+CREATE UNIQUE INDEX ON pair ((a <-> b)) WHERE (a <-> 0) > 0;
+CREATE VIEW gaps AS SELECT * FROM (SELECT a <-> b, gap FROM pair) s ORDER BY gap;
+CREATE VIEW grouped AS SELECT a::int2 <-> b AS d, ROW(max(a) <-> 1, 2)::text AS r FROM pair GROUP BY a::int2 <-> b;
+CREATE VIEW ones AS SELECT id FROM host WHERE id LIKE '1!_' ESCAPE '!' OR state LIKE 'u%';
+CREATE FUNCTION from_ten(n int) RETURNS int RETURN n <-> 10 <-> 1;
+CREATE DOMAIN close_to_ten AS int CHECK ((VALUE <-> 10) < 2);
+CREATE FUNCTION gap(int2, int) RETURNS int IMMUTABLE RETURN -2;
+ALTER FUNCTION gap(int, int) RENAME TO distance;
+-- @reopen
+INSERT INTO pair (a) VALUES (1), (7);
+--> COUNT 2
+INSERT INTO pair (a) VALUES (5);
+--> ERROR 23505
+INSERT INTO pair (a) VALUES (8);
+--> ERROR 23514
+SELECT "?column?", gap FROM gaps;
+--> 2|8
+--> 4|2
+SELECT * FROM grouped;
+--> 2|(0,2)
+--> 4|(6,2)
+SELECT * FROM ones;
+--> 1
+SELECT from_ten(3), 11::close_to_ten;
+--> 6|11
+SELECT 12::close_to_ten;
+--> ERROR 23514
+SELECT a FROM pair WHERE (a <-> b) = 4 AND (a <-> 0) > 0;
+--> 7
+DROP FUNCTION distance;
+--> ERROR 2BP01

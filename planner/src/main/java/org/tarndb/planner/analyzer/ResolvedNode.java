@@ -32,6 +32,9 @@ public final class ResolvedNode {
     /** The explicit form of a {@code *}, of a call or field in the other notation, or of the columns of an INSERT. */
     public @Nullable List<Expression> expansion;
 
+    /** The call that a user-defined operator stands for. Stored SQL has the call, which can identify its overload. */
+    public @Nullable FunctionCall operatorCall;
+
     /** The type of an untyped literal, or the named type of a row constructor. */
     public @Nullable SqlType literalType;
 

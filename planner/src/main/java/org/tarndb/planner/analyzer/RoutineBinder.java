@@ -203,7 +203,7 @@ public final class RoutineBinder {
         if (bound == null) {
             return null;
         }
-        context.tree().setUnprintable(Unprintable.USER_OPERATOR);
+        context.tree().record(node).operatorCall = call;
         return context.tree().setDomain(node, context.tree().domainOf(call), binder.toExpr(bound));
     }
 

@@ -7,7 +7,7 @@ import org.tarndb.storage.error.TarnException;
 public enum Unprintable {
     ROW_AS_VALUE("a comparison of a row constructor as one value", "Compare the fields, without nested rows or casts."),
     VECTOR_LIST("an IN list of int2vector or oidvector values", "Combine single comparisons with OR."),
-    USER_OPERATOR("a user-defined operator", "Call the function of the operator."),
+
     EMPTY_VALUES("a VALUES list without columns", "Use SELECT with an empty select list."),
     SHARED_LABEL(
             "a literal that is read both as an enum label and as another type", "Write each comparison separately."),

@@ -351,7 +351,8 @@ class ObjectReferences extends SqlPrinter {
     Expression equivalent(Expression node) {
         return node instanceof RowConstructor row
                 ? tree.share(row, new RowConstructor(tree.expand(row.values()), row.position()))
-                : tree.expand(List.of(node)).get(0);
+                : Objects.requireNonNullElse(
+                        tree.of(node).operatorCall, tree.expand(List.of(node)).get(0));
     }
 
     /** Appends a literal of an OID alias type, or of an array of one, and qualifies the names of users' objects. */
