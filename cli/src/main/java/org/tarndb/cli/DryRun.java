@@ -21,15 +21,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAccumulator;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.cli.shell.input.LineSource;
-import org.tarndb.cli.shell.input.ScriptEntry;
-import org.tarndb.cli.shell.input.ScriptReader;
 import org.tarndb.cli.support.Commands;
 import org.tarndb.cli.support.Console;
 import org.tarndb.cli.support.DatabaseUrl;
 import org.tarndb.jdbc.TransactionProbe;
 import org.tarndb.jdbc.error.SqlErrors;
 import org.tarndb.parser.OnlineStatements;
+import org.tarndb.parser.script.LineSource;
+import org.tarndb.parser.script.ScriptEntry;
+import org.tarndb.parser.script.ScriptReader;
 import org.tarndb.storage.error.TarnException;
 
 /**

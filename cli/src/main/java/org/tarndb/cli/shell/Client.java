@@ -14,14 +14,14 @@ import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.cli.shell.input.ScriptEntry;
-import org.tarndb.cli.shell.input.ScriptReader;
 import org.tarndb.cli.shell.output.Output;
 import org.tarndb.cli.shell.output.Progress;
 import org.tarndb.cli.shell.output.ResultRows;
 import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.statement.Copy;
 import org.tarndb.parser.error.ParseException;
+import org.tarndb.parser.script.ScriptEntry;
+import org.tarndb.parser.script.ScriptReader;
 import org.tarndb.planner.api.Notification;
 
 /** The shell's connection. It runs one statement at a time, which any thread may cancel. */

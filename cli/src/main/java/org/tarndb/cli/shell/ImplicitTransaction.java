@@ -5,9 +5,9 @@ import java.sql.SQLException;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.tarndb.cli.shell.input.ScriptEntry;
 import org.tarndb.parser.OnlineStatements;
 import org.tarndb.parser.script.Highlighter;
+import org.tarndb.parser.script.ScriptEntry;
 
 /**
  * The transaction around the statements of one {@code -c} option. As in a query message of PostgreSQL, BEGIN takes it

@@ -14,12 +14,12 @@ import java.util.Set;
 import org.jline.terminal.Terminal;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.cli.shell.input.LineEditor;
-import org.tarndb.cli.shell.input.LineSource;
-import org.tarndb.cli.shell.input.ScriptEntry;
-import org.tarndb.cli.shell.input.ScriptReader;
 import org.tarndb.cli.shell.output.Format;
 import org.tarndb.cli.shell.output.Output;
 import org.tarndb.cli.support.Commands;
+import org.tarndb.parser.script.LineSource;
+import org.tarndb.parser.script.ScriptEntry;
+import org.tarndb.parser.script.ScriptReader;
 import picocli.CommandLine.ExitCode;
 
 /** The interpreter for scripts and typed input. */

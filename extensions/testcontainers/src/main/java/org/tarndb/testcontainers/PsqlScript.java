@@ -2,17 +2,13 @@ package org.tarndb.testcontainers;
 
 import java.io.IOException;
 import java.io.Reader;
-import java.io.StringReader;
 import java.io.Writer;
-import java.util.Iterator;
-import java.util.List;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.script.Completeness;
-import org.tarndb.parser.script.ScriptSplitter;
-import org.tarndb.parser.script.ScriptStatement;
+import org.tarndb.parser.script.LineSource;
+import org.tarndb.parser.script.ScriptEntry;
+import org.tarndb.parser.script.ScriptReader;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.api.Session;
@@ -28,13 +24,9 @@ final class PsqlScript implements AutoCloseable {
     private static final Pattern IGNORED =
             Pattern.compile("\\\\(echo|restrict|unrestrict|timing|set\\s+ON_ERROR_STOP\\s+(on|1|true))\\b.*");
 
-    /** Avoids scanning a long statement again for each of its lines that has a semicolon in a string. */
-    private static final Pattern MAY_END_STATEMENT = Pattern.compile(";\\s*(--|/\\*|$)");
-
     private final TestServer server;
     private final String name;
-    private final Iterator<String> lines;
-    private int lineNumber;
+    private final ScriptReader reader;
     private String user;
     private String database;
     private Session session;
@@ -44,37 +36,23 @@ final class PsqlScript implements AutoCloseable {
         this.user = user;
         this.database = database;
         this.name = name;
-        // As in psql, a carriage return in a string is data.
-        this.lines = List.of(text.replaceFirst("^\uFEFF", "").split("\n")).iterator();
+        this.reader = new ScriptReader(LineSource.of(text.replaceFirst("^\uFEFF", "")), () -> null);
         this.session = server.openSession(user, database);
     }
 
     void run() {
-        StringBuilder pending = new StringBuilder();
         try {
-            while (lines.hasNext()) {
-                String line = nextLine();
-                if (line.strip().startsWith("\\") && Completeness.of(pending.toString()) == Completeness.EMPTY) {
-                    runCommand(line.strip());
-                    continue;
-                }
-                pending.append(line).append('\n');
-                if (MAY_END_STATEMENT.matcher(line).find()
-                        && Completeness.of(pending.toString()) == Completeness.COMPLETE) {
-                    execute(pending.toString());
-                    pending.setLength(0);
+            for (ScriptEntry entry; (entry = reader.next()) != null || (entry = reader.takeStatement()) != null; ) {
+                if (entry.isCommand()) {
+                    runCommand(entry.text());
+                } else {
+                    execute(entry);
                 }
             }
-            execute(pending.toString());
-        } catch (RuntimeException e) {
+        } catch (IOException | RuntimeException e) {
             throw new IllegalStateException(
-                    "init script " + name + " failed at line " + lineNumber + ": " + e.getMessage(), e);
+                    "init script " + name + " failed at line " + reader.line() + ": " + e.getMessage(), e);
         }
-    }
-
-    private String nextLine() {
-        lineNumber++;
-        return lines.next();
     }
 
     private void runCommand(String command) {
@@ -93,9 +71,9 @@ final class PsqlScript implements AutoCloseable {
         return text == null || text.equals("-") ? previous : text.replace("\"", "");
     }
 
-    private void execute(String sql) {
-        for (ScriptStatement statement : ScriptSplitter.split(sql)) {
-            session.setCopyInput(new CopyData());
+    private void execute(ScriptEntry statement) throws IOException {
+        try (Reader data = statement.isCopyFromStdin() ? reader.copyData() : Reader.nullReader()) {
+            session.setCopyInput(data);
             session.setCopyOutput(Writer.nullWriter());
             try (Rows rows = session.execute(session.prepare(statement.text()), new Parameters(0), 0)
                     .rows()) {
@@ -109,25 +87,5 @@ final class PsqlScript implements AutoCloseable {
     @Override
     public void close() {
         session.close();
-    }
-
-    /** The lines that follow a statement, up to the end-of-data marker. They are consumed only if COPY reads them. */
-    private final class CopyData extends Reader {
-        private @Nullable Reader data;
-
-        @Override
-        public int read(char[] buffer, int offset, int length) throws IOException {
-            if (data == null) {
-                StringBuilder text = new StringBuilder();
-                for (String line; lines.hasNext() && !Set.of("\\.", "\\.\r").contains(line = nextLine()); ) {
-                    text.append(line).append('\n');
-                }
-                data = new StringReader(text.toString());
-            }
-            return data.read(buffer, offset, length);
-        }
-
-        @Override
-        public void close() {}
     }
 }

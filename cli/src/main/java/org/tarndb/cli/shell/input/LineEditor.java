@@ -32,6 +32,9 @@ import org.tarndb.cli.shell.output.Screen;
 import org.tarndb.parser.Passwords;
 import org.tarndb.parser.script.Completeness;
 import org.tarndb.parser.script.Highlighter;
+import org.tarndb.parser.script.LineSource;
+import org.tarndb.parser.script.ScriptEntry;
+import org.tarndb.parser.script.ScriptReader;
 import org.tarndb.parser.script.TokenClass;
 
 /** The interactive editor, with multi-line input, highlighting, completion and history. */

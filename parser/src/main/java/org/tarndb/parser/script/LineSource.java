@@ -1,4 +1,4 @@
-package org.tarndb.cli.shell.input;
+package org.tarndb.parser.script;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

@@ -1,4 +1,4 @@
-package org.tarndb.cli.shell.input;
+package org.tarndb.parser.script;
 
 import java.util.Collections;
 import java.util.List;

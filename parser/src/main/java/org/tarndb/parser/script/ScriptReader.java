@@ -1,4 +1,4 @@
-package org.tarndb.cli.shell.input;
+package org.tarndb.parser.script;
 
 import java.io.EOFException;
 import java.io.IOException;
@@ -12,9 +12,6 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.script.Completeness;
-import org.tarndb.parser.script.Highlighter;
-import org.tarndb.parser.script.TokenClass;
 
 /**
  * A streaming reader for scripts in psql's format. A statement ends at a semicolon, a backslash command ends with its
