@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.LongConsumer;
 import org.apache.parquet.hadoop.ParquetWriter;
-import org.apache.parquet.io.OutputFile;
 import org.apache.parquet.io.PositionOutputStream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.snapshots.schema.FileColumn;
@@ -54,7 +53,7 @@ final class ExportWriter implements ParquetFormat.RowSink {
         int pageBytes = Math.max(
                 MIN_PAGE_BYTES, Math.min(defaults.pageBytes(), bufferBytes / 2 / PAGES_PER_COLUMN / fields.size()));
         writer = ParquetTableWriter.openSequential(
-                new StreamFile(output),
+                blockSizeHint -> new CountingStream(output),
                 columns,
                 new ParquetOptions(bufferBytes / 2, pageBytes, defaults.pageRows()),
                 codec);
@@ -91,33 +90,13 @@ final class ExportWriter implements ParquetFormat.RowSink {
         codec.release();
     }
 
-    /** A stream as a file that can be written once. Closing it only flushes the stream. */
-    private static final class StreamFile extends PositionOutputStream implements OutputFile {
+    /** A stream that counts its bytes. Closing it only flushes the underlying stream. */
+    private static final class CountingStream extends PositionOutputStream {
         private final OutputStream output;
         private long position;
 
-        StreamFile(OutputStream output) {
+        CountingStream(OutputStream output) {
             this.output = new BufferedOutputStream(output, 1 << 16);
-        }
-
-        @Override
-        public PositionOutputStream create(long blockSizeHint) {
-            return this;
-        }
-
-        @Override
-        public PositionOutputStream createOrOverwrite(long blockSizeHint) {
-            return this;
-        }
-
-        @Override
-        public boolean supportsBlockSize() {
-            return false;
-        }
-
-        @Override
-        public long defaultBlockSize() {
-            return 0;
         }
 
         @Override

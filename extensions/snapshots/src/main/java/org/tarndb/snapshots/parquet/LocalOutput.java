@@ -1,14 +1,13 @@
 package org.tarndb.snapshots.parquet;
 
 import java.nio.file.Path;
-import org.apache.parquet.io.OutputFile;
 import org.apache.parquet.io.PositionOutputStream;
 import org.tarndb.storage.env.FileHandle;
 import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.env.FileSystem.OpenMode;
 
 /** A Parquet output that writes a new local file sequentially, without syncing it. */
-final class LocalOutput implements OutputFile {
+final class LocalOutput implements SequentialOutput {
     private static final int BUFFER_BYTES = 1 << 16;
 
     private final FileSystem files;
@@ -23,21 +22,6 @@ final class LocalOutput implements OutputFile {
     @Override
     public PositionOutputStream create(long blockSizeHint) {
         return new Stream(files.open(path, OpenMode.CREATE));
-    }
-
-    @Override
-    public PositionOutputStream createOrOverwrite(long blockSizeHint) {
-        return create(blockSizeHint);
-    }
-
-    @Override
-    public boolean supportsBlockSize() {
-        return false;
-    }
-
-    @Override
-    public long defaultBlockSize() {
-        return 0;
     }
 
     @Override

@@ -88,7 +88,8 @@ public final class ParquetTableWriter implements AutoCloseable {
 
     /** Opens a writer for an output that cannot be read back, and that therefore gets no {@link TailChecksum}. */
     static ParquetWriter<@Nullable Object[]> openSequential(
-            OutputFile output, List<FileColumn> columns, ParquetOptions options, ZstdCodec codec) throws IOException {
+            SequentialOutput output, List<FileColumn> columns, ParquetOptions options, ZstdCodec codec)
+            throws IOException {
         return new Builder(output, columns, options).configure(options, codec).build();
     }
 

@@ -147,10 +147,7 @@ final class TextConverter extends PrimitiveConverter {
             case DECIMAL -> sink.accept(new BigDecimal(new BigInteger(value.getBytes()), type.scale()).toPlainString());
             case BYTEA -> format(value.getBytes());
             case UUID -> format(new UUID(bytes.getLong(), bytes.getLong()));
-            case TIMESTAMP -> {
-                long time = micros(bytes.order(ByteOrder.LITTLE_ENDIAN).getLong(), TimeUnit.NANOS);
-                format(Math.addExact(Math.multiplyExact(bytes.getInt() - JULIAN_DAY_OF_EPOCH, MICROS_PER_DAY), time));
-            }
+            case TIMESTAMP -> format(int96Micros(bytes.order(ByteOrder.LITTLE_ENDIAN)));
             case INTERVAL -> {
                 bytes.order(ByteOrder.LITTLE_ENDIAN);
                 sink.accept(
@@ -166,6 +163,16 @@ final class TextConverter extends PrimitiveConverter {
                 }
             }
         }
+    }
+
+    /** Decodes nanoseconds and a Julian day. Spark lets the distance to day 0 overflow, and wrapping here undoes that. */
+    private static long int96Micros(ByteBuffer bytes) {
+        long time = micros(bytes.getLong(), TimeUnit.NANOS);
+        long day = bytes.getInt();
+        if (Math.abs(day) > Long.MAX_VALUE / MICROS_PER_DAY || Math.abs(time) > MICROS_PER_DAY) {
+            throw new ParquetDecodingException("INT96 timestamp is out of range");
+        }
+        return (day - JULIAN_DAY_OF_EPOCH) * MICROS_PER_DAY + time;
     }
 
     private void format(Object value) {

@@ -7,17 +7,31 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Arrays;
+import org.apache.parquet.conf.PlainParquetConfiguration;
+import org.apache.parquet.example.data.Group;
+import org.apache.parquet.example.data.simple.NanoTime;
+import org.apache.parquet.example.data.simple.SimpleGroup;
+import org.apache.parquet.hadoop.ParquetWriter;
+import org.apache.parquet.hadoop.example.ExampleParquetWriter;
+import org.apache.parquet.hadoop.metadata.CompressionCodecName;
+import org.apache.parquet.schema.MessageType;
+import org.apache.parquet.schema.MessageTypeParser;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.jdbc.CopyStreams;
+import org.tarndb.storage.env.FileSystem;
 
 /** Tests of COPY in Parquet format on an embedded connection. */
 class ParquetCopySqlTest {
@@ -49,6 +63,31 @@ class ParquetCopySqlTest {
         statement.execute("CREATE TABLE u (a int, b int)");
         assertEquals(1, run("COPY u FROM STDIN (FORMAT parquet, ON_ERROR ignore) WHERE a > 1", output.toByteArray()));
         assertEquals(1, statement.executeUpdate("DELETE FROM u WHERE a = 3 AND b IS NULL"));
+    }
+
+    /** The microseconds are those of int96_from_spark.parquet in Apache's parquet-testing, encoded as Spark does. */
+    @ParameterizedTest
+    @ValueSource(longs = {1704141296123456L, 253402225200000000L, 9089380393200000000L})
+    void readsInt96TimestampsOfSpark(long micros, @TempDir Path directory) throws Exception {
+        long microsPerDay = 86_400_000_000L;
+        long julian = micros + 2_440_588 * microsPerDay;
+        MessageType schema = MessageTypeParser.parseMessageType("message m { required int96 a; }");
+        Path file = directory.resolve("a.parquet");
+        try (ParquetWriter<Group> writer = ExampleParquetWriter.builder(new LocalOutput(FileSystem.local(), file))
+                .withConf(new PlainParquetConfiguration())
+                .withType(schema)
+                .withCodecFactory(new ZstdCodec(() -> {}))
+                .withCompressionCodec(CompressionCodecName.ZSTD)
+                .build()) {
+            writer.write(new SimpleGroup(schema)
+                    .append("a", new NanoTime((int) (julian / microsPerDay), julian % microsPerDay * 1000)));
+        }
+        statement.execute("CREATE TABLE u (a timestamp)");
+        run("COPY u FROM STDIN (FORMAT parquet)", Files.readAllBytes(file));
+        assertEquals(
+                1,
+                statement.executeUpdate(
+                        "DELETE FROM u WHERE a = timestamp 'epoch' + interval '" + micros + " microseconds'"));
     }
 
     @Test
