@@ -154,6 +154,28 @@ class EncryptionTest {
     }
 
     @Test
+    void largeObjectsStaySecretInBackupAndArchive() throws SQLException, IOException {
+        run("lo/db", KEY, """
+                SET DATABASE archive '@lo/backups';
+                SELECT lo_from_bytea(7, repeat('top_secret', 900)::bytea), lo_from_bytea(0, 'removed');
+                CHECKPOINT;
+                BACKUP TO '@lo/backups';
+                SELECT lo_put(7, 9000, 'top_secret!'), lo_unlink(16384)""");
+        run("mem:", KEY, "RESTORE FROM '@lo/backups' TO '@lo/restored'");
+        assertEquals(Set.of(), leaks("lo"));
+        try (Connection restored = connect("lo/restored", KEY)) {
+            assertEquals(
+                    List.of(MARKER.repeat(901) + "!"),
+                    Sql.column(restored, "SELECT encode(lo_get(oid), 'escape') FROM pg_largeobject_metadata"));
+            assertEquals(
+                    List.of("new"),
+                    Sql.column(
+                            restored,
+                            "SELECT encode(lo_get(lo_from_bytea(0, 'new')), 'escape') WHERE lo_creat(-1) > 16384"));
+        }
+    }
+
+    @Test
     void wrongOrMissingKeyChangesNothing() throws SQLException, IOException {
         run("db", KEY, CREATE);
         run("plain", "", CREATE);

@@ -183,6 +183,31 @@ class ClusterTest {
 
     @Test
     @Tag("slow")
+    void keepsLargeObjectsAcrossFailover() throws Exception {
+        String leader = cluster.startAll("abc", PATIENT);
+        String follower = cluster.followers().get(0);
+        for (String write : List.of("SELECT lo_creat(-1)", "SELECT lo_from_bytea(7, 'x')")) {
+            assertFails("25006", "", () -> cluster.run(follower, write));
+        }
+        String oid = cluster.run(leader, "SELECT lo_from_bytea(0, repeat('a', 5000)::bytea)");
+        String read = "SELECT encode(loread(lo_open(" + oid + ", 262144), 9000), 'escape')";
+        cluster.assertReads("a".repeat(5000), follower, read);
+        assertFails("25006", "", () -> cluster.run(follower, "SELECT lo_put(" + oid + ", 0, 'x')"));
+
+        cluster.stop(leader);
+        cluster.write("SELECT lo_put(" + oid + ", 4999, 'bc')");
+        cluster.write("SELECT lo_from_bytea(0, 'second') WHERE (SELECT count(*) FROM pg_largeobject_metadata) = 1");
+        cluster.start(leader, "abc", PATIENT);
+        for (String node : List.of("a", "b", "c")) {
+            cluster.assertReads(
+                    "a".repeat(4999) + "bc,second",
+                    node,
+                    "SELECT encode(lo_get(oid), 'escape') FROM pg_largeobject_metadata ORDER BY oid");
+        }
+    }
+
+    @Test
+    @Tag("slow")
     void keepsArrayTypeNamesAndDefinitionsAcrossFailover() throws Exception {
         String leader = cluster.startAll("abc", PATIENT);
         cluster.run(leader, """
