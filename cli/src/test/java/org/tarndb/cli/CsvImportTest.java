@@ -124,11 +124,20 @@ class CsvImportTest {
                 "timestamp|2020-01-01 12:00:00 PST",
                 "timestamp|2020-01-01 01:00 PM +02",
                 "date|20200101T123000",
-                "numeric(5,2)|1_0.239"
+                "numeric(5,2)|1_0.239",
+                "money|12.3456",
+                "money|$12.3456"
             })
     void rejectsLossInOtherNotations(String typeAndValue) throws IOException {
         String[] parts = typeAndValue.split("\\|");
         assertFails("CREATE TABLE t (v " + parts[0] + ");\n" + importOf("v\n" + parts[1] + "\n"), "exactly", 2);
+    }
+
+    @Test
+    void loadsEmptyMoneyAsNull() throws IOException {
+        assertEquals(
+                "count\n0\n",
+                csv("CREATE TABLE t (id int, m money);\n" + importOf("id,m\n1,\"\"\n") + "SELECT count(m) FROM t"));
     }
 
     @Test
@@ -141,6 +150,9 @@ class CsvImportTest {
         "UTF-8,",
         "UTF-16LE,encoding=UTF-16",
         "UTF-16BE,encoding=UTF-16",
+        "UTF-16LE,",
+        "UTF-16BE,",
+        "UTF-32LE,",
         "UTF-32LE,encoding=UTF-32",
         "windows-1252,encoding=WIN1252",
         "UTF-16LE,encoding=UTF-16LE"
@@ -160,7 +172,7 @@ class CsvImportTest {
     @Test
     void rejectsFileInAnotherEncoding() throws IOException {
         String rows = "a,b\r\n" + "1,2\r\n".repeat(5000) + "3,ä";
-        for (byte[] file : List.of(rows.getBytes(ISO_8859_1), ("\uFEFF" + rows).getBytes(UTF_16LE))) {
+        for (byte[] file : List.of(rows.getBytes(ISO_8859_1), ("ä" + rows).getBytes(UTF_16LE))) {
             ShellRun run = ShellRun.of(importOf(file, ""));
             assertEquals(1, run.exitCode());
             assertTrue(run.err().contains("not valid UTF-8") && run.err().contains("encoding="), run.err());

@@ -25,7 +25,7 @@ enum DateOrder implements Notation {
 
     @Override
     public @Nullable String read(String value) {
-        if (ISO.matcher(value).matches()) {
+        if (isPlain(value) || ISO.matcher(value).matches()) {
             return value;
         }
         StringBuilder result = new StringBuilder();
@@ -49,6 +49,17 @@ enum DateOrder implements Notation {
             hour = hour % 12 + (time.group(4).equalsIgnoreCase("p") ? 12 : 0);
         }
         return time.group(1) + (hour < 10 ? " 0" : " ") + hour + time.group(3);
+    }
+
+    /** Returns whether a value is an ISO date, alone or with a time in whole seconds. It is faster than a pattern. */
+    static boolean isPlain(String value) {
+        String form = "0000-00-00 00:00:00";
+        boolean plain = value.length() == form.indexOf(' ') || value.length() == form.length();
+        for (int i = 0; plain && i < value.length(); i++) {
+            char c = value.charAt(i);
+            plain = form.charAt(i) == (c >= '0' && c <= '9' ? '0' : c == 'T' ? ' ' : c);
+        }
+        return plain;
     }
 
     private @Nullable LocalDate parse(MatchResult date) {

@@ -28,7 +28,7 @@ enum DecimalMark implements Notation {
 
     @Override
     public @Nullable String read(String value) {
-        if (value.length() > MAX_LENGTH || value.chars().allMatch(c -> c >= '0' && c <= '9')) {
+        if (value.length() > MAX_LENGTH || (isPlain(value) && (this == POINT || value.indexOf('.') < 0))) {
             return value;
         }
         Matcher amount = AMOUNT.matcher(value);
@@ -56,6 +56,18 @@ enum DecimalMark implements Notation {
             result.append('.').append(number.group(2));
         }
         return result.append(amount.group(4) == null ? "" : amount.group(4)).toString();
+    }
+
+    /** Returns whether a value has only digits, with at most one point between them. It is faster than a pattern. */
+    static boolean isPlain(String value) {
+        int point = value.indexOf('.');
+        for (int i = 0; i < value.length(); i++) {
+            char c = value.charAt(i);
+            if ((c < '0' || c > '9') && (i != point || i == 0 || i == value.length() - 1)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Returns the currency symbol in a value, or an empty string. */

@@ -40,9 +40,10 @@ final class ExistingColumn implements ImportColumn {
     ExistingColumn(String name, String type, boolean acceptsEmpty, ImportOptions options) {
         this.name = name;
         this.type = type;
-        this.acceptsEmpty = acceptsEmpty;
+
         isInteger = type.matches("smallint|integer|bigint");
         isNumber = isInteger || type.matches("real|double precision|money|numeric[^\\[]*");
+        this.acceptsEmpty = acceptsEmpty && !isNumber; // Empty text is valid as money.
         isJson = type.matches("jsonb?");
         lossy = lossyValues(type);
         if (isNumber) {
@@ -118,6 +119,14 @@ final class ExistingColumn implements ImportColumn {
         if (isInteger && value.indexOf('.') > 0) {
             value = ZERO_FRACTION.matcher(value).replaceFirst("");
         }
+        if (cell.kind() == Kind.DECLARED
+                && type.startsWith("interval")
+                && DECIMAL.matcher(value).matches()) {
+            throw Records.error(
+                    "column " + name + " has numbers, whose unit is unknown",
+                    line,
+                    "Load them into a numeric column, and multiply them by an interval.");
+        }
         if (lossy.test(value)) {
             throw Records.error(
                     "column " + name + " of type " + type + " cannot hold \"" + cell.text() + "\" exactly",
@@ -152,10 +161,14 @@ final class ExistingColumn implements ImportColumn {
             String exact = "|[+-]?\\d+( " + unit + "s?" + (unit.equals("minute") ? "|:\\d\\d(:00)?" : "") + ")?";
             return Pattern.compile(exact).asMatchPredicate().negate();
         }
+        if (type.equals("money")) {
+            return lossyValues("numeric(19,2)");
+        }
         Matcher scale = SCALE.matcher(type);
         if (type.startsWith("numeric") && scale.find()) {
             int digits = Integer.parseInt(scale.group(1));
-            return value -> DECIMAL.matcher(value.replace("_", "")).matches()
+            return value -> !(DecimalMark.isPlain(value) && value.length() - 1 - value.indexOf('.') <= digits)
+                    && DECIMAL.matcher(value.replace("_", "")).matches()
                     && new BigDecimal(value.strip().replace("_", ""))
                                     .stripTrailingZeros()
                                     .scale()
@@ -163,8 +176,8 @@ final class ExistingColumn implements ImportColumn {
         }
         if (type.startsWith("time") || type.startsWith("interval")) {
             String fraction = ":\\d\\d\\.\\d{" + (scale.find() ? scale.group(1) : "6") + "}\\d*[1-9]";
-            return Pattern.compile(fraction + (type.contains("without") ? "|" + ZONE : ""))
-                    .asPredicate();
+            Pattern inexact = Pattern.compile(fraction + (type.contains("without") ? "|" + ZONE : ""));
+            return value -> !DateOrder.isPlain(value) && inexact.matcher(value).find();
         }
         return type.equals("date")
                 ? Pattern.compile("( (?=\\d\\d?:)|\\dT)[0:.]*[1-9]").asPredicate()

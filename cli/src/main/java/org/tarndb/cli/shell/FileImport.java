@@ -1,14 +1,11 @@
 package org.tarndb.cli.shell;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.tarndb.parser.Identifiers.quote;
 
 import de.siegmar.fastcsv.reader.CsvParseException;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.cli.shell.Records.Cell;
 import org.tarndb.cli.shell.output.Output;
 import org.tarndb.cli.shell.output.Progress;
+import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.storage.error.TarnException;
 
@@ -39,7 +37,7 @@ final class FileImport {
     private static final String UNDEFINED_TABLE = "42P01";
     private static final String BAD_FORMAT = "22P04";
     private static final int MAX_COLUMNS = 1600;
-    private static final int MAX_NAME_BYTES = 63;
+
     private static final Set<String> SYSTEM_COLUMNS = Set.of("tableoid", "xmin", "cmin", "xmax", "cmax", "ctid");
     private static final Pattern COPY_LINE = Pattern.compile("COPY .*?, line (\\d+)");
 
@@ -244,9 +242,7 @@ final class FileImport {
     }
 
     private static String quoteTruncated(String name, String suffix) {
-        CharBuffer rest = CharBuffer.wrap(name);
-        UTF_8.newEncoder().encode(rest, ByteBuffer.allocate(MAX_NAME_BYTES - suffix.length()), true);
-        return quote(name.substring(0, rest.position()) + suffix);
+        return quote(Identifier.truncate(name, Identifier.MAX_BYTES - suffix.length()) + suffix);
     }
 
     private void createAndCopy(FileChannel file) throws SQLException, IOException {
@@ -262,7 +258,11 @@ final class FileImport {
                 client.run(statement -> statement.execute(create));
                 copy(file);
             } catch (SQLException | IOException | RuntimeException e) {
-                control.execute(nested ? "ROLLBACK TO tarn_import" : "ROLLBACK");
+                try {
+                    control.execute(nested ? "ROLLBACK TO tarn_import; RELEASE tarn_import" : "ROLLBACK");
+                } catch (SQLException lost) {
+                    e.addSuppressed(lost);
+                }
                 throw e;
             }
             control.execute(nested ? "RELEASE tarn_import" : "COMMIT");

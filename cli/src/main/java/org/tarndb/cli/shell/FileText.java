@@ -1,5 +1,8 @@
 package org.tarndb.cli.shell;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -10,6 +13,7 @@ import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
+import java.util.HexFormat;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
 
@@ -25,7 +29,7 @@ final class FileText extends Reader {
             + " compression=gzip or format=parquet. Save a workbook as CSV first.";
 
     private final PushbackReader input;
-    private final Charset encoding;
+    private Charset encoding;
     private long recordChars;
     private long line = 1;
 
@@ -33,9 +37,17 @@ final class FileText extends Reader {
     FileText(FileChannel file, ImportOptions options) throws IOException {
         this.encoding = options.encoding;
         try {
-            InputStream bytes = Channels.newInputStream(file.position(0));
-            input = new PushbackReader(new InputStreamReader(
-                    options.gzip ? new GZIPInputStream(bytes, BUFFER_BYTES) : bytes, encoding.newDecoder()));
+            InputStream stored = Channels.newInputStream(file.position(0));
+            InputStream bytes =
+                    new BufferedInputStream(options.gzip ? new GZIPInputStream(stored, BUFFER_BYTES) : stored);
+            // The byte order marks of UTF-16 and of little-endian UTF-32 are not valid in UTF-8.
+            bytes.mark(4);
+            String mark = HexFormat.of().formatHex(bytes.readNBytes(4));
+            bytes.reset();
+            if (encoding.equals(UTF_8) && mark.matches("(fffe|feff).*")) {
+                encoding = Charset.forName(mark.equals("fffe0000") ? "UTF-32" : "UTF-16");
+            }
+            input = new PushbackReader(new InputStreamReader(bytes, encoding.newDecoder()));
             int first = input.read();
             if (first >= 0 && first != BYTE_ORDER_MARK) {
                 input.unread(first);

@@ -4,12 +4,15 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.cli.shell.Records.Cell;
 import org.tarndb.cli.shell.Records.Kind;
 
 /** A column of a new table. Values in a regional notation stay text unless an option names the notation. */
 final class NewColumn implements ImportColumn {
+    private static final Pattern NANOSECONDS = Pattern.compile("\\.\\d{7}");
+
     private final String name;
     private final @Nullable String declaredType;
     private final ImportOptions options;
@@ -114,6 +117,14 @@ final class NewColumn implements ImportColumn {
     public @Nullable String convert(Cell cell, long line) {
         if (type.equals("jsonb") && declaredType == null && cell.kind() == Kind.STRING) {
             return JsonRecords.quote(cell.text());
+        }
+        if (declaredType != null
+                && declaredType.startsWith("time")
+                && NANOSECONDS.matcher(cell.text()).find()) {
+            throw Records.error(
+                    "column " + name + " of type " + declaredType + " cannot hold \"" + cell.text() + "\" exactly",
+                    line,
+                    "Create the table first, and use a text column, or COPY to round the values.");
         }
         if (cell.text().isEmpty() && declaredType == null && !type.equals("text")) {
             return null;

@@ -8,6 +8,7 @@ import java.io.ByteArrayInputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tarndb.cli.shell.ShellCommand;
@@ -48,6 +49,15 @@ class ParquetImportTest {
                 TABLE t;
                 SELECT string_agg(format_type(atttypid, atttypmod), ' ' ORDER BY attnum) types
                 FROM pg_attribute WHERE attrelid = 't'::regclass AND attnum > 0"""));
+    }
+
+    @Test
+    void rejectsIntegersAsIntervals() {
+        String create = "COPY (SELECT 90000000::bigint a) TO FILE (FORMAT parquet); CREATE TABLE t (a interval);\n";
+        for (String load : List.of("\\import FILE t", "COPY t FROM FILE (FORMAT parquet)")) {
+            String output = run(create + load);
+            assertTrue(output.contains("unit is unknown"), output);
+        }
     }
 
     @Test

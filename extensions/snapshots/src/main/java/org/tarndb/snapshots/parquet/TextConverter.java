@@ -1,15 +1,13 @@
 package org.tarndb.snapshots.parquet;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.nio.charset.CharacterCodingException;
 import java.time.ZoneId;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import org.apache.parquet.io.ParquetDecodingException;
 import org.apache.parquet.io.api.Binary;
 import org.apache.parquet.io.api.PrimitiveConverter;
@@ -25,11 +23,14 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.DateTimes;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.Utf8;
 
 /** A converter from the values of a primitive Parquet field to PostgreSQL's text format. */
 final class TextConverter extends PrimitiveConverter {
     private static final long JULIAN_DAY_OF_EPOCH = 2_440_588;
     private static final long MICROS_PER_DAY = 86_400_000_000L;
+    private static final long NANOS_PER_SECOND = 1_000_000_000;
+    private static final Pattern SECONDS = Pattern.compile("(:\\d\\d:\\d\\d)(\\.\\d+)?");
 
     private final SqlType type;
     private final @Nullable LogicalTypeAnnotation annotation;
@@ -115,15 +116,14 @@ final class TextConverter extends PrimitiveConverter {
             if (micros < 0 || micros > MICROS_PER_DAY) {
                 throw new ParquetDecodingException("time is out of range");
             }
-            format(micros);
+            formatTime(micros, value, time.getUnit());
         } else if (annotation instanceof TimestampLogicalTypeAnnotation timestamp) {
             // DuckDB represents -infinity as the negated maximum.
-            format(
-                    value == Long.MAX_VALUE
-                            ? DateTimes.INFINITY
-                            : value <= -Long.MAX_VALUE
-                                    ? DateTimes.NEGATIVE_INFINITY
-                                    : micros(value, timestamp.getUnit()));
+            if (value == Long.MAX_VALUE || value <= -Long.MAX_VALUE) {
+                format(value > 0 ? DateTimes.INFINITY : DateTimes.NEGATIVE_INFINITY);
+            } else {
+                formatTime(micros(value, timestamp.getUnit()), value, timestamp.getUnit());
+            }
         } else if (type.equals(SqlType.DATE)) {
             format(value == -DateTimes.DATE_INFINITY ? DateTimes.DATE_NEGATIVE_INFINITY : value);
         } else {
@@ -131,12 +131,12 @@ final class TextConverter extends PrimitiveConverter {
         }
     }
 
-    /** Converts to microseconds. Nanoseconds are rounded, as in PostgreSQL's input of times. */
+    /** Converts to whole microseconds, rounding down. */
     private static long micros(long value, TimeUnit unit) {
         return switch (unit) {
             case MILLIS -> Math.multiplyExact(value, 1000L);
             case MICROS -> value;
-            case NANOS -> Math.floorDiv(value, 1000) + (Math.floorMod(value, 1000) >= 500 ? 1 : 0);
+            case NANOS -> Math.floorDiv(value, 1000);
         };
     }
 
@@ -147,21 +147,15 @@ final class TextConverter extends PrimitiveConverter {
             case DECIMAL -> sink.accept(new BigDecimal(new BigInteger(value.getBytes()), type.scale()).toPlainString());
             case BYTEA -> format(value.getBytes());
             case UUID -> format(new UUID(bytes.getLong(), bytes.getLong()));
-            case TIMESTAMP -> format(int96Micros(bytes.order(ByteOrder.LITTLE_ENDIAN)));
+            case TIMESTAMP ->
+                formatTime(int96Micros(bytes.order(ByteOrder.LITTLE_ENDIAN)), bytes.getLong(0), TimeUnit.NANOS);
             case INTERVAL -> {
                 bytes.order(ByteOrder.LITTLE_ENDIAN);
                 sink.accept(
                         Integer.toUnsignedString(bytes.getInt()) + " months " + Integer.toUnsignedString(bytes.getInt())
                                 + " days " + Integer.toUnsignedString(bytes.getInt()) + " milliseconds");
             }
-            default -> {
-                try {
-                    sink.accept(UTF_8.newDecoder().decode(bytes).toString());
-                } catch (CharacterCodingException e) {
-                    throw new TarnException(
-                            ErrorCode.CHARACTER_NOT_IN_REPERTOIRE, "invalid byte sequence for encoding \"UTF8\"", e);
-                }
-            }
+            default -> sink.accept(Utf8.decodeStrictly(bytes));
         }
     }
 
@@ -173,6 +167,17 @@ final class TextConverter extends PrimitiveConverter {
             throw new ParquetDecodingException("INT96 timestamp is out of range");
         }
         return (day - JULIAN_DAY_OF_EPOCH) * MICROS_PER_DAY + time;
+    }
+
+    /** Formats a time with any nanoseconds of its stored value, so that the receiver can round or reject them. */
+    private void formatTime(long micros, long stored, TimeUnit unit) {
+        String text = type.format(micros, zone);
+        if (unit == TimeUnit.NANOS && stored % 1000 != 0) {
+            String nanos = Long.toString(NANOS_PER_SECOND + Math.floorMod(stored, NANOS_PER_SECOND))
+                    .substring(1);
+            text = SECONDS.matcher(text).replaceFirst("$1." + nanos);
+        }
+        sink.accept(text);
     }
 
     private void format(Object value) {

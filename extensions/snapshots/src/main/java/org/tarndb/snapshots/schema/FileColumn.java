@@ -52,8 +52,8 @@ public record FileColumn(
         }
         throw new TarnException(
                         ErrorCode.FEATURE_NOT_SUPPORTED,
-                        "cannot publish " + value + " in column \"" + name + "\" of type " + sqlType)
-                .withHint("Replace the value, or use numeric without a precision, which is published as text.");
+                        "cannot write " + value + " in column \"" + name + "\" of type " + sqlType + " to a file")
+                .withHint("Replace the value, or use numeric without a precision, which is written as text.");
     }
 
     /** Returns whether the values are padded strings, which SQL compares differently than the file formats do. */
