@@ -26,9 +26,6 @@ public final class ImportBenchmarkCommand extends BaseCommand {
     @Option(names = "--heap", paramLabel = "SIZE", description = "Maximum heap of the import's JVM (default: 256m).")
     String heap = "256m";
 
-    @Option(names = "--pgloader", paramLabel = "FILE", description = "The program (default: /usr/bin/pgloader).")
-    Path pgloader = Path.of("/usr/bin/pgloader");
-
     @Mixin
     PostgresPrograms postgres = new PostgresPrograms();
 
@@ -49,8 +46,9 @@ public final class ImportBenchmarkCommand extends BaseCommand {
                     file,
                     copy));
             report("tarn import", System.nanoTime() - start, DriverManager.getConnection("jdbc:tarn:" + copy));
+            Path pgloader = postgres.programs.resolve("pgloader");
             if (!Files.isExecutable(pgloader) || !postgres.areInstalled()) {
-                console().println("pgloader was not measured: it or PostgreSQL is not installed.");
+                console().println("pgloader was not measured: run testing/install-programs.");
                 return 0;
             }
             try (RunningServer server = postgres.startPrimary(directory.path().resolve("postgres"))) {
