@@ -71,3 +71,23 @@ b: CREATE MATERIALIZED VIEW own.m AS SELECT own.plant() WITH NO DATA
 a: REFRESH MATERIALIZED VIEW own.m
 --> a: error 42501
 b: RESET SESSION AUTHORIZATION; DROP SCHEMA own CASCADE; DROP ROLE planter
+
+-- DROP ROLE waits for a transaction that gives the role a large object, whose read snapshot stays the same.
+a: CREATE ROLE lo_owner; CREATE ROLE lo_reader; CREATE TABLE seen (n int); SELECT lo_create(8)
+--> a: [[8]]
+a: BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT count(*) FROM seen
+--> a: [[0]]
+b: INSERT INTO seen VALUES (1)
+--> b: 1
+a: SET LOCAL ROLE lo_owner; SELECT lo_create(9); RESET ROLE; SELECT count(*) FROM seen
+--> a: [[0]]
+b: DROP ROLE lo_owner
+--> b waits
+a: COMMIT
+--> b: error 2BP01
+a: BEGIN; GRANT SELECT ON LARGE OBJECT 8 TO lo_reader
+b: DROP ROLE lo_reader
+--> b waits
+a: COMMIT
+--> b: error 2BP01
+a: SELECT lo_unlink(8), lo_unlink(9); DROP ROLE lo_owner, lo_reader

@@ -83,3 +83,15 @@ CREATE TABLE bad (a int, EXCLUDE (a WITH <>));
 --> ERROR 42809
 CREATE TABLE bad (a int4range, EXCLUDE USING gist (a WITH <>));
 --> ERROR 42809
+-- An index that the transaction has built still has the rows that it had replaced.
+CREATE TABLE built (id int PRIMARY KEY, k int, v int);
+INSERT INTO built VALUES (1, 1, 1), (2, 1, 5), (3, 1, 3);
+--> COUNT 3
+BEGIN;
+DELETE FROM built WHERE id <> 2;
+--> COUNT 2
+ALTER TABLE built ADD EXCLUDE USING gist (k WITH =, v WITH <>);
+INSERT INTO built VALUES (4, 1, 2) ON CONFLICT DO NOTHING;
+COMMIT;
+SELECT * FROM built;
+--> 2|1|5

@@ -101,3 +101,6 @@ SELECT stxname FROM shown;
 --> t_a_b_stat
 DROP TABLE u;
 SELECT stxname FROM shown;
+CREATE TABLE unordered (a int, j json);
+CREATE STATISTICS ON a, j FROM unordered;
+--> ERROR 0A000

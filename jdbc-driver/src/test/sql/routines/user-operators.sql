@@ -138,3 +138,22 @@ SELECT a FROM pair WHERE (a <-> b) = 4 AND (a <-> 0) > 0;
 --> 7
 DROP FUNCTION distance;
 --> ERROR 2BP01
+
+-- An untyped operand first takes the type of the other one.
+CREATE FUNCTION tag(text, int) RETURNS text RETURN 'user';
+CREATE FUNCTION tag(int, text) RETURNS text RETURN 'user';
+CREATE FUNCTION tag(date, text) RETURNS text RETURN 'user';
+CREATE FUNCTION tag(jsonb, jsonb) RETURNS text RETURN 'user';
+CREATE FUNCTION tag(numeric, text) RETURNS text RETURN 'user';
+CREATE OPERATOR + (FUNCTION = tag, LEFTARG = text, RIGHTARG = int);
+CREATE OPERATOR * (FUNCTION = tag, LEFTARG = int, RIGHTARG = text);
+CREATE OPERATOR - (FUNCTION = tag, LEFTARG = date, RIGHTARG = text);
+CREATE OPERATOR - (FUNCTION = tag, LEFTARG = jsonb, RIGHTARG = jsonb);
+CREATE OPERATOR / (FUNCTION = tag, LEFTARG = numeric, RIGHTARG = text);
+SELECT '1' + 1, 2 * '3', date '2024-01-02' - '2024-01-01', '{"a": 1}'::jsonb - '"a"', 1.0::numeric(2, 1) / '0.5' = 2;
+--> 2|6|1|user|true
+SELECT '1'::text + 1, 2 * '3'::text, 10::close_to_ten * '3', 2::int2 * '3', 2::int8 * '3';
+--> user|user|30|6|6
+PREPARE next AS SELECT $1 + 1;
+EXECUTE next (41);
+--> 42

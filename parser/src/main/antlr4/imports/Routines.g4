@@ -30,7 +30,7 @@ routineKind
     ;
 
 aggregateOption
-    : identifier (EQUAL (STRING | MINUS? EXACT_NUMBER | typeName))?
+    : identifier (EQUAL (STRING | MINUS? EXACT_NUMBER | typeName | operatorSymbol))?
     ;
 
 routineName

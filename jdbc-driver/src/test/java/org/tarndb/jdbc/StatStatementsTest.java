@@ -60,6 +60,21 @@ class StatStatementsTest {
     }
 
     @Test
+    void omitsArgumentsOfExecuteAndValuesOfSet() throws SQLException {
+        run("PREPARE p (int) AS SELECT $1 + 1; EXECUTE p (1); EXECUTE p (2); SET my.token = secret");
+        assertEquals("SELECT $1 + $2|2|2", counters("SELECT $1%"));
+        assertEquals("SET my.token = $1|1|0", counters("SET%"));
+    }
+
+    @Test
+    void distinguishesBlocksWithoutShowingTheirStrings() throws SQLException {
+        run("DO $$BEGIN PERFORM 'secret'; END$$; DO $x$BEGIN PERFORM 'other'; END$x$; DO $$BEGIN DELETE FROM t; END$$");
+        assertState("42601", "DO $$BEGIN PERFORM 'secret; END$$");
+        assertState("42601", "DO $$$$");
+        assertEquals("DO $$BEGIN DELETE FROM t; END$$|1|0|DO $$BEGIN PERFORM $1; END$$|2|0", counters("DO%"));
+    }
+
+    @Test
     void countsEveryCallAndRow() throws SQLException {
         try (PreparedStatement lookup = connection.prepareStatement("SELECT v FROM t WHERE id = ?")) {
             for (int id = 1; id <= 20_000; id++) {

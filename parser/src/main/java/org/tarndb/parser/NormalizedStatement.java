@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import org.antlr.v4.runtime.Token;
+import org.tarndb.parser.error.ParseException;
 import org.tarndb.parser.grammar.Keywords;
 import org.tarndb.parser.grammar.TarnLexer;
 
@@ -72,6 +73,10 @@ public record NormalizedStatement(String text, long hash) {
 
         private int addValue(int start) {
             int end = endOfValue(start);
+            if (type(0) == TarnLexer.DO && isString(start) && word(start).startsWith("$")) {
+                addBlock(word(start));
+                return end;
+            }
             append(
                     type(start) == TarnLexer.NUMBERED_PARAMETER
                             ? word(start)
@@ -92,6 +97,18 @@ public record NormalizedStatement(String text, long hash) {
             append(" /*, ... */");
             mix("...");
             return last;
+        }
+
+        /** Adds the code of a DO block, which is normalized like a statement. */
+        private void addBlock(String quoted) {
+            int quote = quoted.indexOf('$', 1) + 1;
+            try {
+                NormalizedStatement block = of(quoted.substring(quote, quoted.length() - quote));
+                append("$$" + block.text + "$$");
+                mix(Long.toString(block.hash));
+            } catch (ParseException | NumberFormatException e) {
+                append("$$ $$"); // Running the block reports the error.
+            }
         }
 
         private int addToken(int index) {
@@ -122,6 +139,8 @@ public record NormalizedStatement(String text, long hash) {
                     !inModifiers && !(depth == byDepth && (previous == TarnLexer.BY || previous == TarnLexer.COMMA));
                 case TarnLexer.TRUE_, TarnLexer.FALSE_, TarnLexer.NULL_ -> precedesValue(index - 1);
                 case TarnLexer.QUESTION -> isMarker(index);
+                case TarnLexer.IDENTIFIER, TarnLexer.QUOTED_IDENTIFIER ->
+                    type(0) == TarnLexer.SET && (previous == TarnLexer.EQUAL || previous == TarnLexer.TO);
                 default -> isString(index) || type(index) == TarnLexer.NUMBERED_PARAMETER;
             };
             boolean isNegative = type(index) == TarnLexer.MINUS

@@ -268,6 +268,10 @@ class DatabasesTest {
     void rejectsDatabaseInUseAndOtherLocales() throws SQLException {
         try (TestServer server = new TestServer()) {
             server.run("CREATE DATABASE app LC_COLLATE 'C' LC_CTYPE 'en_US.UTF-8'");
+            server.run("CREATE DATABASE ascii TEMPLATE template0 LOCALE_PROVIDER libc LOCALE 'C'");
+            try (Connection client = overNetwork("" + server.port).connect("ascii", "tarn")) {
+                assertEquals("Aé", run(client, "SELECT upper('aé')"));
+            }
             try (Connection client = overNetwork("" + server.port).connect("app", "tarn")) {
                 assertState("55006", () -> server.run("DROP DATABASE app"));
                 run(client, "CREATE DATABASE copied TEMPLATE app");

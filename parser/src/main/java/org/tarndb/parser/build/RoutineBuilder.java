@@ -83,7 +83,7 @@ final class RoutineBuilder extends TarnParserBaseVisitor<Statement> {
         Expression initial = new Literal.NullLiteral(position);
         for (TarnParser.AggregateOptionContext option : context.aggregateOption()) {
             String key = builders.names.identifier(option.identifier()).text();
-            if (key.equals("initcond") && option.EQUAL() != null && option.typeName() == null) {
+            if (key.equals("initcond") && (option.STRING() != null || option.EXACT_NUMBER() != null)) {
                 initial = new Literal.StringLiteral(
                         option.STRING() != null
                                 ? LiteralBuilder.unquote(option.STRING())

@@ -92,6 +92,8 @@ public final class RoutineBinder {
     private final FunctionCall node;
     private final List<@Nullable List<RoutineDef>> path;
 
+    private boolean isOperator;
+
     private RoutineBinder(BindContext context, FunctionCall node, List<@Nullable List<RoutineDef>> path) {
         this.context = context;
         this.node = node;
@@ -199,6 +201,7 @@ public final class RoutineBinder {
         }
         FunctionCall call = FunctionCall.of(new Identifier(symbol, true, node.position()), operands);
         RoutineBinder binder = new RoutineBinder(context, call, path);
+        binder.isOperator = true;
         Bound bound = binder.bind(values, false);
         if (bound == null) {
             return null;
@@ -299,7 +302,7 @@ public final class RoutineBinder {
                 variadic = named.variadic();
             }
         }
-        return new RoutineMatch.CallSite(node.name().toString(), types, names, variadic, procedure);
+        return new RoutineMatch.CallSite(node.name().toString(), types, names, variadic, procedure, isOperator);
     }
 
     private @Nullable RoutineMatch choose(List<Expr> values, boolean procedure) {

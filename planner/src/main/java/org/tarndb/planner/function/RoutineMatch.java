@@ -32,9 +32,15 @@ public final class RoutineMatch {
      * @param names the names of the last arguments
      * @param variadic whether the last argument is marked VARIADIC
      * @param procedure whether the call is a CALL statement, which also has arguments for output parameters
+     * @param operator whether the values are the operands of an infix operator
      */
     public record CallSite(
-            String name, List<ColumnDef> values, List<String> names, boolean variadic, boolean procedure) {
+            String name,
+            List<ColumnDef> values,
+            List<String> names,
+            boolean variadic,
+            boolean procedure,
+            boolean operator) {
 
         private OverloadResolver resolver() {
             return new OverloadResolver(
@@ -87,6 +93,9 @@ public final class RoutineMatch {
         }
         List<RoutineMatch> best =
                 visible.get(call.values.stream().map(RoutineMatch::concrete).toList());
+        if (best == null && call.operator) {
+            best = exactOperator(call.values, visible);
+        }
         if (best == null) {
             Map<Signature, List<RoutineMatch>> bySignature = new IdentityHashMap<>();
             visible.values().forEach(same -> bySignature.put(same.get(0).signature, same));
@@ -101,6 +110,21 @@ public final class RoutineMatch {
             throw call.resolver().ambiguous();
         }
         return (fixed.isEmpty() ? best : fixed).get(0);
+    }
+
+    /** Looks for the operator that takes an untyped operand as the type of the other one, or else as its base type. */
+    private static @Nullable List<RoutineMatch> exactOperator(
+            List<ColumnDef> operands, Map<List<DeclaredType>, List<RoutineMatch>> visible) {
+        List<ColumnDef> typed = operands.stream()
+                .filter(value -> !value.type().equals(SqlType.UNKNOWN))
+                .toList();
+        return typed.size() != 1
+                ? null
+                : Stream.of(typed.get(0), typed.get(0).withDomain(null))
+                        .map(RoutineMatch::concrete)
+                        .flatMap(type -> Stream.ofNullable(visible.get(List.of(type, type))))
+                        .findFirst()
+                        .orElse(null);
     }
 
     private static @Nullable RoutineMatch match(@Nullable RoutineDef routine, Signature signature, CallSite call) {

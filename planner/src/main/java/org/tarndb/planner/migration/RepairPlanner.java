@@ -382,7 +382,7 @@ final class RepairPlanner {
         for (IndexDef index : target.indexes()) {
             if (index.unique() && (arbiters == null || arbiters.indexIds().contains(index.id()))) {
                 if (conflict != null && index.shape().hasUnequalConflicts()) {
-                    throw new BlockingRequiredException("Its ON CONFLICT clause depends on overlapping ranges.");
+                    throw new BlockingRequiredException("Its ON CONFLICT clause depends on an exclusion constraint.");
                 }
                 keys.add(index.columns().stream().map(target::orderedColumn).toList());
             }

@@ -58,7 +58,7 @@ final class DatabaseCommands {
             "encoding",
             "utf.?8|unicode|6",
             "locale_provider",
-            "builtin",
+            "builtin|libc",
             "builtin_locale",
             "C|" + UNICODE_LOCALE,
             "locale",
@@ -96,7 +96,9 @@ final class DatabaseCommands {
             }
         }
         boolean icu = "icu".equalsIgnoreCase(options.get("locale_provider"));
-        String builtInLocale = options.getOrDefault("builtin_locale", options.get("locale"));
+        String builtInLocale = "libc".equalsIgnoreCase(options.get("locale_provider"))
+                ? locales.get("lc_ctype")
+                : options.getOrDefault("builtin_locale", options.get("locale"));
         String locale = icu
                 ? icuLocale(options, control)
                 : builtInLocale != null && builtInLocale.matches("(?i)C|POSIX") ? Collation.C.locale() : null;

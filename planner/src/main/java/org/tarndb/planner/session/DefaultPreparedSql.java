@@ -94,6 +94,9 @@ final class DefaultPreparedSql implements PreparedSql, HostStatement {
     /** The counters of the latest execution, if {@link StatisticsRecorder} has found any. */
     StatementStatistics.@Nullable Entry statistics;
 
+    /** Whether this is a part of another statement, and has no statistics of its own. */
+    boolean isInternal;
+
     DefaultPreparedSql(StatementPreparer preparer, ParsedStatement parsed, PlannedStatement planned) {
         this.preparer = preparer;
         this.parsed = parsed;

@@ -76,6 +76,7 @@ final class LargeObjectStore implements LargeObjects {
             createTables();
         }
         long owner = session.identity().current().id();
+        lockRoles(List.of(owner));
         long oid = requested == 0 ? nextOid(0) : requested;
         String insert = "INSERT INTO pg_toast.large_object VALUES ($1, 0, $2) ON CONFLICT DO NOTHING";
         // A restored dump occupies long ranges, which growing steps skip.
@@ -322,13 +323,29 @@ final class LargeObjectStore implements LargeObjects {
 
     @Override
     public void updateAcl(long oid, UnaryOperator<Acl> change) {
-        Acl acl = change.apply(lock(oid, 0).acl);
+        Acl before = lock(oid, 0).acl;
+        Acl acl = change.apply(before);
+        lockRoles(acl.users().stream()
+                .filter(user -> !before.users().contains(user))
+                .toList());
         change(
                 "UPDATE pg_toast.large_object SET owner = $2, roles = $3, privileges = $4 WHERE oid = $1",
                 oid,
                 acl.owner(),
                 LargeObjectTables.roles(acl),
                 LargeObjectTables.letters(acl));
+    }
+
+    /** Makes DROP ROLE wait for the transaction, whose rows it cannot see yet. */
+    private void lockRoles(List<Long> roles) {
+        if (roles.stream().anyMatch(role -> role != UserDef.BUILT_IN.id())) {
+            session.nested().joinTransaction();
+            session.executor()
+                    .runInternal(
+                            "lock roles",
+                            caller.cancellation(),
+                            scope -> scope.schema().access().lockUsers(roles));
+        }
     }
 
     @Override

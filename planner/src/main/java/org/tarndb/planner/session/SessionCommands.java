@@ -308,8 +308,9 @@ final class SessionCommands {
         if (!types.isEmpty()) {
             Select select =
                     Select.of(node.arguments(), List.of(), null, node.name().position());
-            DefaultNamedStatement arguments = new DefaultNamedStatement(
-                    session.executor(), prepare(session.preparer(), select, List.of(), cancellation));
+            DefaultPreparedSql query = prepare(session.preparer(), select, List.of(), cancellation);
+            query.isInternal = true;
+            DefaultNamedStatement arguments = new DefaultNamedStatement(session.executor(), query);
             if (!arguments.parameterTypes().isEmpty()) {
                 throw new TarnException(ErrorCode.UNDEFINED_PARAMETER, "parameters are not allowed in EXECUTE");
             }

@@ -11,6 +11,7 @@ import org.tarndb.planner.api.Result;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.PlanRows;
+import org.tarndb.planner.exec.statement.EagerQueryPlan;
 import org.tarndb.planner.exec.statement.QueryPlan;
 import org.tarndb.planner.function.StatementStatistics;
 import org.tarndb.planner.function.StatementStatistics.Entry;
@@ -62,7 +63,7 @@ final class StatisticsRecorder {
             catalog = newest;
             isEnabled = newest.extension(StatementStatistics.EXTENSION) != null;
         }
-        return isEnabled ? startTracking(statement) : UNTRACKED;
+        return isEnabled && !statement.isInternal ? startTracking(statement) : UNTRACKED;
     }
 
     private long startTracking(DefaultPreparedSql statement) {
@@ -80,7 +81,9 @@ final class StatisticsRecorder {
 
     /** A statement that writes or locks is always timed, because its occasional waits matter. */
     private static boolean isSampled(DefaultPreparedSql statement, Entry entry) {
-        return entry.isFast() && statement.planned().plan() instanceof QueryPlan;
+        return entry.isFast()
+                && statement.planned().plan() instanceof QueryPlan plan
+                && !(plan instanceof EagerQueryPlan);
     }
 
     /** Returns null for a statement whose work counts for the statement that it names. */

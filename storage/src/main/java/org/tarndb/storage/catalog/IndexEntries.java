@@ -602,41 +602,43 @@ public sealed class IndexEntries permits TaskEntries {
      * Searches a store that also has the entries of replaced rows, which may overlap the others if they predate the
      * constraint. The caller must skip the replaced entries in the result.
      *
-     * @param isIgnored whether to continue past an entry that starts before the key
+     * @param isIgnored whether to continue past a neighbor of the key
      */
     public Cursor<byte[]> conflicting(SortedStore entries, byte[] key, Predicate<byte[]> isIgnored) {
         if (excludesDifferences) {
-            return differing(entries, key);
+            return differing(entries, key, isIgnored);
         }
         if (!excludesOverlaps) {
             return entries.lookup(key);
         }
         Span span = span(key);
-        byte[] from = span.from;
-        KeyRange before = new KeyRange(leadingParts(key), true, from, false);
-        for (Cursor<byte[]> earlier = entries.cursor(before, true); earlier.next(); ) {
-            byte[] entry = earlier.key();
-            if (!isIgnored.test(entry)) {
-                from = conflict(entry, key) ? entry : from;
-                break;
-            }
-        }
+        byte[] earlier =
+                first(entries.cursor(new KeyRange(leadingParts(key), true, span.from, false), true), isIgnored);
+        byte[] from = earlier != null && conflict(earlier, key) ? earlier : span.from;
         return entries.cursor(new KeyRange(from, true, span.to, false));
     }
 
     /** Returns the entries with the key of a conflicting neighbor. Accepted entries have only one key for each prefix. */
-    private Cursor<byte[]> differing(SortedStore entries, byte[] key) {
+    private Cursor<byte[]> differing(SortedStore entries, byte[] key, Predicate<byte[]> isIgnored) {
         KeyRange group = KeyRange.prefix(leadingParts(key));
-        Cursor<byte[]> neighbor = entries.cursor(new KeyRange(group.from(), true, key, false), true);
-        if (!neighbor.next() || !conflict(neighbor.key(), key)) {
-            byte[] after = KeyRange.successorOfPrefix(key);
-            neighbor = (after == null ? SortedStore.empty() : entries)
-                    .cursor(new KeyRange(after, true, group.to(), false));
-            if (!neighbor.next() || !conflict(neighbor.key(), key)) {
-                return SortedStore.empty().cursor(KeyRange.all());
+        byte[] neighbor = first(entries.cursor(new KeyRange(group.from(), true, key, false), true), isIgnored);
+        byte[] after = KeyRange.successorOfPrefix(key);
+        if (after != null && (neighbor == null || !conflict(neighbor, key))) {
+            neighbor = first(entries.cursor(new KeyRange(after, true, group.to(), false)), isIgnored);
+        }
+        return neighbor != null && conflict(neighbor, key)
+                ? entries.lookup(Arrays.copyOf(neighbor, keyLength(neighbor)))
+                : SortedStore.empty().cursor(KeyRange.all());
+    }
+
+    private static byte @Nullable [] first(Cursor<byte[]> entries, Predicate<byte[]> isIgnored) {
+        while (entries.next()) {
+            byte[] entry = entries.key();
+            if (!isIgnored.test(entry)) {
+                return entry;
             }
         }
-        return entries.lookup(Arrays.copyOf(neighbor.key(), keyLength(neighbor.key())));
+        return null;
     }
 
     private byte[] leadingParts(byte[] key) {

@@ -177,7 +177,8 @@ public final class AccessEditor {
         statement.changeCatalog(new CatalogChange.PutDatabase(database.oid(), null));
     }
 
-    private void lockUsers(Collection<Long> ids) {
+    /** Keeps users from being dropped until the transaction ends. Throws UNDEFINED_OBJECT if one has been. */
+    public void lockUsers(Collection<Long> ids) {
         ids.stream().filter(id -> id != UserDef.BUILT_IN.id()).forEach(id -> lockUser(id, LockMode.SHARE));
     }
 

@@ -42,7 +42,10 @@ public final class CopyFiles {
             throw new TarnException(
                             ErrorCode.CHARACTER_NOT_IN_REPERTOIRE,
                             "invalid byte sequence for encoding \"" + encoding + "\"")
-                    .withHint("Specify the file's encoding with the ENCODING option.");
+                    .withHint(
+                            field.indexOf(0) >= 0
+                                    ? "Text cannot contain U+0000. If the file is not text, specify its FORMAT."
+                                    : "Specify the file's encoding with the ENCODING option.");
         }
     }
 

@@ -1,13 +1,10 @@
 package org.tarndb.planner.command.copy;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.IOException;
 import java.io.Reader;
-import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.Identifier;
 import org.tarndb.planner.api.CopyFormat;
 import org.tarndb.planner.api.Result;
 import org.tarndb.planner.exec.Explainer;
@@ -207,8 +204,7 @@ record CopyFromPlan(
             return "null input";
         }
         String text = field.toString();
-        CharBuffer rest = CharBuffer.wrap(text);
-        UTF_8.newEncoder().encode(rest, ByteBuffer.allocate(MAX_QUOTED_BYTES), true);
-        return '"' + text.substring(0, rest.position()) + (rest.hasRemaining() ? "..." : "") + '"';
+        String start = Identifier.truncate(text, MAX_QUOTED_BYTES);
+        return '"' + start + (start.length() < text.length() ? "..." : "") + '"';
     }
 }

@@ -8,6 +8,7 @@ import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.storage.env.FileHandle;
 import org.tarndb.storage.sort.SpillFile;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
 import org.tarndb.txn.snapshot.ParquetFormat;
 
 /** A reader for the Parquet format. Its column names count as the header, and each row counts as a line. */
@@ -49,6 +50,12 @@ final class ParquetRecordReader extends RecordReader {
         for (int i = 0; i < types.size(); i++) {
             if (types.get(i).equals(SqlType.JSON) || types.get(i).equals(SqlType.JSONB)) {
                 rows.readAsJson(i);
+            } else if (types.get(i).kind() == TypeKind.INTERVAL
+                    && rows.columns().get(i).type().equals(SqlType.BIGINT)) {
+                // Arrow stores a duration as an integer of any unit.
+                throw badFormat("Parquet column \"" + rows.columns().get(i).name()
+                                + "\" has integers, whose unit is unknown")
+                        .withHint("Load them into a bigint column, and multiply them by an interval.");
             }
         }
         headerPending = options.header != CopyOptions.Header.NONE;

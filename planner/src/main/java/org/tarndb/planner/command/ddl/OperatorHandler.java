@@ -35,6 +35,9 @@ public final class OperatorHandler extends ObjectHandler<OperatorDef> {
         if (Precedence.isComparison(symbol) || symbol.equals("!=")) {
             throw StatementErrors.unsupported("creating the comparison operator " + symbol, node);
         }
+        if (symbol.contains("?")) { // It could be a parameter of JDBC.
+            throw StatementErrors.unsupported("creating an operator with a question mark", node);
+        }
         ObjectName name = ddl.nameForCreate(node.name(), false);
         if (Routines.find(ddl.names(), ObjectType.FUNCTION, node.function()) == null
                 && BuiltinFunctions.REGISTRY.contains(node.function().last().text())) {

@@ -70,6 +70,9 @@ public final class StatisticsHandler extends ObjectHandler<StatisticsDef> {
                             .noneMatch(used -> used.kind() == ObjectKind.COLUMN && used.id() == table.id())) {
                 throw StatementErrors.unsupported("statistics on a whole row or a constant", key);
             }
+            if (!value.type().isComparable() && node.keys().size() > 1) {
+                throw StatementErrors.unsupported("statistics on type " + value.type() + ", which has no order,", key);
+            }
             boolean isNew = key instanceof ColumnReference && value instanceof ColumnRef column
                     ? columns.add(table.columnNumber(column.index()))
                     : expressions.add(ddl.lockUses(sql, name, context.names().catalog()));

@@ -203,8 +203,9 @@ public final class UserCommands {
                     throw new TarnException(ErrorCode.OBJECT_IN_USE, "current user cannot be dropped");
                 }
                 requireManaged(ddl, id);
-                LargeObjectCommands.requireUnused(ddl, requireNotBuiltIn(id), name.text());
-                ddl.schema().access().dropUser(id);
+                ddl.schema().access().dropUser(requireNotBuiltIn(id));
+                // The role is now locked, so that no open transaction has given it a large object.
+                LargeObjectCommands.requireUnused(ddl, id, name.text());
             } else {
                 ddl.skipMissing("role \"" + name.text() + "\"");
             }
