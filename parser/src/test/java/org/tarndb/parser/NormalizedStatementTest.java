@@ -22,7 +22,7 @@ class NormalizedStatementTest {
             SELECT a::numeric(5, 2), 7 FROM t ORDER BY 2, 1     | SELECT a::numeric(5, 2), $1 FROM t ORDER BY 2, 1
             SELECT true, a IS NOT NULL, f(NULL), b IS FALSE     | SELECT $1, a IS NOT NULL, f($2), b IS FALSE
             ALTER USER u /* secret */ PASSWORD 'secret'         | ALTER USER u PASSWORD $1
-            DO $x$ BEGIN ALTER USER u PASSWORD 'secret'; END $x$ | DO $1
+            DO $x$ BEGIN ALTER USER u PASSWORD 'secret'; END $x$ | DO $$BEGIN ALTER USER u PASSWORD $1; END$$
             SELECT E'secret', U&'secret', N'secret', X'5e'      | SELECT $1, $2, $3, $4
             """)
     void replacesConstants(String sql, String expected) {
