@@ -231,7 +231,7 @@ final class Committer {
         Set<Long> late =
                 ConcurrentRegistrations.between(known, checked, state.changes().writeSet());
         if (!late.isEmpty()) {
-            commitTimeWriter().lateChecks().checkLateConstraints(late);
+            commitTimeWriter().foreignKeys().checkLate(key -> late.contains(key.id()));
         }
         if (!late.isEmpty() || !checked.tablesWithJobs().isEmpty()) {
             commitTimeWriter().lateChecks().fillLateRows(late, cancellation);
@@ -257,7 +257,7 @@ final class Committer {
             commitTimeWriter().uniqueChecks().checkRepaired(index -> true);
         }
         if (!state.changes().deferredKeys().isEmpty()) {
-            commitTimeWriter().lateChecks().checkForeignKeys(key -> true);
+            commitTimeWriter().foreignKeys().checkDeferred(key -> true);
         }
     }
 

@@ -270,11 +270,6 @@ public final class Database implements AutoCloseable {
         }
     }
 
-    /** Compacts all tables. */
-    public void compact() {
-        compact(table -> true, Cancellation.never());
-    }
-
     /**
      * Merges the runs of the selected tables and their indexes, without blocking writers.
      *

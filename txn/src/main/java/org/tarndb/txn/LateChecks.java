@@ -61,7 +61,7 @@ public final class LateChecks {
                 && (keys == null || keys.stream().anyMatch(named -> named.id() == key.id()));
         writer.uniqueChecks().checkWriteSet(index -> due.test(index.index()) && !UniqueChecks.isDeferred(index, after));
         writer.uniqueChecks().checkRepaired(index -> due.test(index.index()));
-        checkForeignKeys(due::test);
+        writer.foreignKeys().checkDeferred(due::test);
         transaction.setConstraintModes(change.apply(fired));
     }
 
@@ -76,15 +76,10 @@ public final class LateChecks {
         });
     }
 
-    /** Runs the deferred checks of the selected foreign keys. */
-    void checkForeignKeys(Predicate<ForeignKeyDef> filter) {
-        writer.foreignKeys().checkDeferred(filter);
-    }
-
     /** Runs the checks that changes to the referenced table have deferred, because the commit may no longer do so. */
     public void beforeAlterConstraint(ForeignKeyDef key) {
         try {
-            checkForeignKeys(other -> other.id() == key.id());
+            writer.foreignKeys().checkDeferred(other -> other.id() == key.id());
         } catch (TarnException e) {
             if (e.code() != ErrorCode.FOREIGN_KEY_VIOLATION) {
                 throw e;
@@ -96,11 +91,6 @@ public final class LateChecks {
                             e)
                     .withDetail(e.primaryMessage());
         }
-    }
-
-    /** Checks the whole write set against foreign keys that were added after its rows were written. */
-    void checkLateConstraints(Set<Long> ids) {
-        writer.foreignKeys().checkLate(key -> ids.contains(key.id()));
     }
 
     /**

@@ -133,7 +133,9 @@ enum Alteration {
                                         ReferentialAction.CASCADE,
                                         ReferentialAction.NO_ACTION,
                                         false,
-                                        false));
+                                        false,
+                                        false,
+                                        List.of()));
         }
     }
 

@@ -238,7 +238,9 @@ class BuildLifecycleTest {
                     ReferentialAction.NO_ACTION,
                     ReferentialAction.NO_ACTION,
                     false,
-                    false);
+                    false,
+                    false,
+                    List.of());
             Call<Job> adding = fixture.db
                     .scheduler
                     .actor("ADD FOREIGN KEY")

@@ -160,7 +160,16 @@ class BuildMixedWorkloadTest {
         Run(long seed) {
             random = new Random(seed);
             foreignKey = new ForeignKeySpec(
-                    "FK", List.of(1), PARENT, List.of(), pick(ACTIONS), pick(ACTIONS), random.nextBoolean(), false);
+                    "FK",
+                    List.of(1),
+                    PARENT,
+                    List.of(),
+                    pick(ACTIONS),
+                    pick(ACTIONS),
+                    random.nextBoolean(),
+                    false,
+                    false,
+                    List.of());
             db = TestDatabase.withBackups(
                     seed,
                     files,

@@ -355,7 +355,9 @@ class ClusterBuildTest {
                 ReferentialAction.NO_ACTION,
                 ReferentialAction.NO_ACTION,
                 false,
-                false);
+                false,
+                false,
+                List.of());
         node(0).client(() ->
                 db.database.jobs().startForeignKey(db.table(), key, new TreeMap<>(), Cancellation.never()));
         cluster.replicate();

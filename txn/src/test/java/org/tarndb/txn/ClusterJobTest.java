@@ -490,7 +490,9 @@ class ClusterJobTest {
                 ReferentialAction.NO_ACTION,
                 ReferentialAction.NO_ACTION,
                 false,
-                false);
+                false,
+                false,
+                List.of());
         cluster.write((db, transaction) -> transaction.execute("ALTER", Cancellation.never(), scope -> {
             scope.schema().constraints().addForeignKey(table(leader), key, ForeignKeyState.NOT_VALID);
             return 0;

@@ -393,7 +393,9 @@ class CutOverTest {
                                 ReferentialAction.NO_ACTION,
                                 ReferentialAction.NO_ACTION,
                                 false,
-                                false));
+                                false,
+                                false,
+                                List.of()));
     }
 
     private void deleteParent7() {

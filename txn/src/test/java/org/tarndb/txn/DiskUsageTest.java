@@ -21,6 +21,7 @@ import org.tarndb.storage.testkit.Call;
 import org.tarndb.storage.testkit.DeterministicScheduler;
 import org.tarndb.storage.testkit.Sweep;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
 import org.tarndb.txn.ddl.TableSpec;
 import org.tarndb.txn.isolation.IsolationLevel;
 
@@ -50,7 +51,7 @@ class DiskUsageTest {
                                 new ObjectName("public", "T"),
                                 List.of(
                                         new ColumnDef("A", SqlType.INTEGER, false, null),
-                                        new ColumnDef("B", SqlType.varbinary(ROW_BYTES), true, null)),
+                                        new ColumnDef("B", SqlType.of(TypeKind.BYTEA, ROW_BYTES, 0), true, null)),
                                 List.of(0),
                                 "T_PKEY",
                                 List.of())));

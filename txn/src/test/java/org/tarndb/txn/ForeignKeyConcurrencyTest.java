@@ -329,7 +329,9 @@ class ForeignKeyConcurrencyTest {
                                         ReferentialAction.NO_ACTION,
                                         ReferentialAction.NO_ACTION,
                                         false,
-                                        false));
+                                        false,
+                                        false,
+                                        List.of()));
                 return 0;
             }));
             assertTrue(add.isBlocked());

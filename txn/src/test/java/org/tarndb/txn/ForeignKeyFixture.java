@@ -125,7 +125,9 @@ final class ForeignKeyFixture implements AutoCloseable {
                 key.onDelete,
                 key.onUpdate,
                 key.deferred,
-                key.deferred);
+                key.deferred,
+                false,
+                List.of());
     }
 
     private TableSpec child(boolean withKey) {

@@ -201,7 +201,7 @@ class LsmBuildTest {
                 .filter(a -> a != UNCHANGED_ROW)
                 .forEach(a -> db.update(transaction, a, a + offset)));
         db.run("dump", db.database::dump);
-        db.run("compact", db.database::compact);
+        db.run("compact", () -> db.database.compact(unused -> true, Cancellation.never()));
     }
 
     /** A spilled commit can restart a build, which the journal does not record. */

@@ -156,7 +156,7 @@ class LsmPrepareTest {
         reader.view();
         db.run("change", update(1, intermediate)::commit);
         db.run("restore", update(1, 1)::commit);
-        db.database.compact();
+        db.database.compact(unused -> true, Cancellation.never());
         assertEquals(1, db.update(reader, 2, -2L));
         assertEquals(
                 ErrorCode.SERIALIZATION_FAILURE,

@@ -423,11 +423,6 @@ public final class ExecutionContext implements PooledContext {
         return bindings.profile;
     }
 
-    /** Returns whether EXPLAIN ANALYZE is measuring this execution. */
-    public boolean isProfiled() {
-        return bindings.profile != null;
-    }
-
     public void setProfile(@Nullable Profile profile) {
         bindings.profile = profile;
     }

@@ -21,11 +21,6 @@ public record Explainer(
         }
     }
 
-    /** Formats a plan with the default options. */
-    public static List<String> explain(Plan root) {
-        return new Explainer(true, false, null).format(Node.of(root));
-    }
-
     public List<String> format(Node root) {
         List<String> lines = new ArrayList<>();
         add(root, "", lines);

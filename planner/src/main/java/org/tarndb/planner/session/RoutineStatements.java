@@ -124,8 +124,26 @@ final class RoutineStatements {
 
     /** Returns the transaction for an effect of the running statement that is undone like a nested statement. */
     Transaction joinTransaction() {
-        new Nested(stack.currentContext()).joinTransaction();
+        joinTransaction(stack.currentContext());
         return transaction.current();
+    }
+
+    private void joinTransaction(StatementContext caller) {
+        joins++;
+        if (stack.phase() == Phase.IDLE && (caller.isInReadOnlyCall() || transaction.commitsEachStatement())) {
+            // The query is streaming, so it could neither commit the changes nor undo them.
+            throw new TarnException(
+                    ErrorCode.FEATURE_NOT_SUPPORTED,
+                    "a query without volatile functions cannot run volatile statements");
+        }
+        transaction.beginNested(caller);
+        // A writing statement undoes its nested statements itself.
+        if (!transaction.current().isRunningStatement()
+                && undoNested == null
+                && stack.phase() != Phase.IDLE
+                && !transaction.commitsAfterNested()) {
+            undoNested = undoPoint(false);
+        }
     }
 
     /**
@@ -282,7 +300,7 @@ final class RoutineStatements {
         private Result joinAndRun(
                 Supplier<DefaultPreparedSql> statement, Parameters values, boolean readOnly, long maxRows) {
             if (!readOnly) {
-                joinTransaction();
+                joinTransaction(caller);
             }
             Mode mode = new Mode(readOnly, maxRows == ON_DEMAND);
             return run(statement, values, mode, mode.isCursor() ? 0 : maxRows, caller.cancellation());
@@ -332,7 +350,7 @@ final class RoutineStatements {
         public String openCursor(
                 @Nullable String name, PreparedSql query, Parameters values, boolean readOnly, boolean scroll) {
             if (!readOnly) {
-                joinTransaction();
+                joinTransaction(caller);
             }
             DefaultPreparedSql prepared = ((DefaultPreparedSql) query).forCursor(caller.cancellation());
             DefaultPortal portal = new DefaultPortal(
@@ -379,7 +397,7 @@ final class RoutineStatements {
         @Override
         public void atomically(Runnable action, boolean readOnly, Consumer<TarnException> handler) {
             if (!readOnly) {
-                joinTransaction();
+                joinTransaction(caller);
             }
             Runnable undo = undoPoint(readOnly);
             TarnException error;
@@ -399,24 +417,6 @@ final class RoutineStatements {
                 transaction.current().migrations().onErrorCaught(error, caller.cancellation());
             }
             handler.accept(error);
-        }
-
-        private void joinTransaction() {
-            joins++;
-            if (stack.phase() == Phase.IDLE && (caller.isInReadOnlyCall() || transaction.commitsEachStatement())) {
-                // The query is streaming, so it could neither commit the changes nor undo them.
-                throw new TarnException(
-                        ErrorCode.FEATURE_NOT_SUPPORTED,
-                        "a query without volatile functions cannot run volatile statements");
-            }
-            transaction.beginNested(caller);
-            // A writing statement undoes its nested statements itself.
-            if (!transaction.current().isRunningStatement()
-                    && undoNested == null
-                    && stack.phase() != Phase.IDLE
-                    && !transaction.commitsAfterNested()) {
-                undoNested = undoPoint(false);
-            }
         }
     }
 }

@@ -158,7 +158,7 @@ class SortAndSetTest {
 
         SqlType type = kind == TypeKind.DECIMAL
                 ? SqlType.decimal(40, 3)
-                : kind == TypeKind.CHAR ? SqlType.character(6) : SqlType.of(kind, SqlType.UNSPECIFIED, 0);
+                : kind == TypeKind.CHAR ? SqlType.of(TypeKind.CHAR, 6, 0) : SqlType.of(kind, SqlType.UNSPECIFIED, 0);
         for (long seed = 0; seed < 20; seed++) {
             Random random = new Random(seed);
             List<@Nullable Object[]> rows = new ArrayList<>();

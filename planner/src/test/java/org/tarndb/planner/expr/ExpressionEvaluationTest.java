@@ -16,6 +16,7 @@ import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.planner.vector.LongVector;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
 
 /** Tests short-circuit evaluation, three-valued logic (ISO/IEC 9075-2, subclause 6.39) and parameters. */
 class ExpressionEvaluationTest {
@@ -134,7 +135,7 @@ class ExpressionEvaluationTest {
 
     @Test
     void inListIgnoresCharPadding() {
-        ColumnRef charColumn = new ColumnRef(0, SqlType.character(4), true);
+        ColumnRef charColumn = new ColumnRef(0, SqlType.of(TypeKind.CHAR, 4, 0), true);
         ColumnVector vector = ColumnVector.constant(charColumn.type().representation(), "ab  ", 1);
         Batch batch = Batch.of(new ColumnVector[] {vector}, 1);
         assertEquals("TRUE", evaluate(new InSet(charColumn, List.of(new Literal(SqlType.VARCHAR, "ab"))), batch));

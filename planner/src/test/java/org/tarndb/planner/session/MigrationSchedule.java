@@ -26,6 +26,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.tarndb.planner.session.MigrationWorkload.Attempt;
 import org.tarndb.planner.session.MigrationWorkload.Program;
+import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.env.Clock;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.journal.ControlledJournal;
@@ -36,6 +37,7 @@ import org.tarndb.txn.TestStorage;
 import org.tarndb.txn.commit.CommitRecord;
 import org.tarndb.txn.commit.JournalEntry;
 import org.tarndb.txn.ddl.CatalogChange;
+import org.tarndb.txn.index.SortSpace;
 import org.tarndb.txn.job.JobOptions;
 import org.tarndb.txn.job.JobStatus;
 import org.tarndb.txn.job.Jobs;
@@ -201,7 +203,8 @@ final class MigrationSchedule {
         log.add("online_ddl = " + onlineDdl + ", online_dml = " + workload.onlineDml());
         journal.onAppend((record, csn) -> {
             positions.put(csn, prepared.size());
-            prepared.add(attemptOf(CommitRecord.decode(record, "record"), programsByThread));
+            prepared.add(attemptOf(
+                    CommitRecord.decode(record, "record", Catalog.empty(), SortSpace.HEAP), programsByThread));
         });
         for (int events = 0; !workload.programs().stream().allMatch(Program::isDone); events++) {
             assertTrue(events < 5000, "stalled");

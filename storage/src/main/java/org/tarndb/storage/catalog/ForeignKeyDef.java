@@ -78,35 +78,6 @@ public record ForeignKeyDef(
                 false);
     }
 
-    /** Creates a foreign key in state {@link ForeignKeyState#ACTIVE}. */
-    public ForeignKeyDef(
-            long id,
-            String name,
-            List<Integer> columns,
-            long referencedTableId,
-            long referencedIndexId,
-            ReferentialAction onDelete,
-            ReferentialAction onUpdate,
-            boolean deferrable,
-            boolean initiallyDeferred,
-            long supportingIndexId) {
-        this(
-                id,
-                name,
-                columns,
-                referencedTableId,
-                referencedIndexId,
-                onDelete,
-                onUpdate,
-                deferrable,
-                initiallyDeferred,
-                supportingIndexId,
-                ForeignKeyState.ACTIVE,
-                false,
-                List.of(),
-                List.of());
-    }
-
     /** Returns the ordinals of the columns that the ON DELETE action lists. */
     public List<Integer> onDeleteColumns() {
         return onDeleteParts.stream().map(columns::get).toList();

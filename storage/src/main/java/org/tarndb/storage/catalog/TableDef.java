@@ -83,26 +83,6 @@ public final class TableDef implements SchemaObject {
     public record Materialization(
             @Stored(1) StoredSql query, @Stored(2) boolean populated) {}
 
-    /**
-     * Creates a table without CHECK constraints or foreign keys.
-     *
-     * @param id the object ID, which is never reused
-     * @param primaryKey the column ordinals in key order, or an empty list to use a hidden row ID
-     * @param primaryKeyName the name of the primary key constraint
-     */
-    public TableDef(
-            long id,
-            ObjectName name,
-            List<ColumnDef> columns,
-            List<Integer> primaryKey,
-            String primaryKeyName,
-            List<IndexDef> indexes) {
-        this(builder(id, name)
-                .columns(columns)
-                .primaryKey(primaryKey, primaryKeyName)
-                .indexes(indexes));
-    }
-
     TableDef(TableBuilder builder) {
         this.id = builder.id;
         this.name = builder.name;

@@ -23,10 +23,6 @@ public record JournalOptions(SyncPolicy policy, long segmentBytes) {
         return Math.max(MIN_SEGMENT_BYTES, Math.min(DEFAULT_SEGMENT_BYTES, checkpointBytes / 4));
     }
 
-    public static JournalOptions of(SyncPolicy policy) {
-        return new JournalOptions(policy, DEFAULT_SEGMENT_BYTES);
-    }
-
     public JournalOptions {
         if (segmentBytes <= 0) {
             throw new IllegalArgumentException("segmentBytes must be positive: " + segmentBytes);

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.format.BigEndian;
 import org.tarndb.storage.format.Varint;
 
 /**
@@ -233,12 +234,9 @@ final class SortBuffer {
         int at = Varint.end(bytes, address & OFFSET_MASK) + offset;
         int missing = Long.BYTES + offset - Varint.getInt(bytes, address & OFFSET_MASK);
         int halfShift = Byte.SIZE / 2 * (missing & ~(missing >> 31)); // One shift could not clear all 64 bits.
-        long word = (long) intAt(bytes, at) << Integer.SIZE | (intAt(bytes, at + Integer.BYTES) & 0xFFFFFFFFL);
+        long word = (long) BigEndian.getInt(bytes, at) << Integer.SIZE
+                | (BigEndian.getInt(bytes, at + Integer.BYTES) & 0xFFFFFFFFL);
         return word & (-1L << halfShift << halfShift);
-    }
-
-    private static int intAt(byte[] bytes, int at) {
-        return bytes[at] << 24 | (bytes[at + 1] & 0xFF) << 16 | (bytes[at + 2] & 0xFF) << 8 | (bytes[at + 3] & 0xFF);
     }
 
     /** Returns a copy of the entry's value, or null if it has none. */

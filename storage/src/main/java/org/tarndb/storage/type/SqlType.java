@@ -220,16 +220,6 @@ public abstract class SqlType {
         return of(TypeKind.VARCHAR, length, 0);
     }
 
-    /** Returns a CHAR type with a length in code points. */
-    public static SqlType character(int length) {
-        return of(TypeKind.CHAR, length, 0);
-    }
-
-    /** Returns a BYTEA type with a maximum length in bytes. */
-    public static SqlType varbinary(int length) {
-        return of(TypeKind.BYTEA, length, 0);
-    }
-
     /**
      * Returns an array type. Its values can have any number of dimensions.
      *

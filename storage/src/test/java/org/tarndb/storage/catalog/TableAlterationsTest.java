@@ -59,8 +59,11 @@ class TableAlterationsTest {
             }
             IndexDef index =
                     new IndexDef(2, "I", 1, List.of(new IndexColumn(1, false, false)), false, false, IndexState.ACTIVE);
-            table = new TableDef(
-                    1, new ObjectName(Catalog.DEFAULT_SCHEMA, "T"), defs, List.of(), "T_PKEY", List.of(index));
+            table = TableDef.builder(1, new ObjectName(Catalog.DEFAULT_SCHEMA, "T"))
+                    .columns(defs)
+                    .primaryKey(List.of(), "T_PKEY")
+                    .indexes(List.of(index))
+                    .build();
         }
 
         private SqlType type() {
@@ -194,7 +197,10 @@ class TableAlterationsTest {
         for (int i = 0; i < columns; i++) {
             defs.add(new ColumnDef("C" + i, SqlType.INTEGER, true, null));
         }
-        return new TableDef(1, new ObjectName(Catalog.DEFAULT_SCHEMA, "T"), defs, List.of(0), "T_PKEY", List.of());
+        return TableDef.builder(1, new ObjectName(Catalog.DEFAULT_SCHEMA, "T"))
+                .columns(defs)
+                .primaryKey(List.of(0), "T_PKEY")
+                .build();
     }
 
     /** Decoding the row with the wrong layout would silently return wrong values and corrupt indexes. */

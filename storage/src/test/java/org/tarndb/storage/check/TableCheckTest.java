@@ -32,16 +32,14 @@ import org.tarndb.storage.version.TableVersion;
 class TableCheckTest {
     private static final IndexDef UNIQUE = index(2, "UNIQ", true, IndexState.ACTIVE);
     private static final IndexDef BUILDING = index(3, "BUILDING", false, IndexState.BUILDING);
-    private static final TableDef TABLE = new TableDef(
-            1,
-            new ObjectName(Catalog.DEFAULT_SCHEMA, "T"),
-            List.of(
+    private static final TableDef TABLE = TableDef.builder(1, new ObjectName(Catalog.DEFAULT_SCHEMA, "T"))
+            .columns(List.of(
                     new ColumnDef("A", SqlType.INTEGER, false, null),
                     new ColumnDef("B", SqlType.INTEGER, true, null),
-                    new ColumnDef("C", SqlType.INTEGER, false, null)),
-            List.of(0),
-            "T_PKEY",
-            List.of(UNIQUE, BUILDING));
+                    new ColumnDef("C", SqlType.INTEGER, false, null)))
+            .primaryKey(List.of(0), "T_PKEY")
+            .indexes(List.of(UNIQUE, BUILDING))
+            .build();
     private static final IndexEntries ENTRIES = TABLE.entries(UNIQUE);
 
     private static IndexDef index(long id, String name, boolean unique, IndexState state) {

@@ -36,7 +36,7 @@ public final class RandomValues {
             SqlType.decimal(18, 4),
             SqlType.decimal(19, 4),
             SqlType.decimal(100, 50),
-            SqlType.character(5),
+            SqlType.of(TypeKind.CHAR, 5, 0),
             SqlType.VARCHAR,
             SqlType.of(TypeKind.BYTEA, 3, 0),
             SqlType.BYTEA,

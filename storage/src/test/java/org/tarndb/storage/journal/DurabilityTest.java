@@ -22,7 +22,7 @@ class DurabilityTest {
 
     private JournalFixture open(SimulatedFileSystem files, SyncPolicy policy, long seed) {
         Env env = new Env(files, clock, Waits.parking(clock), Threads.daemon(), new Random(seed)::nextLong);
-        return JournalFixture.open(files, 0, JournalOptions.of(policy), env);
+        return JournalFixture.open(files, 0, new JournalOptions(policy, JournalOptions.DEFAULT_SEGMENT_BYTES), env);
     }
 
     private static void append(JournalFixture fixture, long csn, Durability durability) throws InterruptedException {

@@ -108,7 +108,8 @@ class FileJournalTest {
 
     @Test
     void offPolicyAcknowledgesOnWriteAndForcesOnClose() throws InterruptedException {
-        JournalFixture fixture = JournalFixture.open(JournalOptions.of(SyncPolicy.OFF));
+        JournalFixture fixture =
+                JournalFixture.open(new JournalOptions(SyncPolicy.OFF, JournalOptions.DEFAULT_SEGMENT_BYTES));
         fixture.append(1, new byte[10]);
         fixture.files.fail(Operation.FORCE, "**", 0, SimulatedFileSystem.ALWAYS, Fault.IO_ERROR);
         assertTrue(fixture.append(2, new byte[10]));
@@ -123,7 +124,11 @@ class FileJournalTest {
         SimulatedFileSystem files = JournalFixture.newFiles();
         ManualClock clock = new ManualClock();
         Env env = new Env(files, clock, Waits.parking(clock), Threads.daemon(), new Random(1)::nextLong);
-        JournalFixture fixture = JournalFixture.open(files, 0, JournalOptions.of(SyncPolicy.interval(1_000_000)), env);
+        JournalFixture fixture = JournalFixture.open(
+                files,
+                0,
+                new JournalOptions(SyncPolicy.interval(1_000_000), JournalOptions.DEFAULT_SEGMENT_BYTES),
+                env);
         files.fail(Operation.FORCE, "**.journal", 0, 1, Fault.IO_ERROR);
         assertTrue(fixture.append(1, new byte[10]));
         clock.advanceNanos(999_999);
@@ -177,7 +182,9 @@ class FileJournalTest {
                     () -> checkpointBytes + " leaves " + fixture.journal.sizeBytes());
             fixture.journal.close();
         }
-        assertEquals(JournalOptions.of(SyncPolicy.SYNC), JournalOptions.of(SyncPolicy.SYNC, Long.MAX_VALUE));
+        assertEquals(
+                new JournalOptions(SyncPolicy.SYNC, JournalOptions.DEFAULT_SEGMENT_BYTES),
+                JournalOptions.of(SyncPolicy.SYNC, Long.MAX_VALUE));
     }
 
     @Test

@@ -165,7 +165,8 @@ class JournalCorruptionTest {
 
     @Test
     void detectsDeletedUnforcedSegmentAfterPowerLoss() throws InterruptedException {
-        JournalFixture fixture = JournalFixture.open(journal(true), 0, JournalOptions.of(SyncPolicy.OFF), 5);
+        JournalFixture fixture = JournalFixture.open(
+                journal(true), 0, new JournalOptions(SyncPolicy.OFF, JournalOptions.DEFAULT_SEGMENT_BYTES), 5);
         fixture.append(9, new byte[20]);
         for (long seed = 0; seed < 20; seed++) {
             SimulatedFileSystem files = fixture.files.crash(seed);

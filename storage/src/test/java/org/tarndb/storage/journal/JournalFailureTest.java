@@ -116,7 +116,8 @@ class JournalFailureTest {
 
     @Test
     void closeFailsWhenFinalForceFails() throws InterruptedException {
-        JournalFixture fixture = JournalFixture.open(JournalOptions.of(SyncPolicy.OFF));
+        JournalFixture fixture =
+                JournalFixture.open(new JournalOptions(SyncPolicy.OFF, JournalOptions.DEFAULT_SEGMENT_BYTES));
         fixture.append(1, new byte[100]);
         fixture.files.fail(Operation.FORCE, SEGMENTS, 0, 1, Fault.IO_ERROR);
         TarnException e = assertThrows(TarnException.class, fixture.journal::close);
@@ -130,14 +131,16 @@ class JournalFailureTest {
      */
     @Test
     void reopenRewritesRecordsAfterFailedForce() throws InterruptedException {
-        JournalFixture fixture = JournalFixture.open(JournalOptions.of(SyncPolicy.OFF));
+        JournalFixture fixture =
+                JournalFixture.open(new JournalOptions(SyncPolicy.OFF, JournalOptions.DEFAULT_SEGMENT_BYTES));
         for (long csn = 1; csn <= 50; csn++) {
             assertTrue(fixture.append(csn, new byte[100]));
         }
         fixture.files.fail(Operation.FORCE, SEGMENTS, 0, 1, Fault.IO_ERROR);
         assertThrows(TarnException.class, fixture.journal::close);
         SimulatedFileSystem killed = fixture.files.kill();
-        JournalFixture reopened = JournalFixture.open(killed, 0, JournalOptions.of(SyncPolicy.OFF), 9);
+        JournalFixture reopened = JournalFixture.open(
+                killed, 0, new JournalOptions(SyncPolicy.OFF, JournalOptions.DEFAULT_SEGMENT_BYTES), 9);
         assertEquals(50, reopened.recovered.records().size());
         for (long seed = 0; seed < 20; seed++) {
             assertEquals(

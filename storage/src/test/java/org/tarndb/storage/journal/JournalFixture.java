@@ -18,7 +18,7 @@ final class JournalFixture {
     static final UUID DATABASE = new UUID(17, 42);
     static final JournalFiles LOCATION = new JournalFiles(DIRECTORY, DIRECTORY.resolveSibling("watermark"), DATABASE);
     static final JournalOptions SMALL_SEGMENTS = new JournalOptions(SyncPolicy.SYNC, 400);
-    static final JournalOptions ONE_SEGMENT = JournalOptions.of(SyncPolicy.SYNC);
+    static final JournalOptions ONE_SEGMENT = new JournalOptions(SyncPolicy.SYNC, JournalOptions.DEFAULT_SEGMENT_BYTES);
 
     /** The result of reading a journal. */
     record ReadResult(Map<Long, byte[]> records, JournalEnd end) {}

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.tarndb.storage.error.TarnException;
 
 class CastsTest {
-    private static final SqlType CHAR5 = SqlType.character(5);
+    private static final SqlType CHAR5 = SqlType.of(TypeKind.CHAR, 5, 0);
 
     private static @Nullable Object fromText(String text, SqlType to) {
         return Casts.cast(text, SqlType.VARCHAR, to);

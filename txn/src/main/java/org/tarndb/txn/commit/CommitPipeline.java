@@ -19,7 +19,6 @@ import org.tarndb.storage.journal.Journal;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.index.KeyHints;
 import org.tarndb.txn.status.TransactionId;
-import org.tarndb.txn.status.TransactionOutcomes;
 import org.tarndb.txn.status.TransactionStatus;
 
 /**
@@ -50,21 +49,6 @@ public final class CommitPipeline implements Journal.Listener {
 
     /** Guarded by the latch, except for its volatile fields. */
     private final CommitOrder order;
-
-    /**
-     * Creates the pipeline of an unreplicated database.
-     *
-     * @param lastCsn the highest CSN assigned so far, at least that of {@code start}
-     */
-    public CommitPipeline(DatabaseVersion start, long lastCsn, @Nullable Journal journal) {
-        this(
-                new ConfirmedState(start, lastCsn, new TransactionOutcomes()),
-                journal,
-                Clock.system(),
-                1,
-                0,
-                version -> {});
-    }
 
     /**
      * Creates a pipeline that continues from a confirmed state and takes ownership of its outcomes.

@@ -162,16 +162,11 @@ public final class CommitRecord {
     }
 
     /**
-     * Decodes a record.
+     * Decodes the record that follows a catalog, and spills a large write set.
      *
      * @param source the record's location, for error messages
-     * @throws org.tarndb.storage.error.TarnException FILE_CORRUPTED or FILE_FORMAT_UNKNOWN
+     * @throws org.tarndb.storage.error.TarnException FILE_CORRUPTED, FILE_FORMAT_UNKNOWN, DISK_FULL or IO_ERROR
      */
-    public static JournalEntry decode(JournalRecord record, String source) {
-        return decode(record, source, Catalog.empty(), SortSpace.HEAP);
-    }
-
-    /** Decodes the record that follows a catalog, and spills a large write set. Also throws DISK_FULL or IO_ERROR. */
     public static JournalEntry decode(JournalRecord record, String source, Catalog catalog, SortSpace sorts) {
         return decode(record, source, catalog, sorts, null);
     }

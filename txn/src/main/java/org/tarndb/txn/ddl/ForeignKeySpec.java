@@ -28,27 +28,4 @@ public record ForeignKeySpec(
         referencedColumns = List.copyOf(referencedColumns);
         onDeleteColumns = List.copyOf(onDeleteColumns);
     }
-
-    /** Specifies a MATCH SIMPLE key. */
-    public ForeignKeySpec(
-            String name,
-            List<Integer> columns,
-            ObjectName referencedTable,
-            List<String> referencedColumns,
-            ReferentialAction onDelete,
-            ReferentialAction onUpdate,
-            boolean deferrable,
-            boolean initiallyDeferred) {
-        this(
-                name,
-                columns,
-                referencedTable,
-                referencedColumns,
-                onDelete,
-                onUpdate,
-                deferrable,
-                initiallyDeferred,
-                false,
-                List.of());
-    }
 }

@@ -29,7 +29,7 @@ class CommitPipelineInterleavingTest {
     /** A pipeline with its journal. */
     private static final class Fixture {
         final ThreadedJournal journal = new ThreadedJournal();
-        final CommitPipeline pipeline = new CommitPipeline(DatabaseVersion.empty(), 0, journal);
+        final CommitPipeline pipeline = Pipelines.create(DatabaseVersion.empty(), 0, journal);
         final AtomicInteger confirmed = new AtomicInteger();
         final AtomicInteger rolledBack = new AtomicInteger();
         private final int commits;

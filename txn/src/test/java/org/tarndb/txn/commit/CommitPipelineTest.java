@@ -67,7 +67,7 @@ class CommitPipelineTest {
     }
 
     private final ThrowingJournal journal = new ThrowingJournal();
-    private final CommitPipeline pipeline = new CommitPipeline(DatabaseVersion.empty(), 0, journal);
+    private final CommitPipeline pipeline = Pipelines.create(DatabaseVersion.empty(), 0, journal);
 
     private PendingCommit createSchema(String name) {
         return pipeline.prepare(Changes.ofCatalog(new CatalogChange.CreateSchema(name, 1)), Durability.DEFAULT, null);

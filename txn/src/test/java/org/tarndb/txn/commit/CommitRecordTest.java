@@ -14,9 +14,11 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ForeignKeyDef;
+import org.tarndb.storage.catalog.ForeignKeyState;
 import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexState;
@@ -33,6 +35,7 @@ import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.ddl.TableChange;
+import org.tarndb.txn.index.SortSpace;
 import org.tarndb.txn.view.WriteSet;
 
 class CommitRecordTest {
@@ -69,13 +72,11 @@ class CommitRecordTest {
                 random.nextBoolean(),
                 random.nextBoolean(),
                 random.nextBoolean() ? IndexState.ACTIVE : IndexState.BUILDING);
-        TableDef table = new TableDef(
-                id,
-                new ObjectName("s", "t"),
-                List.of(new ColumnDef("a", SqlType.decimal(20, 3), false, null)),
-                List.of(0),
-                "p",
-                List.of(index));
+        TableDef table = TableDef.builder(id, new ObjectName("s", "t"))
+                .columns(List.of(new ColumnDef("a", SqlType.decimal(20, 3), false, null)))
+                .primaryKey(List.of(0), "p")
+                .indexes(List.of(index))
+                .build();
         ForeignKeyDef key = new ForeignKeyDef(
                 id,
                 "f",
@@ -86,7 +87,11 @@ class CommitRecordTest {
                 ReferentialAction.CASCADE,
                 random.nextBoolean(),
                 random.nextBoolean(),
-                random.nextInt(3));
+                random.nextInt(3),
+                ForeignKeyState.ACTIVE,
+                false,
+                List.of(),
+                List.of());
         return switch (random.nextInt(21)) {
             case 0 -> new CatalogChange.CreateSchema("s", 1);
             case 1 -> new CatalogChange.DropSchema("s");
@@ -128,7 +133,8 @@ class CommitRecordTest {
         for (long seed = 0; seed < 1_000; seed++) {
             Changes changes = randomChanges(new Random(seed));
             JournalRecord record = CommitRecord.encode(changes);
-            Changes read = CommitRecord.decode(record, "the test").changes();
+            Changes read = CommitRecord.decode(record, "the test", Catalog.empty(), SortSpace.HEAP)
+                    .changes();
             assertArrayEquals(bytes(record), bytes(CommitRecord.encode(read)), "seed " + seed);
             assertEquals(changes.writeSet().size(), read.writeSet().size());
             assertEquals(changes.catalogChanges().size(), read.catalogChanges().size());
@@ -166,7 +172,7 @@ class CommitRecordTest {
                 damaged[random.nextInt(Math.min(damaged.length, 60))] = (byte) random.nextInt();
             }
             try {
-                CommitRecord.decode(JournalRecord.of(damaged), "the test's record");
+                CommitRecord.decode(JournalRecord.of(damaged), "the test's record", Catalog.empty(), SortSpace.HEAP);
             } catch (TarnException e) {
                 // Without a checksum, a damaged number can look like a field of a later release.
                 assertTrue(
@@ -183,7 +189,9 @@ class CommitRecordTest {
         byte[] record = bytes(CommitRecord.encode(randomChanges(new Random(1))));
         record[0] = 1;
         TarnException e = assertThrows(
-                TarnException.class, () -> CommitRecord.decode(JournalRecord.of(record), "the test's record"));
+                TarnException.class,
+                () -> CommitRecord.decode(
+                        JournalRecord.of(record), "the test's record", Catalog.empty(), SortSpace.HEAP));
         assertEquals(ErrorCode.FILE_FORMAT_UNKNOWN, e.code());
         assertTrue(
                 String.valueOf(e.getMessage()).contains("the test's record has unsupported format version 1"),

@@ -42,13 +42,12 @@ import org.tarndb.txn.view.WriteSet;
 class RebaseTest {
     private static final int SEEDS = 60 * Sweep.BUDGET;
     private static final int KEYS = 400;
-    private static final TableDef TABLE = new TableDef(
-            1,
-            new ObjectName("public", "t"),
-            List.of(new ColumnDef("a", SqlType.INTEGER, false, null), new ColumnDef("b", SqlType.INTEGER, true, null)),
-            List.of(0),
-            "t_pkey",
-            List.of(index(2, "plain", false), index(3, "uniq", true)));
+    private static final TableDef TABLE = TableDef.builder(1, new ObjectName("public", "t"))
+            .columns(List.of(
+                    new ColumnDef("a", SqlType.INTEGER, false, null), new ColumnDef("b", SqlType.INTEGER, true, null)))
+            .primaryKey(List.of(0), "t_pkey")
+            .indexes(List.of(index(2, "plain", false), index(3, "uniq", true)))
+            .build();
 
     private static IndexDef index(long id, String name, boolean unique) {
         return new IndexDef(id, name, 1, List.of(new IndexColumn(1, false, false)), unique, false, IndexState.ACTIVE);

@@ -281,13 +281,12 @@ class StoredFormatTest {
         long id = 1 + random.nextInt(1_000);
         IndexDef index =
                 new IndexDef(id + 1, "i", id, List.of(new IndexColumn(0, true, true)), true, false, IndexState.ACTIVE);
-        TableDef table = new TableDef(
-                id,
-                new ObjectName("s", "t" + id),
-                List.of(new ColumnDef("a", SqlType.BIGINT, false, null), new ColumnDef("b", SqlType.DATE, true, null)),
-                List.of(0),
-                "p",
-                List.of(index));
+        TableDef table = TableDef.builder(id, new ObjectName("s", "t" + id))
+                .columns(List.of(
+                        new ColumnDef("a", SqlType.BIGINT, false, null), new ColumnDef("b", SqlType.DATE, true, null)))
+                .primaryKey(List.of(0), "p")
+                .indexes(List.of(index))
+                .build();
         ColumnDef added = new ColumnDef("c", SqlType.TEXT, true, null);
         return random.nextBoolean()
                 ? table

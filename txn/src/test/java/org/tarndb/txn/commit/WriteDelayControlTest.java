@@ -10,7 +10,7 @@ import org.tarndb.storage.version.DatabaseVersion;
 class WriteDelayControlTest {
     private static final List<Long> TABLES = List.of(7L);
 
-    private final CommitPipeline pipeline = new CommitPipeline(DatabaseVersion.empty(), 0, null);
+    private final CommitPipeline pipeline = Pipelines.create(DatabaseVersion.empty(), 0, null);
     private final WriteDelayControl control = WriteDelayControl.forBackfill(pipeline);
 
     @Test

@@ -45,16 +45,13 @@ import org.tarndb.txn.memory.MemoryAccount;
 
 /** Compares bulk-loaded index entries with a sorted map. */
 class IndexLoaderTest {
-    private static final TableDef TABLE = new TableDef(
-            1,
-            new ObjectName("public", "t"),
-            List.of(
+    private static final TableDef TABLE = TableDef.builder(1, new ObjectName("public", "t"))
+            .columns(List.of(
                     new ColumnDef("a", SqlType.INTEGER, false, null),
                     new ColumnDef("b", SqlType.INTEGER, true, null),
-                    new ColumnDef("c", SqlType.BIGINT, true, null)),
-            List.of(0),
-            "t_pkey",
-            List.of());
+                    new ColumnDef("c", SqlType.BIGINT, true, null)))
+            .primaryKey(List.of(0), "t_pkey")
+            .build();
 
     private final SimulatedFileSystem files = new SimulatedFileSystem();
     private final MemoryAccount memory = new MemoryAccount(64 << 20);

@@ -29,14 +29,13 @@ import org.tarndb.txn.memory.MemoryAccount;
 
 class KeyHintsTest {
     private static final int ROWS = 20_000;
-    private static final TableDef TABLE = new TableDef(
-            1,
-            new ObjectName("public", "t"),
-            List.of(new ColumnDef("a", SqlType.BIGINT, false, null), new ColumnDef("b", SqlType.BIGINT, true, null)),
-            List.of(0),
-            "t_pkey",
-            List.of(new IndexDef(
-                    2, "i", 1, List.of(new IndexColumn(1, false, false)), true, false, IndexState.BUILDING)));
+    private static final TableDef TABLE = TableDef.builder(1, new ObjectName("public", "t"))
+            .columns(List.of(
+                    new ColumnDef("a", SqlType.BIGINT, false, null), new ColumnDef("b", SqlType.BIGINT, true, null)))
+            .primaryKey(List.of(0), "t_pkey")
+            .indexes(List.of(new IndexDef(
+                    2, "i", 1, List.of(new IndexColumn(1, false, false)), true, false, IndexState.BUILDING)))
+            .build();
     private static final IndexEntries INDEX = TABLE.entries(TABLE.indexes().get(0));
 
     private final MemoryAccount memory = new MemoryAccount(64 << 20);

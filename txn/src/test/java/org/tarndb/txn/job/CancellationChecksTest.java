@@ -38,6 +38,7 @@ import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.commit.CommitPipeline;
+import org.tarndb.txn.commit.Pipelines;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.index.RowGate;
 import org.tarndb.txn.index.SortSpace;
@@ -51,13 +52,11 @@ import org.tarndb.txn.view.WriteSet;
 class CancellationChecksTest {
     private static final int ROWS = 9 * RowGate.CHECK_ROWS;
     private static final long SLICE_NANOS = 1_000_000;
-    private static final TableDef TABLE = new TableDef(
-            1,
-            new ObjectName("public", "T"),
-            List.of(new ColumnDef("A", SqlType.INTEGER, false, null), new ColumnDef("B", SqlType.INTEGER, true, null)),
-            List.of(0),
-            "T_PKEY",
-            List.of());
+    private static final TableDef TABLE = TableDef.builder(1, new ObjectName("public", "T"))
+            .columns(List.of(
+                    new ColumnDef("A", SqlType.INTEGER, false, null), new ColumnDef("B", SqlType.INTEGER, true, null)))
+            .primaryKey(List.of(0), "T_PKEY")
+            .build();
     private static final IndexDef INDEX =
             new IndexDef(2, "I", 1, List.of(new IndexColumn(1, false, false)), true, false, IndexState.BUILDING);
     private static final ForeignKeyDef KEY = new ForeignKeyDef(
@@ -77,7 +76,7 @@ class CancellationChecksTest {
             List.of());
 
     private final ControlledJournal journal = new ControlledJournal();
-    private final CommitPipeline pipeline = new CommitPipeline(DatabaseVersion.empty(), 0, journal);
+    private final CommitPipeline pipeline = Pipelines.create(DatabaseVersion.empty(), 0, journal);
     private final JobProgress progress = new JobProgress();
     private final SimulatedFileSystem files = new SimulatedFileSystem();
     private final MemoryAccount memory = new MemoryAccount(256 << 20);

@@ -12,6 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.storage.env.Clock;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.commit.CommitPipeline;
+import org.tarndb.txn.commit.Pipelines;
 import org.tarndb.txn.commit.WriteDelay;
 import org.tarndb.txn.view.WriteSet;
 
@@ -38,7 +39,7 @@ class CatchUpThrottleTest {
 
     private final WorkClock clock = new WorkClock();
     private final JobProgress progress = new JobProgress();
-    private final CommitPipeline pipeline = new CommitPipeline(DatabaseVersion.empty(), 0, null);
+    private final CommitPipeline pipeline = Pipelines.create(DatabaseVersion.empty(), 0, null);
     private final CatchUpThrottle throttle =
             new CatchUpThrottle(pipeline, TABLE_ID, clock, progress, SLICE_NANOS, minDutyCycle -> 0);
 

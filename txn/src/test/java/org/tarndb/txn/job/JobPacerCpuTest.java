@@ -19,6 +19,7 @@ import org.tarndb.storage.testkit.DeterministicScheduler;
 import org.tarndb.storage.testkit.StubProcessors;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.commit.CommitPipeline;
+import org.tarndb.txn.commit.Pipelines;
 
 /** Tests how {@code JobPacer} limits a build's CPU use when the processors are saturated. */
 class JobPacerCpuTest {
@@ -26,7 +27,7 @@ class JobPacerCpuTest {
 
     private final DeterministicScheduler scheduler = new DeterministicScheduler(1);
     private final Cancellation cancellation = new Cancellation();
-    private final CommitPipeline pipeline = new CommitPipeline(DatabaseVersion.empty(), 0, null);
+    private final CommitPipeline pipeline = Pipelines.create(DatabaseVersion.empty(), 0, null);
     private final StubProcessors processors = new StubProcessors();
     private final JobPacer pacer = new JobPacer(
             new Env(FileSystem.local(), scheduler, scheduler, scheduler, Entropy.system(), processors),

@@ -22,6 +22,7 @@ import org.tarndb.storage.testkit.Call;
 import org.tarndb.storage.testkit.DeterministicScheduler;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.commit.CommitPipeline;
+import org.tarndb.txn.commit.Pipelines;
 import org.tarndb.txn.index.RowGate;
 
 /** Tests how {@code JobPacer} limits the scan rate and reacts to pauses and cancellation. */
@@ -40,7 +41,7 @@ class JobPacerRateTest {
 
     private JobPacer pacer(long limit) {
         Env env = new Env(FileSystem.local(), scheduler, scheduler, scheduler, Entropy.system());
-        CommitPipeline pipeline = new CommitPipeline(DatabaseVersion.empty(), 0, null);
+        CommitPipeline pipeline = Pipelines.create(DatabaseVersion.empty(), 0, null);
         JobPacer pacer = new JobPacer(env, pipeline, progress, cancellation);
         pacer.setSettings(JobSettings.DEFAULT.withMaxRowsPerSecond(limit));
         pacer.startScan(0, Long.MAX_VALUE);

@@ -37,6 +37,7 @@ import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.commit.CommitPipeline;
 import org.tarndb.txn.commit.PendingCommit;
+import org.tarndb.txn.commit.Pipelines;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.index.IndexLoader;
 import org.tarndb.txn.index.RowGate;
@@ -48,21 +49,18 @@ class StepCommitTest {
     private static final int LATCHED_CHANGES = 3;
     private static final long SLICE_NANOS = 1_000_000;
     private static final JobOptions OPTIONS = new JobOptions(Long.MAX_VALUE, LATCHED_CHANGES, SLICE_NANOS, 1 << 20);
-    private static final TableDef TABLE = new TableDef(
-            1,
-            new ObjectName("public", "T"),
-            List.of(
+    private static final TableDef TABLE = TableDef.builder(1, new ObjectName("public", "T"))
+            .columns(List.of(
                     new ColumnDef("A", SqlType.INTEGER, false, null),
                     new ColumnDef("B", SqlType.INTEGER, true, null),
-                    new ColumnDef("C", SqlType.INTEGER, true, null)),
-            List.of(0),
-            "T_PKEY",
-            List.of());
+                    new ColumnDef("C", SqlType.INTEGER, true, null)))
+            .primaryKey(List.of(0), "T_PKEY")
+            .build();
     private static final IndexDef INDEX =
             new IndexDef(2, "I", 1, List.of(new IndexColumn(1, false, false)), true, false, IndexState.BUILDING);
 
     private final ControlledJournal journal = new ControlledJournal();
-    private final CommitPipeline pipeline = new CommitPipeline(DatabaseVersion.empty(), 0, journal);
+    private final CommitPipeline pipeline = Pipelines.create(DatabaseVersion.empty(), 0, journal);
 
     @BeforeEach
     void registerIndex() {

@@ -1,6 +1,7 @@
 package org.tarndb.txn.matrix;
 
 import java.util.function.Consumer;
+import org.tarndb.storage.error.Cancellation;
 
 /** One event of a schedule. An event that no longer applies, such as confirming a rejected commit, does nothing. */
 record Event(String name, Consumer<Simulation> action) {
@@ -16,7 +17,7 @@ record Event(String name, Consumer<Simulation> action) {
     static final Event DUMP = new Event(
             "memtables are dumped", simulation -> simulation.db().database.dump());
     static final Event COMPACT = new Event(
-            "runs are compacted", simulation -> simulation.db().database.compact());
+            "runs are compacted", simulation -> simulation.db().database.compact(unused -> true, Cancellation.never()));
     static final Event ACTIVATE = new Event(
             "build activates the index", simulation -> simulation.build().activate());
     static final Event BUILD_LOGGED = new Event(

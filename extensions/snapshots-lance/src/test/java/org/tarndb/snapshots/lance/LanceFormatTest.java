@@ -141,15 +141,12 @@ class LanceFormatTest {
     }
 
     private static TableDef table(long id, String name) {
-        return new TableDef(
-                id,
-                new ObjectName("public", name),
-                List.of(
+        return TableDef.builder(id, new ObjectName("public", name))
+                .columns(List.of(
                         new ColumnDef("id", SqlType.BIGINT, false, null),
-                        new ColumnDef("name", SqlType.VARCHAR, true, null)),
-                List.of(0),
-                name + "_pkey",
-                List.of());
+                        new ColumnDef("name", SqlType.VARCHAR, true, null)))
+                .primaryKey(List.of(0), name + "_pkey")
+                .build();
     }
 
     private void define(int rows) {
@@ -191,8 +188,9 @@ class LanceFormatTest {
     @Test
     void publishesEmptyKeylessTableAndAllNullRow() throws IOException {
         TableDef keyed = SampleTables.ofAllTypes();
-        TableDef table =
-                new TableDef(2, new ObjectName("public", "u"), keyed.columns().subList(1, 6), List.of(), "", List.of());
+        TableDef table = TableDef.builder(2, new ObjectName("public", "u"))
+                .columns(keyed.columns().subList(1, 6))
+                .build();
         database.define(table);
         assertEquals(0, publish(2).files());
         assertEquals(List.of(), rows(2));

@@ -26,15 +26,12 @@ class RowBatchesTest {
     /** Creates a table with rows of 10 KB. */
     private static SampleDatabase database() {
         SampleDatabase database = new SampleDatabase();
-        database.define(new TableDef(
-                1,
-                new ObjectName("public", "t"),
-                List.of(
+        database.define(TableDef.builder(1, new ObjectName("public", "t"))
+                .columns(List.of(
                         new ColumnDef("id", SqlType.BIGINT, false, null),
-                        new ColumnDef("text", SqlType.VARCHAR, true, null)),
-                List.of(0),
-                "t_pkey",
-                List.of()));
+                        new ColumnDef("text", SqlType.VARCHAR, true, null)))
+                .primaryKey(List.of(0), "t_pkey")
+                .build());
         for (long id = 0; id < ROWS; id++) {
             database.put(1, id, "x".repeat(10_000));
         }

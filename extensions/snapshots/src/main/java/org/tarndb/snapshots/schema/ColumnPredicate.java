@@ -10,9 +10,6 @@ public record ColumnPredicate(
         boolean lowInclusive,
         @Nullable Object high,
         boolean highInclusive) {
-    public static ColumnPredicate equalTo(int fieldId, Object value) {
-        return new ColumnPredicate(fieldId, value, true, value, true);
-    }
 
     /** Returns whether a value is in the range. NULL never is. */
     public boolean test(SqlType type, @Nullable Object value) {

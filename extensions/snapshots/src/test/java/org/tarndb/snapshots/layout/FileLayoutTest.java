@@ -21,10 +21,8 @@ import org.tarndb.storage.type.SqlType;
 
 /** Tests parsing and validation of layout options. */
 class FileLayoutTest {
-    private static final TableDef TABLE = new TableDef(
-            1,
-            new ObjectName("public", "t"),
-            List.of(
+    private static final TableDef TABLE = TableDef.builder(1, new ObjectName("public", "t"))
+            .columns(List.of(
                     new ColumnDef("id", SqlType.BIGINT, false, null),
                     new ColumnDef("name", SqlType.VARCHAR, true, null),
                     new ColumnDef("a \"name\", odd", SqlType.VARCHAR, true, null),
@@ -32,10 +30,9 @@ class FileLayoutTest {
                     new ColumnDef("at", SqlType.TIMESTAMP_TZ, true, null),
                     new ColumnDef("x", SqlType.DOUBLE, true, null),
                     new ColumnDef("wide", SqlType.decimal(60, 2), true, null),
-                    new ColumnDef("duration", SqlType.INTERVAL, true, null)),
-            List.of(0),
-            "t_pkey",
-            List.of());
+                    new ColumnDef("duration", SqlType.INTERVAL, true, null)))
+            .primaryKey(List.of(0), "t_pkey")
+            .build();
 
     private static FileLayout layout(@Nullable String partitionBy, @Nullable String sortBy) {
         return FileLayout.of(new LayoutOptions(partitionBy, sortBy), TABLE, FileSchema.of(TABLE));

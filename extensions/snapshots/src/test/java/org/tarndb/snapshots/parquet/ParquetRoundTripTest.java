@@ -175,7 +175,7 @@ class ParquetRoundTripTest {
         long before = store.bytesRead();
         assertEquals(1_000, read(schema.columns(), List.of(), schema).size());
         long all = store.bytesRead() - before;
-        ColumnPredicate point = ColumnPredicate.equalTo(schema.columns().get(0).fieldId(), 999L);
+        ColumnPredicate point = new ColumnPredicate(schema.columns().get(0).fieldId(), 999L, true, 999L, true);
         assertEquals(1, read(schema.columns(), List.of(point), schema).size());
         long pruned = store.bytesRead() - before - all;
         assertTrue(pruned < all / 2, pruned + " of " + all + " bytes");
@@ -271,13 +271,11 @@ class ParquetRoundTripTest {
     }
 
     private static TableDef numbers(SqlType type) {
-        return new TableDef(
-                1,
-                new ObjectName("public", "t"),
-                List.of(new ColumnDef("a", type, false, null), new ColumnDef("b", SqlType.VARCHAR, true, null)),
-                List.of(0),
-                "t_pkey",
-                List.of());
+        return TableDef.builder(1, new ObjectName("public", "t"))
+                .columns(
+                        List.of(new ColumnDef("a", type, false, null), new ColumnDef("b", SqlType.VARCHAR, true, null)))
+                .primaryKey(List.of(0), "t_pkey")
+                .build();
     }
 
     @Test
@@ -286,16 +284,13 @@ class ParquetRoundTripTest {
         write(schema, List.<@Nullable Object[]>of(new @Nullable Object[] {1L, "a"}));
         assertTrue(opensWithIntegerReader(schema.columns().get(0)));
         assertFalse(opensWithIntegerReader(schema.columns().get(1)), "text");
-        FileSchema twoKeys = FileSchema.of(new TableDef(
-                1,
-                new ObjectName("public", "t"),
-                List.of(
+        FileSchema twoKeys = FileSchema.of(TableDef.builder(1, new ObjectName("public", "t"))
+                .columns(List.of(
                         new ColumnDef("a", SqlType.BIGINT, false, null),
                         new ColumnDef("b", SqlType.BIGINT, false, null),
-                        new ColumnDef("c", SqlType.BIGINT, true, null)),
-                List.of(0, 1),
-                "t_pkey",
-                List.of()));
+                        new ColumnDef("c", SqlType.BIGINT, true, null)))
+                .primaryKey(List.of(0, 1), "t_pkey")
+                .build());
         List<@Nullable Object[]> rows = new ArrayList<>();
         for (long i = 0; i < 1_000; i++) {
             rows.add(new @Nullable Object[] {i / 500, i, i / 500});
@@ -314,17 +309,14 @@ class ParquetRoundTripTest {
 
     @Test
     void readsOldFileWithEvolvedSchema() throws IOException {
-        TableDef before = new TableDef(
-                1,
-                new ObjectName("public", "t"),
-                List.of(
+        TableDef before = TableDef.builder(1, new ObjectName("public", "t"))
+                .columns(List.of(
                         new ColumnDef("a", SqlType.INTEGER, false, null),
                         new ColumnDef("b", SqlType.REAL, true, null),
                         new ColumnDef("c", SqlType.decimal(5, 2), true, null),
-                        new ColumnDef("d", SqlType.VARCHAR, true, null)),
-                List.of(0),
-                "t_pkey",
-                List.of());
+                        new ColumnDef("d", SqlType.VARCHAR, true, null)))
+                .primaryKey(List.of(0), "t_pkey")
+                .build();
         write(FileSchema.of(before), fileRows(before, 500, new Random(4)));
         List<@Nullable Object[]> rows = read(FileSchema.of(before).columns(), List.of(), FileSchema.of(before));
         TableDef after = TableAlterations.withoutColumn(before, 3);
@@ -427,7 +419,8 @@ class ParquetRoundTripTest {
         store.putFile("file", path);
         assertRows(rows, read(schema.columns(), List.of(), schema));
         ColumnPredicate ids = new ColumnPredicate(schema.valueFieldId(0), 250L, true, null, false);
-        ColumnPredicate text = ColumnPredicate.equalTo(schema.valueFieldId(1), "v2"); // matches non-adjacent pages
+        ColumnPredicate text =
+                new ColumnPredicate(schema.valueFieldId(1), "v2", true, "v2", true); // matches non-adjacent pages
         assertRows(
                 rows.stream()
                         .filter(row -> ids.test(SqlType.BIGINT, row[0]) && text.test(SqlType.TEXT, row[1]))

@@ -142,15 +142,12 @@ class DefaultSnapshotProviderTest {
     }
 
     private static TableDef table(long id, String name) {
-        return new TableDef(
-                id,
-                new ObjectName("public", name),
-                List.of(
+        return TableDef.builder(id, new ObjectName("public", name))
+                .columns(List.of(
                         new ColumnDef("id", SqlType.BIGINT, false, null),
-                        new ColumnDef("name", SqlType.VARCHAR, true, null)),
-                List.of(0),
-                name + "_pkey",
-                List.of());
+                        new ColumnDef("name", SqlType.VARCHAR, true, null)))
+                .primaryKey(List.of(0), name + "_pkey")
+                .build();
     }
 
     private SnapshotLocation at(String path) {

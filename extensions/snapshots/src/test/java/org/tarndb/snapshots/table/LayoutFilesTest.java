@@ -117,13 +117,9 @@ class LayoutFilesTest {
     @Test
     void supportsTableWithoutPrimaryKey() {
         LayoutFixture table = new LayoutFixture(temporary, ENOUGH_MEMORY);
-        table.database.define(new TableDef(
-                1,
-                new ObjectName("public", "t"),
-                List.of(new ColumnDef("a", SqlType.INTEGER, true, null)),
-                List.of(),
-                "",
-                List.of()));
+        table.database.define(TableDef.builder(1, new ObjectName("public", "t"))
+                .columns(List.of(new ColumnDef("a", SqlType.INTEGER, true, null)))
+                .build());
         for (long i = 0; i < 300; i++) {
             table.database.put(1, i % 60 == 0 ? null : i % 10);
         }
@@ -165,12 +161,18 @@ class LayoutFilesTest {
                     new java.util.UUID(i * 0x9E3779B97F4A7C15L, i));
         }
         List<FileColumn> columns = columns(table);
-        assertPruned(table, "c1", ColumnPredicate.equalTo(id(columns, 1), "text 5"), 12, 1);
-        assertPruned(table, "truncate(6, c1)", ColumnPredicate.equalTo(id(columns, 1), "text 5"), 10, 1);
+        assertPruned(table, "c1", new ColumnPredicate(id(columns, 1), "text 5", true, "text 5", true), 12, 1);
+        assertPruned(
+                table, "truncate(6, c1)", new ColumnPredicate(id(columns, 1), "text 5", true, "text 5", true), 10, 1);
         ColumnPredicate days = new ColumnPredicate(id(columns, 2), 2 * MICROS_PER_DAY, true, 4 * MICROS_PER_DAY, false);
         assertPruned(table, "day(c2)", days, 8, 3);
-        assertPruned(table, "bucket(16, id)", ColumnPredicate.equalTo(id(columns, 0), 77L), 16, 1);
-        assertPruned(table, "bucket(8, c3)", ColumnPredicate.equalTo(id(columns, 3), new java.util.UUID(0, 0)), 8, 1);
+        assertPruned(table, "bucket(16, id)", new ColumnPredicate(id(columns, 0), 77L, true, 77L, true), 16, 1);
+        assertPruned(
+                table,
+                "bucket(8, c3)",
+                new ColumnPredicate(id(columns, 3), new java.util.UUID(0, 0), true, new java.util.UUID(0, 0), true),
+                8,
+                1);
     }
 
     private static List<FileColumn> columns(LayoutFixture table) {

@@ -66,7 +66,10 @@ final class LayoutFixture {
         for (SqlType type : types) {
             columns.add(new ColumnDef("c" + columns.size(), type, true, null));
         }
-        database.define(new TableDef(1, new ObjectName("public", "t"), columns, List.of(0), "t_pkey", List.of()));
+        database.define(TableDef.builder(1, new ObjectName("public", "t"))
+                .columns(columns)
+                .primaryKey(List.of(0), "t_pkey")
+                .build());
     }
 
     private MetadataLog log() {

@@ -52,13 +52,11 @@ class PruningTest {
 
     private int check(SqlType type, Random random, String context) {
         SampleDatabase database = new SampleDatabase();
-        database.define(new TableDef(
-                1,
-                new ObjectName("public", "t"),
-                List.of(new ColumnDef("id", SqlType.BIGINT, false, null), new ColumnDef("v", type, true, null)),
-                List.of(0),
-                "t_pkey",
-                List.of()));
+        database.define(TableDef.builder(1, new ObjectName("public", "t"))
+                .columns(
+                        List.of(new ColumnDef("id", SqlType.BIGINT, false, null), new ColumnDef("v", type, true, null)))
+                .primaryKey(List.of(0), "t_pkey")
+                .build());
         List<@Nullable Object> values = values(type, random);
         for (int i = 0; i < values.size(); i++) {
             database.put(1, (long) i, values.get(i));
@@ -114,7 +112,7 @@ class PruningTest {
         for (Object value : values) {
             if (value != null) {
                 List<ColumnPredicate> candidates = new ArrayList<>(List.of(
-                        ColumnPredicate.equalTo(id, value),
+                        new ColumnPredicate(id, value, true, value, true),
                         new ColumnPredicate(id, value, random.nextBoolean(), null, false),
                         new ColumnPredicate(id, null, false, value, random.nextBoolean())));
                 candidates.removeIf(predicate -> !hasTruncatedBounds(value) && random.nextInt(6) != 0);

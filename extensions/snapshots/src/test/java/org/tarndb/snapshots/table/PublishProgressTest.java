@@ -47,15 +47,12 @@ class PublishProgressTest {
 
     @BeforeEach
     void define() {
-        database.define(new TableDef(
-                1,
-                new ObjectName("public", "t"),
-                List.of(
+        database.define(TableDef.builder(1, new ObjectName("public", "t"))
+                .columns(List.of(
                         new ColumnDef("id", SqlType.BIGINT, false, null),
-                        new ColumnDef("name", SqlType.VARCHAR, true, null)),
-                List.of(0),
-                "t_pkey",
-                List.of()));
+                        new ColumnDef("name", SqlType.VARCHAR, true, null)))
+                .primaryKey(List.of(0), "t_pkey")
+                .build());
         for (long id = 0; id < ROWS; id++) {
             database.put(1, id, "value " + id);
         }

@@ -127,7 +127,10 @@ class PublishingTest {
         for (SqlType type : types) {
             columns.add(new ColumnDef("c" + columns.size(), type, !columns.isEmpty(), null));
         }
-        return new TableDef(id, new ObjectName("public", "t" + id), columns, List.of(0), "t_pkey" + id, List.of());
+        return TableDef.builder(id, new ObjectName("public", "t" + id))
+                .columns(columns)
+                .primaryKey(List.of(0), "t_pkey" + id)
+                .build();
     }
 
     private void fill(long id, int count) {
@@ -300,13 +303,9 @@ class PublishingTest {
 
     @Test
     void usesRowIdWithoutPrimaryKey() {
-        database.define(new TableDef(
-                1,
-                new ObjectName("public", "t"),
-                List.of(new ColumnDef("a", SqlType.INTEGER, true, null)),
-                List.of(),
-                "",
-                List.of()));
+        database.define(TableDef.builder(1, new ObjectName("public", "t"))
+                .columns(List.of(new ColumnDef("a", SqlType.INTEGER, true, null)))
+                .build());
         for (int i = 0; i < 400; i++) {
             database.put(1, 7L);
         }
@@ -546,8 +545,8 @@ class PublishingTest {
         TableSnapshotReader reader = reader(T);
         IcebergSnapshot snapshot = reader.current().orElseThrow();
         FileColumn key = snapshot.tableColumns().get(0);
-        try (IcebergScan scan =
-                reader.scan(snapshot, List.of(key), List.of(ColumnPredicate.equalTo(key.fieldId(), 1_234L)))) {
+        try (IcebergScan scan = reader.scan(
+                snapshot, List.of(key), List.of(new ColumnPredicate(key.fieldId(), 1_234L, true, 1_234L, true)))) {
             assertTrue(scan.next());
             assertEquals("[1234]", Arrays.toString(scan.row()));
             assertFalse(scan.next());

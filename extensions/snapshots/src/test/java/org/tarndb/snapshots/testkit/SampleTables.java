@@ -48,7 +48,7 @@ public final class SampleTables {
                 SqlType.decimal(100, 50),
                 SqlType.REAL,
                 SqlType.DOUBLE,
-                SqlType.character(4),
+                SqlType.of(TypeKind.CHAR, 4, 0),
                 SqlType.VARCHAR,
                 SqlType.varchar(20),
                 SqlType.of(TypeKind.BYTEA, 4, 0),
@@ -75,7 +75,10 @@ public final class SampleTables {
         for (SqlType type : allTypes()) {
             columns.add(new ColumnDef("c" + columns.size(), type, true, null));
         }
-        return new TableDef(1, new ObjectName("public", "t"), columns, List.of(0), "t_pkey", List.of());
+        return TableDef.builder(1, new ObjectName("public", "t"))
+                .columns(columns)
+                .primaryKey(List.of(0), "t_pkey")
+                .build();
     }
 
     /** Returns a random value in internal representation, sometimes NULL or an edge case. */

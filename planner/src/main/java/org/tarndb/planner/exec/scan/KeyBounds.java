@@ -46,9 +46,6 @@ public record KeyBounds(
 
     /** An equality bound on a key part. */
     public record Point(CompiledExpr value, Match match) {
-        public static Point of(Expr value) {
-            return new Point(ExprCompiler.compile(value), Match.EQUAL);
-        }
 
         /** Returns the selected values of a key part, in which null stands for NULL keys. */
         List<@Nullable Object> keys(SqlType part, EvaluationContext context) {

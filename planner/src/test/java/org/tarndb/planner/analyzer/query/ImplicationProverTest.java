@@ -40,6 +40,7 @@ import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
 
 /** Tests the implication prover, including its soundness over every row of a small value domain. */
 class ImplicationProverTest {
@@ -51,7 +52,7 @@ class ImplicationProverTest {
                     new ColumnDef("a", SqlType.INTEGER, true, null),
                     new ColumnDef("b", SqlType.decimal(4, 1), true, null),
                     new ColumnDef("s", SqlType.VARCHAR, true, null),
-                    new ColumnDef("c", SqlType.character(2), true, null),
+                    new ColumnDef("c", SqlType.of(TypeKind.CHAR, 2, 0), true, null),
                     new ColumnDef("f", SqlType.BOOLEAN, true, null)))
             .build();
 

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
-import org.tarndb.planner.exec.Explainer;
 
 /**
  * Runs random queries and updates on a table with expression, partial and covering indexes. Results must match both H2
@@ -198,7 +197,7 @@ class IndexDifferentialTest {
 
     private void compare(PlannerFixture tarn, H2Reference h2, String sql, Set<String> planWords) throws SQLException {
         PlannerFixture.Planned plan = tarn.plan(sql);
-        String planText = String.join("\n", Explainer.explain(plan.plan()));
+        String planText = String.join("\n", PlannerFixture.explain(plan.plan()));
         boolean ordered = sql.contains("ORDER BY");
         assertEquals(
                 QueryResultsTest.sortUnlessOrdered(stripPadding(h2.rows(sql)), ordered),

@@ -18,7 +18,6 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.tarndb.planner.exec.Explainer;
 
 /**
  * Checks how many rows joins, views and subqueries read. After the schema, each case of the script has a query, a bound on
@@ -60,7 +59,7 @@ class JoinWorkTest {
         }
         sql.append(" WHERE t" + filtered + ".id IN (" + (filtered + 1) + ", " + (filtered + 2) + ") ORDER BY 1");
         check(sql.toString(), 2 * 20, "[[1, 20], [2, 21]]");
-        List<String> plan = Explainer.explain(tarn.plan(sql.toString()).plan());
+        List<String> plan = PlannerFixture.explain(tarn.plan(sql.toString()).plan());
         assertTrue(plan.stream().filter(line -> line.contains("Project")).count() <= 2, String.join("\n", plan));
     }
 
@@ -91,7 +90,7 @@ class JoinWorkTest {
 
     private void check(String sql, long maxRows, String expected, Object... values) {
         PlannerFixture.Planned query = tarn.plan(sql);
-        String plan = sql + "\n" + String.join("\n", Explainer.explain(query.plan()));
+        String plan = sql + "\n" + String.join("\n", PlannerFixture.explain(query.plan()));
         tarn.rowsRead = 0;
         assertEquals(expected, tarn.rows(query, values).toString(), plan);
         assertTrue(tarn.rowsRead <= maxRows, "read " + tarn.rowsRead + " rows: " + plan);

@@ -108,7 +108,7 @@ final class PlannerFixture implements AutoCloseable {
     }
 
     List<String> explain(String sql) {
-        return Explainer.explain(plan(sql).plan());
+        return PlannerFixture.explain(plan(sql).plan());
     }
 
     /** Runs a query with parameter values in their internal representation. */
@@ -153,5 +153,9 @@ final class PlannerFixture implements AutoCloseable {
         session.close();
         engine.close();
         database.close();
+    }
+
+    static List<String> explain(Plan root) {
+        return new Explainer(true, false, null).format(Explainer.Node.of(root));
     }
 }

@@ -17,7 +17,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
-import org.tarndb.planner.exec.Explainer;
 import org.tarndb.planner.optimizer.AccessPaths;
 
 /** Compares the results of the queries in a script with H2, with secondary indexes enabled and disabled. */
@@ -70,7 +69,7 @@ class QueryResultsTest {
             assertEquals(
                     expected,
                     sortUnlessOrdered(formatRows(queries.rows(plan)), ordered),
-                    () -> sql + "\n" + String.join("\n", Explainer.explain(plan.plan())));
+                    () -> sql + "\n" + String.join("\n", PlannerFixture.explain(plan.plan())));
         }
     }
 

@@ -6,7 +6,6 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.tarndb.planner.exec.Explainer;
 import org.tarndb.planner.optimizer.AccessPaths;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.testkit.Sweep;
@@ -53,7 +52,8 @@ class RandomQueriesTest {
                 assertEquals(
                         expected,
                         QueryResultsTest.sortUnlessOrdered(QueryResultsTest.formatRows(tarn.rows(plan)), ordered),
-                        () -> "seed " + seed + ": " + sql + "\n" + String.join("\n", Explainer.explain(plan.plan())));
+                        () -> "seed " + seed + ": " + sql + "\n"
+                                + String.join("\n", PlannerFixture.explain(plan.plan())));
             } catch (TarnException | IllegalArgumentException e) {
                 throw new AssertionError("seed " + seed + ": " + sql, e);
             }

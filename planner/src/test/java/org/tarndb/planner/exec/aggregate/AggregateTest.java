@@ -220,7 +220,8 @@ class AggregateTest {
     void randomGroupsMatchModel() {
         for (long seed = 0; seed < 100; seed++) {
             Random random = new Random(seed);
-            List<SqlType> types = List.of(SqlType.INTEGER, SqlType.character(2), SqlType.BIGINT, SqlType.BOOLEAN);
+            List<SqlType> types =
+                    List.of(SqlType.INTEGER, SqlType.of(TypeKind.CHAR, 2, 0), SqlType.BIGINT, SqlType.BOOLEAN);
             List<@Nullable Object[]> rows = new ArrayList<>();
             Map<String, long[]> model = new LinkedHashMap<>();
             boolean twoKeys = random.nextBoolean();

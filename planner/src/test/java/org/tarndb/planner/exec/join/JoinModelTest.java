@@ -29,6 +29,7 @@ import org.tarndb.planner.function.Function;
 import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.storage.testkit.Sweep;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
 
 /** Compares joins of random rows, including NULL and duplicate keys, with a naive nested loop model. */
 @Tag("slow")
@@ -36,7 +37,7 @@ class JoinModelTest {
     /** The columns of the left input: two join keys and a row number. */
     private static final List<SqlType> LEFT = List.of(SqlType.INTEGER, SqlType.VARCHAR, SqlType.BIGINT);
     /** The right input has different key types, which exercises type conversion. */
-    private static final List<SqlType> RIGHT = List.of(SqlType.BIGINT, SqlType.character(2), SqlType.BIGINT);
+    private static final List<SqlType> RIGHT = List.of(SqlType.BIGINT, SqlType.of(TypeKind.CHAR, 2, 0), SqlType.BIGINT);
 
     private static final List<SqlType> BOTH =
             List.of(LEFT.get(0), LEFT.get(1), LEFT.get(2), RIGHT.get(0), RIGHT.get(1), RIGHT.get(2));

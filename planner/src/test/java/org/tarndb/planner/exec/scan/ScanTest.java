@@ -42,6 +42,7 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.DateTimes;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.DatabaseOptions;
 import org.tarndb.txn.StatementBody;
@@ -171,7 +172,9 @@ class ScanTest {
         assertTrue(KeyBounds.isSearchable(type, value.type()));
         assertAgree(
                 table,
-                new KeyBounds(List.of(List.of(KeyBounds.Point.of(value))), List.of()),
+                new KeyBounds(
+                        List.of(List.of(new KeyBounds.Point(ExprCompiler.compile(value), KeyBounds.Match.EQUAL))),
+                        List.of()),
                 compare(Intrinsic.EQUAL, type, value));
         assertAgree(table, from(value, true), compare(Intrinsic.GREATER_OR_EQUAL, type, value));
         assertAgree(table, from(value, false), compare(Intrinsic.GREATER, type, value));
@@ -280,7 +283,7 @@ class ScanTest {
     @Test
     void charIndexComparesWithPadding() {
         assertValuesAgree(
-                SqlType.character(3),
+                SqlType.of(TypeKind.CHAR, 3, 0),
                 values(null, "", "a", "a\t", "abc", "abd", "b"),
                 List.of(
                         new Literal(SqlType.VARCHAR, "a"),
@@ -320,7 +323,7 @@ class ScanTest {
                         ? Literal.ofNull(SqlType.INTEGER)
                         : new Literal(SqlType.INTEGER, (long) random.nextInt(50));
                 items.add(item);
-                points.add(KeyBounds.Point.of(item));
+                points.add(new KeyBounds.Point(ExprCompiler.compile(item), KeyBounds.Match.EQUAL));
             }
             assertAgree(
                     table,

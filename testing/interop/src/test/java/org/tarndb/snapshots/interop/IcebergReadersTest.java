@@ -134,17 +134,14 @@ class IcebergReadersTest {
 
     @Test
     void readsEvolvedSchema() throws IOException {
-        published.database.define(new TableDef(
-                1,
-                new ObjectName("public", "t"),
-                List.of(
+        published.database.define(TableDef.builder(1, new ObjectName("public", "t"))
+                .columns(List.of(
                         new ColumnDef("id", SqlType.BIGINT, false, null),
                         new ColumnDef("a", SqlType.INTEGER, true, null),
                         new ColumnDef("b", SqlType.REAL, true, null),
-                        new ColumnDef("c", SqlType.decimal(9, 2), true, null)),
-                List.of(0),
-                "t_pkey",
-                List.of()));
+                        new ColumnDef("c", SqlType.decimal(9, 2), true, null)))
+                .primaryKey(List.of(0), "t_pkey")
+                .build());
         for (long id = 0; id < 400; id++) {
             published.database.put(1, id, id, (double) (float) (id / 3.0), BigDecimal.valueOf(id, 2));
         }
