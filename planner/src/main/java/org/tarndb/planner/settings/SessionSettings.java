@@ -12,12 +12,8 @@ import static org.tarndb.planner.settings.SettingSyntax.validate;
 
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
-import java.time.LocalTime;
-import java.time.ZoneId;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
@@ -33,7 +29,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.Identifier;
@@ -54,16 +49,9 @@ import org.tarndb.storage.env.Waits;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.journal.Durability;
-import org.tarndb.storage.pattern.LazyPattern;
-import org.tarndb.storage.type.DateTimes;
-import org.tarndb.storage.type.Interval;
 import org.tarndb.storage.type.IntervalStyle;
 import org.tarndb.storage.type.RegconfigType;
-import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TextStyle;
-import org.tarndb.storage.type.TextStyle.DateFormat;
-import org.tarndb.storage.type.TextStyle.DateOrder;
-import org.tarndb.storage.type.TimeZones;
 import org.tarndb.storage.type.Utf8;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.memory.SessionMemory;
@@ -71,8 +59,6 @@ import org.tarndb.txn.schema.OnlineDdl;
 
 /** The current values of a session's configuration parameters. Not thread-safe. */
 public final class SessionSettings {
-    private static final LazyPattern QUOTED_ZONE = new LazyPattern("<[+-][\\d:]+>([+-]?\\d\\d?(:\\d\\d){0,2})");
-    private static final LazyPattern INTERVAL_ZONE = new LazyPattern("(?i)interval\\s*'([^']*)'");
     private static final int MAX_CUSTOM_PARAMETERS = 10_000;
     private static final long MAX_CUSTOM_CHARS = Runtime.getRuntime().maxMemory() / 128;
     /** The server reports some values in a message that libpq limits to 30,000 bytes. */
@@ -199,7 +185,7 @@ public final class SessionSettings {
         this.retained = retained;
         this.autoCommitSetter = autoCommitSetter;
         this.info = info;
-        resets.put("timezone", new Reset(timeZone(), "default"));
+        resets.put("timezone", new Reset(new TimeZoneSetting(info.zone(), offsetName).text(), "default"));
         for (String name : COMPUTED) {
             defineReadOnly(name, "");
         }
@@ -229,7 +215,7 @@ public final class SessionSettings {
     private String value(String name) {
         return switch (name) {
             case "search_path" -> searchPathText;
-            case "timezone" -> timeZone();
+            case "timezone" -> new TimeZoneSetting(info.zone(), offsetName).text();
             case "statement_timeout" -> printDuration(timeoutNanos);
             case LOG_MIN_DURATION -> slowStatementNanos < 0 ? "-1" : printDuration(slowStatementNanos);
             case "work_mem" -> SettingSyntax.printInteger(memory.operatorLimitBytes(), "B");
@@ -252,7 +238,7 @@ public final class SessionSettings {
             case "session_authorization" -> identity.sessionUser().name();
             case APPLICATION_NAME -> applicationName;
             case "client_encoding" -> clientEncoding;
-            case "datestyle" -> dateStyle();
+            case "datestyle" -> SettingSyntax.printDateStyle(style());
             case "intervalstyle" -> style().intervals().name().toLowerCase(Locale.ROOT);
             case "bytea_output" -> print(style().bytea());
             case "quote_all_identifiers" -> onOff(style().quotesAll());
@@ -316,7 +302,7 @@ public final class SessionSettings {
                 SettingDefinitions.requireSupported(name, text, "'?(utf[-_]?8|unicode|sql_ascii)'?");
                 clientEncoding = text.toLowerCase(Locale.ROOT).contains("ascii") ? "SQL_ASCII" : "UTF8";
             }
-            case "datestyle" -> setDateStyle(text);
+            case "datestyle" -> setStyle(SettingSyntax.withDateStyle(style(), text));
             case "intervalstyle" ->
                 setStyle(style().withIntervals(parse("IntervalStyle", text, IntervalStyle.values())));
             case "bytea_output" -> setStyle(style().withBytea(parse(name, text, TextStyle.ByteaOutput.values())));
@@ -359,38 +345,6 @@ public final class SessionSettings {
         info = info.withStyle(style);
     }
 
-    private String dateStyle() {
-        String format = style().dateFormat().name();
-        return (format.length() == 3
-                        ? format
-                        : format.charAt(0) + print(style().dateFormat()).substring(1)) + ", " + style().dateOrder();
-    }
-
-    /** Sets the format, the field order or both. The German format implies DMY. */
-    private void setDateStyle(String text) {
-        Set<DateFormat> formats = EnumSet.noneOf(DateFormat.class);
-        Set<DateOrder> orders = EnumSet.noneOf(DateOrder.class);
-        TextStyle base = style();
-        for (String word : text.strip().toUpperCase(Locale.ROOT).split("\\s*,\\s*", -1)) {
-            switch (word) {
-                case "ISO", "SQL", "GERMAN" -> formats.add(DateFormat.valueOf(word));
-                case "POSTGRES", "POSTGRESQL" -> formats.add(DateFormat.POSTGRES);
-                case "YMD" -> orders.add(DateOrder.YMD);
-                case "DMY", "EURO", "EUROPEAN" -> orders.add(DateOrder.DMY);
-                case "MDY", "US", "NONEURO", "NONEUROPEAN" -> orders.add(DateOrder.MDY);
-                case "DEFAULT" -> base = TextStyle.DEFAULT;
-                default -> throw invalidValue("DateStyle", text);
-            }
-        }
-        if (formats.size() > 1 || orders.size() > 1) {
-            throw invalidValue("DateStyle", text).withDetail("The specifications conflict.");
-        }
-        DateOrder implied = formats.contains(DateFormat.GERMAN) ? DateOrder.DMY : base.dateOrder();
-        setStyle(style().withDates(
-                        formats.stream().findAny().orElse(base.dateFormat()),
-                        orders.stream().findAny().orElse(implied)));
-    }
-
     public void defineReadOnly(String name, String value) {
         readOnly.add(name);
         parameters.put(name, value);
@@ -423,8 +377,9 @@ public final class SessionSettings {
             defaultRole = identity.userOf(name);
         }
         // A partial DateStyle such as "ISO" would keep the current field order at RESET.
-        String complete =
-                name.equals("datestyle") ? dateStyle() : name.equals(APPLICATION_NAME) ? applicationName : value;
+        String complete = name.equals("datestyle")
+                ? SettingSyntax.printDateStyle(style())
+                : name.equals(APPLICATION_NAME) ? applicationName : value;
         parameters.put(name, complete);
     }
 
@@ -824,52 +779,9 @@ public final class SessionSettings {
         }
     }
 
-    /** Sets the time zone, to the JVM's default for {@code LOCAL}. Hours and intervals are east of UTC. */
     private void setTimeZone(String text) {
-        Matcher quoted = QUOTED_ZONE.matcher(text);
-        Matcher interval = INTERVAL_ZONE.matcher(text);
-        if (text.matches("[+-]?(\\d{1,9}(\\.\\d*)?|\\.\\d+)")) {
-            setOffset((long) (Double.parseDouble(text) * 3600));
-        } else if (interval.matches()) {
-            Interval offset = (Interval) SqlType.INTERVAL.parse(interval.group(1), ZoneOffset.UTC);
-            if (offset.months() != 0 || offset.days() != 0) {
-                throw invalidValue("TimeZone", text).withDetail("The interval must not contain months or days.");
-            }
-            setOffset(offset.micros() / DateTimes.MICROS_PER_SECOND);
-        } else if (quoted.matches()) {
-            long seconds = ((Interval) SqlType.INTERVAL.parse(quoted.group(1), ZoneOffset.UTC)).micros()
-                    / DateTimes.MICROS_PER_SECOND;
-            setOffset(quoted.group(1).contains(":") ? -seconds : -3600 * seconds);
-            offsetName = text.toUpperCase(Locale.ROOT);
-        } else {
-            info = info.withZone(text.equalsIgnoreCase("LOCAL") ? ZoneId.systemDefault() : TimeZones.forSession(text));
-            offsetName = text.matches("[^/]*\\d") ? text.toUpperCase(Locale.ROOT) : null;
-        }
-    }
-
-    private void setOffset(long seconds) {
-        if (Math.abs(seconds) > ZoneOffset.MAX.getTotalSeconds()) {
-            throw new TarnException(
-                    ErrorCode.FEATURE_NOT_SUPPORTED, "time zone offsets of more than 18 hours are not supported");
-        }
-        info = info.withZone(ZoneOffset.ofTotalSeconds((int) seconds));
-        String digits = LocalTime.ofSecondOfDay(Math.abs(seconds)).toString().replaceFirst("^(..):00$", "$1");
-        offsetName =
-                seconds > 0 ? "<+" + digits + ">-" + digits : seconds < 0 ? "<-" + digits + ">+" + digits : "<+00>-00";
-    }
-
-    /** Returns text that denotes the same zone in SET, where offsets have POSIX signs. */
-    private String timeZone() {
-        if (offsetName != null) {
-            return offsetName;
-        }
-        ZoneId zone = info.zone();
-        if (zone.equals(ZoneOffset.UTC)) {
-            return "UTC";
-        }
-        return zone.getId().contains(":") && zone.normalized() instanceof ZoneOffset offset
-                ? TimeZones.lettersOf(zone)
-                        + ZoneOffset.ofTotalSeconds(-offset.getTotalSeconds()).getId()
-                : zone.getId();
+        TimeZoneSetting parsed = TimeZoneSetting.parse(text);
+        info = info.withZone(parsed.zone());
+        offsetName = parsed.offsetName();
     }
 }

@@ -6,9 +6,11 @@ import java.math.MathContext;
 import java.math.RoundingMode;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.regex.Matcher;
@@ -18,6 +20,8 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.pattern.LazyPattern;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TextStyle;
+import org.tarndb.storage.type.TextStyle.DateFormat;
+import org.tarndb.storage.type.TextStyle.DateOrder;
 
 /** The parsing and printing of the values of configuration parameters, and their units. */
 final class SettingSyntax {
@@ -144,5 +148,37 @@ final class SettingSyntax {
     static TarnException invalidValue(String name, String text) {
         return new TarnException(
                 ErrorCode.INVALID_PARAMETER_VALUE, "invalid value for parameter \"" + name + "\": \"" + text + "\"");
+    }
+
+    static String printDateStyle(TextStyle style) {
+        String format = style.dateFormat().name();
+        return (format.length() == 3
+                        ? format
+                        : format.charAt(0) + print(style.dateFormat()).substring(1)) + ", " + style.dateOrder();
+    }
+
+    /** Returns a style with another date format, field order or both. The German format implies DMY. */
+    static TextStyle withDateStyle(TextStyle style, String text) {
+        Set<DateFormat> formats = EnumSet.noneOf(DateFormat.class);
+        Set<DateOrder> orders = EnumSet.noneOf(DateOrder.class);
+        TextStyle base = style;
+        for (String word : text.strip().toUpperCase(Locale.ROOT).split("\\s*,\\s*", -1)) {
+            switch (word) {
+                case "ISO", "SQL", "GERMAN" -> formats.add(DateFormat.valueOf(word));
+                case "POSTGRES", "POSTGRESQL" -> formats.add(DateFormat.POSTGRES);
+                case "YMD" -> orders.add(DateOrder.YMD);
+                case "DMY", "EURO", "EUROPEAN" -> orders.add(DateOrder.DMY);
+                case "MDY", "US", "NONEURO", "NONEUROPEAN" -> orders.add(DateOrder.MDY);
+                case "DEFAULT" -> base = TextStyle.DEFAULT;
+                default -> throw invalidValue("DateStyle", text);
+            }
+        }
+        if (formats.size() > 1 || orders.size() > 1) {
+            throw invalidValue("DateStyle", text).withDetail("The specifications conflict.");
+        }
+        DateOrder implied = formats.contains(DateFormat.GERMAN) ? DateOrder.DMY : base.dateOrder();
+        return style.withDates(
+                formats.stream().findAny().orElse(base.dateFormat()),
+                orders.stream().findAny().orElse(implied));
     }
 }
