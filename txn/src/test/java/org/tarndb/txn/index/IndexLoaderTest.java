@@ -138,7 +138,7 @@ class IndexLoaderTest {
             IndexEntries index = index(unique, random.nextBoolean());
             SortedStore rows = rows(random, random.nextInt(400), random.nextBoolean() ? 50 : 1 << 30);
             long sortBytes = 1L << (9 + random.nextInt(10));
-            byte[] middle = TABLE.keyCodec().encode((long) (rows.size() * random.nextInt(11) / 10));
+            byte[] middle = TABLE.keyCodec().encode(rows.size() * random.nextInt(11) / 10);
             NavigableMap<byte[], byte[]> all = expected(index, rows);
             SortedStore tree =
                     step(index, rows, new KeyRange(null, true, middle, false), SortedStore.empty(), sortBytes);
