@@ -24,6 +24,7 @@ import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.ReferentialAction;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.error.ErrorCategory;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
@@ -64,7 +65,7 @@ public final class ErrorRedaction {
             return error.withoutMessage();
         } else if (DATA_ERROR.matcher(state).matches()) {
             showsDetail = privileges.requirements().stream().noneMatch(required -> isHiddenTarget(required, user));
-        } else if (state.startsWith("23")) {
+        } else if (ErrorCategory.of(error) == ErrorCategory.CONSTRAINT) {
             showsDetail = (statement instanceof AlterTable || statement instanceof CreateIndex)
                     ? ownsSubject(error, user)
                     : canReadModifiedTables(user, privileges);

@@ -101,7 +101,9 @@ final class DatabaseCommands {
                 : options.getOrDefault("builtin_locale", options.get("locale"));
         String locale = icu
                 ? icuLocale(options, control)
-                : builtInLocale != null && builtInLocale.matches("(?i)C|POSIX") ? Collation.C.locale() : null;
+                : "C".equalsIgnoreCase(builtInLocale) || "POSIX".equalsIgnoreCase(builtInLocale)
+                        ? Collation.C.locale()
+                        : null;
         options.entrySet().removeIf(option -> isFixed(option.getKey(), option.getValue()));
         changeFiles("CREATE DATABASE", (scope, pending) -> {
             requireCreateDb("create database");

@@ -3,6 +3,7 @@ package org.tarndb.planner.command.ddl;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -157,7 +158,9 @@ public final class UserCommands {
     }
 
     private static UserDef apply(DdlContext ddl, UserDef user, @Nullable Identifier name, UserOptions options) {
-        if (name != null && name.text().matches("(?s)public|none|pg_.*")) {
+        if (name != null
+                && (Set.of("public", "none").contains(name.text())
+                        || name.text().startsWith("pg_"))) {
             throw new TarnException(ErrorCode.RESERVED_NAME, "role name \"" + name + "\" is reserved");
         }
         return new UserDef(
