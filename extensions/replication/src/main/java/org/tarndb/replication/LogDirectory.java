@@ -96,14 +96,13 @@ final class LogDirectory {
     boolean isCopy() {
         List<String> recorded = readOrigin();
         List<String> identity = fingerprints(identityFile);
-        if (recorded.isEmpty() || identity.isEmpty()) {
+        List<String> watermark = fingerprints(watermarkFile);
+        if (recorded.isEmpty() || watermark.isEmpty() || !Collections.disjoint(recorded, watermark)) {
             return false;
         }
-        // A tool that restores only changed files leaves the identity file alone, but replaces the watermark.
-        return Collections.disjoint(recorded, identity)
-                || (recorded.containsAll(identity)
-                        && files.exists(watermarkFile)
-                        && Collections.disjoint(recorded, fingerprints(watermarkFile)));
+        // The watermark has a new inode. If the identity file has kept only its ctime, a mount may have renumbered
+        // both.
+        return Collections.disjoint(recorded, identity) || recorded.containsAll(identity);
     }
 
     /** Declares that the files have everything that the node has acknowledged. */

@@ -51,6 +51,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.storage.env.FileSystem;
 import org.tarndb.txn.cluster.ClusterOptions;
 import org.tarndb.txn.commit.LogPosition;
@@ -143,9 +145,10 @@ class DiskFaultTest {
         Files.move(directory.resolve(copy), directory.resolve(node));
     }
 
-    @Test
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
     @Tag("slow")
-    void restoredDirectoryDoesNotElectNodeThatLacksCommit() throws Exception {
+    void restoredDirectoryDoesNotElectNodeThatLacksCommit(boolean keepsUnchangedFiles) throws Exception {
         startWithRows();
         cluster.stop("b");
         copy("b", "old");
@@ -155,7 +158,19 @@ class DiskFaultTest {
         insertUpTo(1001);
         cluster.stop("a");
         cluster.stop("b");
-        replace("b", "old");
+        if (keepsUnchangedFiles) {
+            for (Path entry : FileSystem.local().list(directory.resolve("b"))) {
+                Path old = directory.resolve("old").resolve(entry.getFileName());
+                if (Files.isDirectory(entry)) {
+                    Files.move(entry, directory.resolve(entry.getFileName()));
+                    if (Files.exists(old)) {
+                        Files.move(old, entry);
+                    }
+                }
+            }
+        } else {
+            replace("b", "old");
+        }
 
         start("b");
         start("c");
