@@ -72,11 +72,6 @@ final class DefaultNamedStatement implements PortalStatement {
         return prepared;
     }
 
-    /** See {@link DefaultPreparedSql#forCursor}. */
-    DefaultNamedStatement forCursor(Cancellation cancellation) {
-        return new DefaultNamedStatement(executor, prepared == null ? null : prepared.forCursor(cancellation));
-    }
-
     @Override
     public @Nullable Statement syntax() {
         return prepared == null ? null : prepared.parsed().statement();

@@ -19,6 +19,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.SequencePosition;
+import org.tarndb.txn.Transaction;
 import org.tarndb.txn.sequence.SequenceAccess;
 import org.tarndb.txn.sequence.Sequences;
 
@@ -119,7 +120,7 @@ final class DefaultSessionSequences implements SessionSequences {
     }
 
     private long advance(SequenceDef sequence, Cancellation cancellation) {
-        SequenceDef opened = transaction.open(sequence, SequenceAccess.DRAW, cancellation);
+        SequenceDef opened = open(sequence, SequenceAccess.DRAW, cancellation);
         SessionMigration migration = transaction.migration();
         long value;
         if (migration == null) {
@@ -145,7 +146,7 @@ final class DefaultSessionSequences implements SessionSequences {
         }
         if (sequence instanceof SequenceDef used && migrationInUse.get() != null) {
             // The statement that has drawn the value must not run again once the value has been seen.
-            transaction.open(used, SequenceAccess.READ, stack.currentContext().cancellation());
+            open(used, SequenceAccess.READ, stack.currentContext().cancellation());
         }
         Long value = sequence == null ? null : currentValues.get(sequence.id());
         if (value == null) {
@@ -189,14 +190,14 @@ final class DefaultSessionSequences implements SessionSequences {
         if (migration != null) {
             migration.beforeEffect(true, cancellation);
         }
-        return counters().position(transaction.open(sequence, SequenceAccess.READ, cancellation));
+        return counters().position(open(sequence, SequenceAccess.READ, cancellation));
     }
 
     @Override
     public void setPosition(String name, SequencePosition position, Cancellation cancellation) {
         SequenceDef sequence = writable(name, "setval", cancellation);
         authorize(sequence, Privilege.UPDATE);
-        SequenceDef opened = transaction.open(sequence, SequenceAccess.SET, cancellation);
+        SequenceDef opened = open(sequence, SequenceAccess.SET, cancellation);
         SessionMigration migration = migrationInUse.get();
         SequencePosition moved = migration == null
                 ? position
@@ -228,5 +229,12 @@ final class DefaultSessionSequences implements SessionSequences {
             }
         } while (!transaction.relationLocks().lockSequence(sequence, cancellation));
         return sequence;
+    }
+
+    /** See {@link org.tarndb.txn.MigrationRunner#open(SequenceDef, SequenceAccess, Cancellation)}. */
+    private SequenceDef open(SequenceDef sequence, SequenceAccess access, Cancellation cancellation) {
+        Transaction reader =
+                transaction.commitsEachStatement() ? transaction.readingTransaction() : transaction.current();
+        return reader == null ? sequence : reader.migrations().open(sequence, access, cancellation);
     }
 }

@@ -18,7 +18,6 @@ import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.migration.SessionMigration;
 import org.tarndb.planner.prepare.RetainedMemory;
 import org.tarndb.planner.settings.TransactionModes;
-import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -27,7 +26,6 @@ import org.tarndb.txn.SessionLocks;
 import org.tarndb.txn.Transaction;
 import org.tarndb.txn.activity.SessionActivity;
 import org.tarndb.txn.job.StatementJob;
-import org.tarndb.txn.sequence.SequenceAccess;
 import org.tarndb.txn.statement.RowEvaluator;
 import org.tarndb.txn.view.ReadView;
 
@@ -468,12 +466,6 @@ final class SessionTransaction implements TransactionModes.State {
     @Nullable
     Transaction readingTransaction() {
         return writing() != null ? writing() : reader;
-    }
-
-    /** See {@link org.tarndb.txn.MigrationRunner#open(SequenceDef, SequenceAccess, Cancellation)}. */
-    SequenceDef open(SequenceDef sequence, SequenceAccess access, Cancellation cancellation) {
-        Transaction transaction = commitsEachStatement() ? readingTransaction() : current();
-        return transaction == null ? sequence : transaction.migrations().open(sequence, access, cancellation);
     }
 
     @Nullable
