@@ -179,7 +179,9 @@ public final class DefaultSession implements Session {
                 sentNotices,
                 memory,
                 (prepared, context) -> new CommandSession(this, prepared, context));
-        this.executor = new StatementExecutor(this);
+        var statistics = new StatisticsRecorder(engine, identity, processId, () -> job != null);
+        this.executor = new StatementExecutor(
+                engine, runner, statistics, services, sessionCancellation, this::migrationInUse, this::commitUnit);
     }
 
     /** Returns an action that opens, on any thread, a session with the current users and settings of this one. */

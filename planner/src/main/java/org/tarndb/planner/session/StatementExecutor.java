@@ -8,6 +8,7 @@ import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.Result;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.api.StatementKind;
+import org.tarndb.planner.exec.ResultBuffer;
 import org.tarndb.planner.exec.modify.TableModify;
 import org.tarndb.planner.exec.statement.QueryPlan;
 import org.tarndb.planner.exec.statement.StatementContext;
@@ -38,7 +39,6 @@ final class StatementExecutor {
         static final Mode NORMAL = new Mode(false, false);
     }
 
-    private final DefaultSession session;
     private final SqlEngine engine;
     private final SessionTransaction transaction;
     private final SessionSettings settings;
@@ -46,6 +46,12 @@ final class StatementExecutor {
     private final RoutineStatements nested;
     private final PlanRunner runner;
     private final StatisticsRecorder statistics;
+    private final FunctionServices services;
+    private final Cancellation sessionCancellation;
+    private final Supplier<@Nullable SessionMigration> migrationInUse;
+
+    /** Ends the commit unit of the running statement. */
+    private final Consumer<Cancellation> commitUnit;
 
     /** Null unless the connection has named a user. */
     @Nullable
@@ -57,16 +63,25 @@ final class StatementExecutor {
     /** Whether the client reports the end of each auto-commit statement, which can still fail while it sends rows. */
     boolean endsAtSync;
 
-    StatementExecutor(DefaultSession session) {
-        this.session = session;
-        this.engine = session.engine();
-        this.transaction = session.transaction();
-        this.settings = session.settings();
-        this.stack = session.stack();
-        this.nested = session.nested();
-        this.runner = session.runner();
-        this.statistics =
-                new StatisticsRecorder(engine, settings.identity(), session.processId(), () -> session.job() != null);
+    StatementExecutor(
+            SqlEngine engine,
+            PlanRunner runner,
+            StatisticsRecorder statistics,
+            FunctionServices services,
+            Cancellation sessionCancellation,
+            Supplier<@Nullable SessionMigration> migrationInUse,
+            Consumer<Cancellation> commitUnit) {
+        this.engine = engine;
+        this.runner = runner;
+        this.transaction = runner.transaction();
+        this.settings = runner.settings();
+        this.stack = runner.stack();
+        this.nested = runner.nested();
+        this.statistics = statistics;
+        this.services = services;
+        this.sessionCancellation = sessionCancellation;
+        this.migrationInUse = migrationInUse;
+        this.commitUnit = commitUnit;
     }
 
     /**
@@ -104,7 +119,7 @@ final class StatementExecutor {
                 cancellation = cancellation.newChild();
                 timer = engine.timer().schedule(cancellation, limitNanos);
             }
-            SessionMigration migration = session.migrationInUse();
+            SessionMigration migration = migrationInUse.get();
             boolean online = migration != null && migration.choice().mayStage();
             if (online && PlanRunner.mayBeStage(statement.planned().executable())) {
                 // Row estimates decide whether it becomes a stage, and a stage analyzes the syntax tree again.
@@ -142,7 +157,7 @@ final class StatementExecutor {
 
                 // 4. Commit, if nested statements have postponed the auto-commit.
                 if (caller == null && transaction.commitsAfterNested()) {
-                    session.commitUnit(cancellation);
+                    commitUnit.accept(cancellation);
                 }
                 if (start != StatisticsRecorder.UNTRACKED) {
                     statistics.finish(statement, parameters, outcome, start);
@@ -174,7 +189,7 @@ final class StatementExecutor {
 
     /** Returns an error of a statement without the data that the user must not see. */
     TarnException redact(TarnException error, DefaultPreparedSql statement) {
-        return session.checks().redact(error, statement);
+        return runner.checks().redact(error, statement);
     }
 
     /** Runs a client's statement, which a migration may attempt several times, and repeat later. */
@@ -186,14 +201,14 @@ final class StatementExecutor {
             Mode mode,
             SessionMigration migration) {
         long wantedRows = maxRows;
-        int notices = session.sentNotices().position();
+        int notices = runner.sentNotices().position();
         Supplier<Result> attempt = () -> {
             stack.beforeAttempt(notices);
             context.setView(null);
             context.setStartCatalog(transaction.views().sharedCatalog());
             return runner.run(prepared, context, mode, wantedRows, migration);
         };
-        session.sentNotices().enter();
+        runner.sentNotices().enter();
         try {
             return migration.run(prepared, context, attempt, () -> {
                 Parameters values = parameters.copy();
@@ -203,7 +218,7 @@ final class StatementExecutor {
                 };
             });
         } finally {
-            session.sentNotices().exit();
+            runner.sentNotices().exit();
         }
     }
 
@@ -223,7 +238,7 @@ final class StatementExecutor {
 
     /** Accepts a statement that no routine has sent, and returns its caller, such as EXECUTE, if it has one. */
     private @Nullable StatementContext admit(Cancellation cancellation) {
-        session.requireOpen();
+        sessionCancellation.throwIfCancelled();
         cancellation.throwIfCancelled();
         StatementContext running = stack.running();
         if (running != null && transaction.hasImplicitTransaction()) {
@@ -243,7 +258,7 @@ final class StatementExecutor {
     private void leave(StatementContext context, Mode mode, boolean succeeded, boolean streamsToClient) {
         if (!mode.isCursor()) {
             // A cursor instead computes each row with the user and settings of its FETCH.
-            context.freezeSession(streamsToClient ? session.services().freeze() : null);
+            context.freezeSession(streamsToClient ? services.freeze() : null);
         }
         if (!context.isOutermost()) {
             return;
@@ -281,7 +296,9 @@ final class StatementExecutor {
         // If older readers already retain too much heap, reading to the end releases the read snapshot.
         long retainedBytes = engine.database().stores().directory().retainedHeapBytes();
         return Result.ofRows(
-                retainedBytes > engine.database().memory().limitBytes() ? session.materialize(pinned, 0) : pinned);
+                retainedBytes > engine.database().memory().limitBytes()
+                        ? ResultBuffer.copyOf(pinned, 0, runner.memory())
+                        : pinned);
     }
 
     /** Stops a timer after the last row of a result, or now if there are no rows. */
@@ -353,7 +370,7 @@ final class StatementExecutor {
 
     void runInternal(String description, Cancellation parent, Parameters parameters, Consumer<StatementScope> action) {
         // A routine can loop forever, even in a commit that is not a statement and so has no cancellation or timeout.
-        Cancellation cancellation = session.newCancellation();
+        Cancellation cancellation = sessionCancellation.newChild();
         long limitNanos = stack.running() == null ? settings.timeoutNanos() : 0;
         StatementContext context = stack.newContext(parameters, cancellation);
         try (Cancellation.Registration link = cancellation.follow(parent);
