@@ -67,6 +67,7 @@ record Mapping(
             "bytea",
             byte[].class,
             value -> value instanceof byte[] ? value : print(value).getBytes(UTF_8));
+    private static final String USUAL_FORM = "0000-00-00 00:00:00";
     private static final Pattern TIME = Pattern.compile("(\\d{4}-\\d\\d-\\d\\d)?"
             + "(?:(?:^|(?<=\\d)[ T])(\\d\\d:\\d\\d(?::\\d\\d(?:\\.\\d{1,9})?)?) ?(Z|[+-][\\d:]+)?)?");
 
@@ -165,18 +166,18 @@ record Mapping(
 
     /** Parses a string in one of the ISO 8601 forms that SQLite uses. Returns any other value unchanged. */
     private static Object parseTime(Object value) {
-        Matcher parts = value instanceof String text ? TIME.matcher(text) : null;
-        if (parts == null || !parts.matches() || parts.end() == 0) {
+        if (!(value instanceof String text)) {
             return value;
         }
         try {
-            String date = parts.group(1);
-            LocalDate day = date == null
-                    ? null
-                    : LocalDate.of(
-                            Integer.parseInt(date, 0, 4, 10),
-                            Integer.parseInt(date, 5, 7, 10),
-                            Integer.parseInt(date, 8, 10, 10));
+            if (hasUsualForm(text)) {
+                return LocalDateTime.of(parseDate(text), parseClock(text.substring(USUAL_FORM.indexOf(' ') + 1)));
+            }
+            Matcher parts = TIME.matcher(text);
+            if (!parts.matches() || parts.end() == 0) {
+                return value;
+            }
+            LocalDate day = parts.group(1) == null ? null : parseDate(text);
             if (parts.group(2) == null) {
                 return Objects.requireNonNull(day);
             }
@@ -189,6 +190,21 @@ record Mapping(
         } catch (DateTimeException e) {
             return value;
         }
+    }
+
+    /** Recognizes the results of SQLite's {@code datetime} faster than {@link #TIME} does. */
+    private static boolean hasUsualForm(String text) {
+        boolean matches = text.length() == USUAL_FORM.length();
+        for (int i = 0; matches && i < text.length(); i++) {
+            char c = text.charAt(i);
+            matches = USUAL_FORM.charAt(i) == (c >= '0' && c <= '9' ? '0' : c);
+        }
+        return matches;
+    }
+
+    private static LocalDate parseDate(String text) {
+        return LocalDate.of(
+                Integer.parseInt(text, 0, 4, 10), Integer.parseInt(text, 5, 7, 10), Integer.parseInt(text, 8, 10, 10));
     }
 
     /** Parses a time that matches {@link #TIME}, several times faster than {@link LocalTime#parse}. */
@@ -215,7 +231,9 @@ record Mapping(
 
     private static @Nullable BigDecimal toDecimal(Object value) {
         try {
-            return value instanceof Number ? new BigDecimal(value.toString()).stripTrailingZeros() : null;
+            return value instanceof BigDecimal number
+                    ? number.stripTrailingZeros()
+                    : value instanceof Number ? new BigDecimal(value.toString()).stripTrailingZeros() : null;
         } catch (NumberFormatException e) {
             return null; // NaN or infinite
         }

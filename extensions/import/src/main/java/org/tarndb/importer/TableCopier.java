@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.jdbc.error.SqlErrors;
 import org.tarndb.storage.error.ErrorCode;
@@ -164,41 +165,37 @@ final class TableCopier {
         Checksum checksum = new Checksum(columns.size());
         boolean allFit = true;
         try (Statement select = source.connection.createStatement();
-                PreparedStatement insert = target.connection.prepareStatement(insertSql())) {
+                PreparedStatement insert = target.connection.prepareStatement(insertSql());
+                BatchWriter writer = new BatchWriter(
+                        insert,
+                        IntStream.range(0, columns.size())
+                                .filter(i -> !columns.get(i).isGenerated())
+                                .toArray())) {
             select.setFetchSize(table.fetchSize);
             String query = "SELECT " + table.list(column -> column.sourceName) + " FROM " + table.sourceName;
             ResultSet rows = monitor.watch(select).executeQuery(query);
-            @Nullable Object[] row = new Object[columns.size()];
             long batchBytes = 0;
             while (rows.next()) {
+                @Nullable Object[] row = new Object[columns.size()];
                 // After a value that does not fit, the scan continues only to find the other mappings that must change.
                 allFit &= read(rows, row);
                 checksum.add(row);
-                int parameter = 0;
-                for (int i = 0; i < row.length; i++) {
-                    batchBytes += size(row[i]);
-                    if (allFit && !columns.get(i).isGenerated()) {
-                        insert.setObject(++parameter, row[i]);
-                    }
-                }
                 if (allFit) {
-                    insert.addBatch();
+                    writer.add(row);
                 }
-                if ((batchBytes += 32) > BATCH_BYTES) {
-                    flush(insert, allFit);
+                if ((batchBytes += size(row)) > BATCH_BYTES) {
+                    if (allFit) {
+                        writer.flush();
+                    }
                     batchBytes = 0;
                     monitor.working("copying table " + table.name, checksum.count());
                 }
             }
-            flush(insert, allFit);
+            if (allFit) {
+                writer.finish();
+            }
         }
         return allFit ? checksum : null;
-    }
-
-    private static void flush(PreparedStatement insert, boolean allFit) throws SQLException {
-        if (allFit) {
-            insert.executeBatch();
-        }
     }
 
     private String insertSql() {

@@ -31,6 +31,19 @@ class SqliteImportTest extends ImportFixture {
     }
 
     @Test
+    void noticesRejectedAndMisfitValuesInLargeTable() throws Exception {
+        assertImports(
+                create("""
+                CREATE TABLE t (k TEXT PRIMARY KEY, n INT, pad TEXT);
+                WITH s(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM s WHERE i < 3000)
+                INSERT INTO t SELECT nullif(i, 5), iif(i = 2500, 'none', i), hex(zeroblob(500)) FROM s;"""),
+                "primary key of t: omitted",
+                "primary key of t: replaced by a unique constraint",
+                "column t.n: stored as text");
+        assertEquals("3000|2999|3000", query("SELECT count(*), count(k), count(DISTINCT n) FROM t"));
+    }
+
+    @Test
     void renamesLongEmptyAndReservedNames() throws Exception {
         String stem = "é".repeat(31);
         assertImports(
