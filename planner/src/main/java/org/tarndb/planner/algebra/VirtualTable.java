@@ -127,6 +127,7 @@ public final class VirtualTable implements ScanRel.Source {
     public Plan scan(List<Integer> fields, VirtualScan.@Nullable Search search, double estimatedRows) {
         Plan scan = new VirtualScan(
                 qualifiedName().schema() + "." + name,
+                fields.stream().map(field -> columns.get(field).name()).toList(),
                 fields.stream().map(field -> columns.get(field).type()).toList(),
                 source,
                 fields,

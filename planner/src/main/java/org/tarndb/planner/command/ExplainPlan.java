@@ -117,7 +117,7 @@ public record ExplainPlan(Explain options, StatementPlan explained, String name,
         Profile profile = session.context().startProfile();
         LongSupplier clock = session.database().env().clock()::nanoTime;
         long start = clock.getAsLong();
-        StatementPlan executed = runExplained(session);
+        StatementPlan executed = runExplained(session, profile);
         long nanos = clock.getAsLong() - start;
         List<String> lines = new ArrayList<>();
         Map<String, Object> properties = new LinkedHashMap<>();
@@ -128,6 +128,10 @@ public record ExplainPlan(Explain options, StatementPlan explained, String name,
             properties.put("Peak Memory Usage", memory.peakBytes() / 1024);
             properties.put("Disk Usage", memory.spilledBytes() / 1024);
         }
+        if (options.timing() && executed instanceof DmlPlan && !hidesRows) {
+            lines.add("Write time: " + Profile.formatTime(profile.writeNanos()));
+            properties.put("Write Time", Profile.millis((double) profile.writeNanos()));
+        }
         if (options.timing()) {
             lines.add("Execution time: " + Profile.formatTime(nanos));
         }
@@ -136,7 +140,7 @@ public record ExplainPlan(Explain options, StatementPlan explained, String name,
     }
 
     /** Returns the plan that ran, which is a new one if the statement waited for DDL. */
-    private StatementPlan runExplained(SessionControl session) {
+    private StatementPlan runExplained(SessionControl session, Profile profile) {
         StatementContext context = session.context();
         if (explained instanceof ExportPlan) {
             throw StatementErrors.unsupported("EXPLAIN ANALYZE of COPY TO", options);
@@ -156,7 +160,7 @@ public record ExplainPlan(Explain options, StatementPlan explained, String name,
                 StatementPlan plan = ((ExplainPlan) session.lockedPlan(scope)).explained;
                 executed.set(plan);
                 if (plan instanceof DmlPlan dml) {
-                    dml.run(scope, context);
+                    profile.measureWrites(dml.operators(), () -> dml.run(scope, context));
                 } else if (plan instanceof LockingPlan locking) {
                     discard(locking.open(scope, context));
                 } else {

@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.tarndb.planner.exec.ColumnNames;
 import org.tarndb.planner.exec.Explainer;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.join.Correlate;
@@ -79,7 +80,7 @@ record JsonExplainer(Explainer options) {
         }
         values.put("Description", node.line());
         if (plan != null) {
-            addDetails(plan, values);
+            addDetails(plan, node.names(), values);
             if (options.estimates()) {
                 values.put("Plan Rows", Math.round(plan.estimatedRows()));
             }
@@ -93,11 +94,11 @@ record JsonExplainer(Explainer options) {
         return values;
     }
 
-    private static void addDetails(Plan plan, Map<String, Object> values) {
+    private static void addDetails(Plan plan, ColumnNames names, Map<String, Object> values) {
         if (plan instanceof AdaptiveScan adaptive) {
-            addDetails(adaptive.scan(), values);
+            addDetails(adaptive.scan(), names, values);
         } else if (plan instanceof GroupJoin group) {
-            addDetails(group.join(), values);
+            addDetails(group.join(), group.joinNames(names), values);
         } else if (plan instanceof TableScan scan) {
             values.put("Relation Name", scan.table().name().name());
             if (scan.index() != null) {
@@ -107,18 +108,18 @@ record JsonExplainer(Explainer options) {
                 if (scan.index() == null) {
                     addPrimaryKey(scan.table(), values);
                 }
-                values.put("Index Cond", scan.bounds().toString());
+                values.put("Index Cond", scan.bounds().describe(names));
             }
             if (scan.filter() != null) {
-                values.put("Filter", scan.filter().toString());
+                values.put("Filter", names.of(scan.filter()));
             }
         } else if (plan instanceof KeyLookup lookup) {
             values.put("Relation Name", lookup.table().name().name());
             addPrimaryKey(lookup.table(), values);
-            values.put("Index Cond", lookup.key().toString());
+            values.put("Index Cond", names.of(lookup.key()).toString());
         } else if (plan instanceof InvertedScan scan) {
             values.put("Relation Name", scan.table().name().name());
-            values.put("Recheck Cond", scan.condition().toString());
+            values.put("Recheck Cond", scan.condition().describe(names));
         } else if (plan instanceof NearestScan scan) {
             values.put("Relation Name", scan.table().name().name());
             values.put("Index Name", scan.index().name());
@@ -126,15 +127,15 @@ record JsonExplainer(Explainer options) {
             values.put("Relation Name", count.table().name().name());
         } else if (plan instanceof HashJoin join) {
             addJoinType(join.kind(), values);
-            values.put("Hash Cond", join.keys().toString());
+            values.put("Hash Cond", join.describeKeys(names));
         } else if (plan instanceof NestedLoopJoin join) {
             addJoinType(join.kind(), values);
         } else if (plan instanceof Correlate join) {
             addJoinType(join.kind(), values);
         } else if (plan instanceof Sort sort) {
-            values.put("Sort Key", sort.keys());
+            values.put("Sort Key", names.keys(sort.keys()));
         } else if (plan instanceof TopN sort) {
-            values.put("Sort Key", sort.keys());
+            values.put("Sort Key", names.keys(sort.keys()));
         }
     }
 

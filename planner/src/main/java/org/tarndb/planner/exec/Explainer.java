@@ -2,6 +2,7 @@ package org.tarndb.planner.exec;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The formatter for EXPLAIN output: one line per node with its row estimate, and its inputs indented below it. */
@@ -10,14 +11,13 @@ public record Explainer(
     private static final String INDENT = "  ";
 
     /** A line of output. A heading, such as the line that describes an UPDATE, has no operator. */
-    public record Node(String line, @Nullable Plan plan, List<Node> inputs) {
+    public record Node(String line, @Nullable Plan plan, ColumnNames names, List<Node> inputs) {
         public static Node of(Plan plan) {
-            return new Node(
-                    plan.describe(), plan, plan.inputs().stream().map(Node::of).toList());
+            return NodeBuilder.build(plan);
         }
 
         public static Node heading(String line, Node... inputs) {
-            return new Node(line, null, List.of(inputs));
+            return new Node(line, null, new ColumnNames(List.of(), Map.of(), false), List.of(inputs));
         }
     }
 

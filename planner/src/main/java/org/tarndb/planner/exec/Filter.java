@@ -12,8 +12,8 @@ public record Filter(Plan input, CompiledExpr condition, double estimatedRows) i
     }
 
     @Override
-    public String describe() {
-        return "Filter " + condition;
+    public String describe(ColumnNames names) {
+        return "Filter " + names.of(condition);
     }
 
     @Override

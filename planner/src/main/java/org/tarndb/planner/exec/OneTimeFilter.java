@@ -7,8 +7,8 @@ import org.tarndb.planner.vector.Batch;
 /** A node that tests a condition without columns when its first row is needed, and runs its input only if it is TRUE. */
 public record OneTimeFilter(Plan input, CompiledExpr condition) implements Plan.Unary {
     @Override
-    public String describe() {
-        return "OneTimeFilter " + condition;
+    public String describe(ColumnNames names) {
+        return "OneTimeFilter " + names.of(condition);
     }
 
     @Override

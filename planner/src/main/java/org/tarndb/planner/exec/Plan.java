@@ -1,6 +1,7 @@
 package org.tarndb.planner.exec;
 
 import java.util.List;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.storage.type.SqlType;
 
 /** A node of a physical plan. Plans are immutable, so any number of threads can execute one concurrently. */
@@ -13,7 +14,12 @@ public interface Plan {
     List<SqlType> outputTypes();
 
     /** Returns this node's line in EXPLAIN output, without the row estimate. */
-    String describe();
+    String describe(ColumnNames names);
+
+    /** Returns the names of the output columns for EXPLAIN. The default is for a node that passes on its first ones. */
+    default List<String> outputNames(ColumnNames names) {
+        return names.columns(Lists.range(outputTypes().size()));
+    }
 
     double estimatedRows();
 
@@ -42,6 +48,14 @@ public interface Plan {
 
     /** A node that reads its input in bulk, however few of its own rows are needed. */
     interface Blocking extends Plan {}
+
+    /** A node whose rows combine those of two inputs. */
+    interface Join extends Plan {}
+
+    /** A join whose further inputs read the current row of the first. */
+    interface Correlated extends Join {
+        int correlationId();
+    }
 
     /** A node that returns every row of its inputs, which have the same column types. */
     interface Union extends Plan {

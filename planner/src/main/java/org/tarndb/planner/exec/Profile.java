@@ -22,6 +22,8 @@ public final class Profile {
     /** The sum of the spilled bytes of all nodes. */
     private long attributedBytes;
 
+    private long writeNanos;
+
     private static final class Counters {
         long loops;
         long rows;
@@ -44,6 +46,18 @@ public final class Profile {
                     return batch;
                 },
                 operator::close);
+    }
+
+    /** Runs a data statement, and records the time that it has spent outside the operators that supply its rows. */
+    public void measureWrites(@Nullable Plan source, Runnable statement) {
+        long start = nanoTime.getAsLong();
+        statement.run();
+        Counters reading = source == null ? null : nodes.get(source);
+        writeNanos = Math.max(0, nanoTime.getAsLong() - start - (reading == null ? 0 : reading.nanos));
+    }
+
+    public long writeNanos() {
+        return writeNanos;
     }
 
     /** Starts to time several runs of a node that have no operator. */

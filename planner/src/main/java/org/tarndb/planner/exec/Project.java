@@ -27,8 +27,13 @@ public record Project(Plan input, List<CompiledExpr> expressions) implements Pla
     }
 
     @Override
-    public String describe() {
-        return "Project " + expressions;
+    public List<String> outputNames(ColumnNames names) {
+        return names.of(expressions);
+    }
+
+    @Override
+    public String describe(ColumnNames names) {
+        return "Project " + names.of(expressions);
     }
 
     @Override

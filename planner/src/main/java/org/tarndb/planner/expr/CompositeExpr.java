@@ -13,6 +13,7 @@ public sealed interface CompositeExpr extends Expr
                 KeyLimit,
                 Let,
                 Let.Variable,
+                NamedValue,
                 PartAssignment,
                 PartitionValue,
                 RowAddress,

@@ -95,7 +95,8 @@ public final class PlanRunner {
     public static List<List<@Nullable Object>> run(Plan plan) {
         List<List<@Nullable Object>> rows = run(plan, context());
         if (!sorted(rows).equals(sorted(run(plan, context(SPILLING_LIMIT_BYTES))))) {
-            throw new AssertionError("spilling changed the result of " + plan.describe());
+            throw new AssertionError(
+                    "spilling changed the result of " + Explainer.Node.of(plan).line());
         }
         return rows;
     }
@@ -107,7 +108,8 @@ public final class PlanRunner {
             Batch batch;
             while ((batch = operator.next()) != null) {
                 if (batch.size() == 0) {
-                    throw new AssertionError("empty batch from " + plan.describe());
+                    throw new AssertionError(
+                            "empty batch from " + Explainer.Node.of(plan).line());
                 }
                 for (int row = 0; row < batch.size(); row++) {
                     rows.add(list(batch.row(row)));
@@ -119,7 +121,8 @@ public final class PlanRunner {
             context.closeShared();
         }
         if (context.memory().usedBytes() != 0) {
-            throw new AssertionError(context.memory().usedBytes() + " bytes were not released by " + plan.describe());
+            throw new AssertionError(context.memory().usedBytes() + " bytes were not released by "
+                    + Explainer.Node.of(plan).line());
         }
         return rows;
     }

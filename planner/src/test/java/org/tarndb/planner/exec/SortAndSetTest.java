@@ -310,7 +310,9 @@ class SortAndSetTest {
                 NestedLoopJoin.of(input, input, JoinKind.INNER, null, 1),
                 Aggregate.of(input, List.of(0), List.of(), 1))) {
             TarnException e = assertThrows(TarnException.class, () -> PlanRunner.run(plan, context));
-            assertTrue(e.code() == ErrorCode.QUERY_CANCELED, plan.describe());
+            assertTrue(
+                    e.code() == ErrorCode.QUERY_CANCELED,
+                    () -> Explainer.Node.of(plan).line());
         }
     }
 }

@@ -18,7 +18,7 @@ public record TestRows(List<SqlType> outputTypes, List<@Nullable Object[]> rows,
     }
 
     @Override
-    public String describe() {
+    public String describe(ColumnNames names) {
         return "TestRows";
     }
 

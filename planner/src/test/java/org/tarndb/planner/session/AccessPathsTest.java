@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestInstance;
 import org.tarndb.planner.api.Result;
+import org.tarndb.planner.exec.Explainer;
 import org.tarndb.planner.prepare.PlannedStatement;
 
 /**
@@ -220,8 +221,10 @@ class AccessPathsTest {
         String sql = "SELECT note FROM orders WHERE created > ?";
         PlannedStatement few = planFor(sql, "2024-01-05 03:50");
         PlannedStatement all = planFor(sql, "2024-01-01");
-        assertTrue(few.plan().operators().inputs().get(0).describe().startsWith("IndexScan"));
-        assertTrue(all.plan().operators().inputs().get(0).describe().startsWith("TableScan"));
+        assertTrue(
+                Explainer.Node.of(few.plan().operators().inputs().get(0)).line().startsWith("IndexScan"));
+        assertTrue(
+                Explainer.Node.of(all.plan().operators().inputs().get(0)).line().startsWith("TableScan"));
         assertSame(few, planFor(sql, "2024-01-05 03:52"));
         assertSame(all, planFor(sql, "2024-01-02"));
     }

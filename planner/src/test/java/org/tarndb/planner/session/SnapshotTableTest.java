@@ -278,7 +278,7 @@ class SnapshotTableTest {
     void explainShowsPushdown() {
         assertEquals(
                 List.of(
-                        "Filter (($0 = 'x') AND ($1 >= 1))  rows=0",
+                        "Filter ((name = 'x') AND (id >= 1))  rows=0",
                         "  SnapshotScan memory:table/explainShowsPushdown version 1 (name, id)"
                                 + " range id in [1, ), name = 'x'  rows=3"),
                 client

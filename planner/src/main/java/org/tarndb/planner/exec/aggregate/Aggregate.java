@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.BatchBuilder;
+import org.tarndb.planner.exec.ColumnNames;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
@@ -72,9 +73,16 @@ public record Aggregate(
     }
 
     @Override
-    public String describe() {
-        return "Aggregate by " + groupColumns + (groupingSets.size() == 1 ? "" : " sets " + groupingSets) + " " + calls
-                + (presorted.isEmpty() ? "" : " presorted by " + presorted);
+    public List<String> outputNames(ColumnNames names) {
+        return Lists.concat(names.columns(groupColumns), Lists.map(calls, call -> call.describe(names)));
+    }
+
+    @Override
+    public String describe(ColumnNames names) {
+        return "Aggregate by " + names.columns(groupColumns)
+                + (groupingSets.size() == 1 ? "" : " sets " + Lists.map(groupingSets, names::columns)) + " "
+                + Lists.map(calls, call -> call.describe(names))
+                + (presorted.isEmpty() ? "" : " presorted by " + names.keys(presorted));
     }
 
     @Override

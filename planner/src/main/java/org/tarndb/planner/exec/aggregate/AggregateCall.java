@@ -1,8 +1,8 @@
 package org.tarndb.planner.exec.aggregate;
 
 import java.util.List;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.exec.ColumnNames;
 import org.tarndb.planner.exec.sort.SortKey;
 import org.tarndb.planner.expr.Fold;
 import org.tarndb.planner.function.AggregateFunction;
@@ -63,11 +63,8 @@ public record AggregateCall(
         return columns;
     }
 
-    @Override
-    public String toString() {
-        String list = function == AggregateFunction.COUNT_STAR
-                ? "*"
-                : arguments.stream().map(column -> "$" + column).collect(Collectors.joining(", "));
+    public String describe(ColumnNames names) {
+        String list = function == AggregateFunction.COUNT_STAR ? "*" : String.join(", ", names.columns(arguments));
         return (function == AggregateFunction.COUNT_STAR
                         ? "COUNT"
                         : transition != null ? transition.name() : function.name())
@@ -75,7 +72,7 @@ public record AggregateCall(
                 + (distinct ? "DISTINCT " : "")
                 + list
                 + ")"
-                + (order.isEmpty() ? "" : " ORDER BY " + order)
-                + (filter == NO_FILTER ? "" : " FILTER $" + filter);
+                + (order.isEmpty() ? "" : " ORDER BY " + names.keys(order))
+                + (filter == NO_FILTER ? "" : " FILTER " + names.column(filter));
     }
 }

@@ -5,6 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.BatchBuilder;
 import org.tarndb.planner.exec.BatchCursor;
+import org.tarndb.planner.exec.ColumnNames;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
@@ -21,7 +22,8 @@ import org.tarndb.storage.type.SqlType;
  *
  * @param kind INNER, LEFT, SEMI or ANTI
  */
-public record Correlate(Plan left, Plan right, JoinKind kind, int correlationId, double estimatedRows) implements Plan {
+public record Correlate(Plan left, Plan right, JoinKind kind, int correlationId, double estimatedRows)
+        implements Plan.Correlated {
     public Correlate {
         if (kind != JoinKind.INNER && kind != JoinKind.LEFT && kind != JoinKind.SEMI && kind != JoinKind.ANTI) {
             throw new IllegalArgumentException("unsupported correlated join type: " + kind);
@@ -39,8 +41,8 @@ public record Correlate(Plan left, Plan right, JoinKind kind, int correlationId,
     }
 
     @Override
-    public String describe() {
-        return "Correlate " + kind + " outer" + correlationId;
+    public String describe(ColumnNames names) {
+        return "Correlate " + kind;
     }
 
     @Override

@@ -1,9 +1,11 @@
 package org.tarndb.planner.exec.join;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.BatchCursor;
+import org.tarndb.planner.exec.ColumnNames;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
@@ -24,7 +26,8 @@ import org.tarndb.storage.type.SqlType;
  * @param leftKeys the values that the keys and the condition see after the left columns, for a semi or anti join
  * @param perRow the correlated form of the right input, for the left row in the correlation variable
  */
-public record GroupJoin(HashJoin join, List<CompiledExpr> leftKeys, Plan perRow, int correlationId) implements Plan {
+public record GroupJoin(HashJoin join, List<CompiledExpr> leftKeys, Plan perRow, int correlationId)
+        implements Plan.Correlated {
     /** Returns whether the values of a row can cause an error, unlike a conflict, a lack of resources or a cancellation. */
     static boolean isValueError(TarnException error) {
         return !ErrorCategory.of(error).isOneOf(ErrorCategory.ENVIRONMENT, ErrorCategory.OBJECT_STATE);
@@ -41,9 +44,17 @@ public record GroupJoin(HashJoin join, List<CompiledExpr> leftKeys, Plan perRow,
     }
 
     @Override
-    public String describe() {
-        return join.describe() + (leftKeys.isEmpty() ? "" : " with left " + leftKeys) + ", on error Correlate outer"
-                + correlationId;
+    public String describe(ColumnNames names) {
+        return join.describe(joinNames(names)) + ", on error Correlate";
+    }
+
+    /** Returns the names that the keys and the condition of the join see. */
+    public ColumnNames joinNames(ColumnNames names) {
+        int width = join.left().outputTypes().size();
+        List<String> row = new ArrayList<>(
+                names.row().subList(0, width + join.right().outputTypes().size()));
+        row.addAll(width, names.of(leftKeys));
+        return names.withRow(row);
     }
 
     @Override
@@ -54,8 +65,8 @@ public record GroupJoin(HashJoin join, List<CompiledExpr> leftKeys, Plan perRow,
     /** The remaining rows of an input that is already running. */
     private record Opened(Plan input, Operator rows) implements Plan.Unary {
         @Override
-        public String describe() {
-            return input.describe();
+        public String describe(ColumnNames names) {
+            return input.describe(names);
         }
 
         @Override

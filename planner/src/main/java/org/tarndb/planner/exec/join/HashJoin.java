@@ -2,12 +2,14 @@ package org.tarndb.planner.exec.join;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.exec.ColumnNames;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.expr.CompiledExpr;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.storage.type.SqlType;
 
 /**
@@ -27,18 +29,13 @@ public record HashJoin(
         @Nullable CompiledExpr condition,
         boolean ordered,
         double estimatedRows)
-        implements Plan {
+        implements Plan.Join {
     /**
      * A pair of join columns. Their types may differ but must be comparable.
      *
      * @param nullsMatch whether NULL equals NULL, as in IS NOT DISTINCT FROM
      */
-    public record Key(int left, int right, boolean nullsMatch) {
-        @Override
-        public String toString() {
-            return "left.$" + left + (nullsMatch ? " IS NOT DISTINCT FROM " : " = ") + "right.$" + right;
-        }
-    }
+    public record Key(int left, int right, boolean nullsMatch) {}
 
     public HashJoin {
         keys = List.copyOf(keys);
@@ -60,8 +57,18 @@ public record HashJoin(
     }
 
     @Override
-    public String describe() {
-        return "HashJoin " + kind + " on " + keys + (condition == null ? "" : " and " + condition);
+    public String describe(ColumnNames names) {
+        return "HashJoin " + kind + " on " + describeKeys(names) + names.clause(" and ", condition);
+    }
+
+    public String describeKeys(ColumnNames names) {
+        int width = names.row().size() - right.outputTypes().size();
+        return Lists.map(
+                        keys,
+                        key -> names.column(key.left)
+                                + (key.nullsMatch ? " IS NOT DISTINCT FROM " : " = ")
+                                + names.column(width + key.right))
+                .toString();
     }
 
     /** Returns a copy that does or does not keep the left order when it spills. */

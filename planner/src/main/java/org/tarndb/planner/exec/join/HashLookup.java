@@ -6,6 +6,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.BatchBuilder;
 import org.tarndb.planner.exec.BatchCursor;
+import org.tarndb.planner.exec.ColumnNames;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
@@ -32,8 +33,8 @@ import org.tarndb.storage.type.SqlType;
 public record HashLookup(Plan input, List<CompiledExpr> keys, List<CompiledExpr> values, double estimatedRows)
         implements Plan.Unary {
     @Override
-    public String describe() {
-        return "HashLookup " + keys + " = " + values;
+    public String describe(ColumnNames names) {
+        return "HashLookup " + names.of(keys) + " = " + names.of(values);
     }
 
     @Override

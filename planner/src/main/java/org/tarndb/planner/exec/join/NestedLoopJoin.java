@@ -2,6 +2,7 @@ package org.tarndb.planner.exec.join;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.exec.ColumnNames;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
@@ -18,7 +19,7 @@ import org.tarndb.storage.type.SqlType;
  */
 public record NestedLoopJoin(
         Plan left, Plan right, JoinKind kind, @Nullable CompiledExpr condition, boolean ordered, double estimatedRows)
-        implements Plan {
+        implements Plan.Join {
     public static NestedLoopJoin of(
             Plan left, Plan right, JoinKind kind, @Nullable Expr condition, double estimatedRows) {
         return new NestedLoopJoin(left, right, kind, ExprCompiler.compileOptional(condition), true, estimatedRows);
@@ -35,8 +36,8 @@ public record NestedLoopJoin(
     }
 
     @Override
-    public String describe() {
-        return "NestedLoopJoin " + kind + (condition == null ? "" : " on " + condition);
+    public String describe(ColumnNames names) {
+        return "NestedLoopJoin " + kind + names.clause(" on ", condition);
     }
 
     /** Returns a copy that does or does not keep the left order when it spills. */

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.query.LockClause.WaitPolicy;
 import org.tarndb.planner.exec.BatchBuilder;
+import org.tarndb.planner.exec.ColumnNames;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
@@ -90,7 +91,7 @@ public record LockRows(Plan input, Locks locks, List<RowExpr> conditions) implem
     }
 
     @Override
-    public String describe() {
+    public String describe(ColumnNames names) {
         return locks.targets.stream().map(Target::toString).collect(Collectors.joining(", ", "LockRows ", ""));
     }
 

@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.exec.BatchBuilder;
+import org.tarndb.planner.exec.ColumnNames;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
@@ -30,7 +31,7 @@ public record ModifyScan(TableModify statement, Plan source) implements Plan {
     }
 
     @Override
-    public String describe() {
+    public String describe(ColumnNames names) {
         return statement.describe();
     }
 

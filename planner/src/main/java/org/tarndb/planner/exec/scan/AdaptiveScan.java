@@ -2,6 +2,7 @@ package org.tarndb.planner.exec.scan;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.exec.ColumnNames;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
@@ -22,8 +23,8 @@ public record AdaptiveScan(TableScan scan, long maxRejected, Plan input) impleme
     }
 
     @Override
-    public String describe() {
-        return scan.describe() + ", or after " + maxRejected + " rejected rows";
+    public String describe(ColumnNames names) {
+        return scan.describe(names) + ", or after " + maxRejected + " rejected rows";
     }
 
     @Override

@@ -1,5 +1,6 @@
 package org.tarndb.planner.exec.scan;
 
+import org.tarndb.planner.exec.ColumnNames;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
@@ -15,7 +16,7 @@ import org.tarndb.storage.catalog.Catalog;
  */
 public record AsOf(Plan input, PointInTime point, Catalog catalog) implements Plan.Unary {
     @Override
-    public String describe() {
+    public String describe(ColumnNames names) {
         return point.text();
     }
 

@@ -1,6 +1,7 @@
 package org.tarndb.planner.exec.scan;
 
 import java.util.List;
+import org.tarndb.planner.exec.ColumnNames;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
@@ -24,7 +25,12 @@ public record CountRows(TableDef table) implements Plan {
     }
 
     @Override
-    public String describe() {
+    public List<String> outputNames(ColumnNames names) {
+        return List.of("COUNT(*)");
+    }
+
+    @Override
+    public String describe(ColumnNames names) {
         return "CountRows " + table.name();
     }
 

@@ -1,6 +1,7 @@
 package org.tarndb.planner.exec.scan;
 
 import java.util.List;
+import org.tarndb.planner.exec.ColumnNames;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
@@ -34,8 +35,14 @@ public record CursorLookup(TableDef table, CompiledExpr cursor, List<Integer> co
     }
 
     @Override
-    public String describe() {
-        return "CursorLookup " + table.name() + " (" + TableColumns.names(table, columns) + ") cursor = " + cursor;
+    public List<String> outputNames(ColumnNames names) {
+        return TableColumns.outputNames(table, columns, names);
+    }
+
+    @Override
+    public String describe(ColumnNames names) {
+        return "CursorLookup " + table.name() + " (" + TableColumns.names(table, columns) + ") cursor = "
+                + names.of(cursor);
     }
 
     @Override

@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.BatchBuilder;
 import org.tarndb.planner.exec.BatchCursor;
+import org.tarndb.planner.exec.ColumnNames;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
@@ -35,7 +36,15 @@ public record FetchValues(Plan input, TableDef table, SortedMap<Integer, Integer
     }
 
     @Override
-    public String describe() {
+    public List<String> outputNames(ColumnNames names) {
+        List<String> output = new ArrayList<>(names.row());
+        ordinals.forEach((column, ordinal) -> output.set(
+                column, TableColumns.outputNames(table, List.of(ordinal), names).get(0)));
+        return output;
+    }
+
+    @Override
+    public String describe(ColumnNames names) {
         return "FetchValues " + table.name() + " (" + TableColumns.names(table, List.copyOf(ordinals.values())) + ")";
     }
 

@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.BatchBuilder;
+import org.tarndb.planner.exec.ColumnNames;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
@@ -17,6 +18,7 @@ import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.expr.CompiledExpr;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.function.Arguments;
 import org.tarndb.planner.function.FunctionDefinition;
@@ -69,9 +71,20 @@ public record FunctionScan(
     }
 
     @Override
-    public String describe() {
+    public List<String> outputNames(ColumnNames names) {
+        List<String> output = new ArrayList<>();
+        for (ResolvedCall function : functions) {
+            function.columns()
+                    .forEach(column -> output.add(
+                            column.name().isEmpty() ? function.definition().sqlName() : column.name()));
+        }
+        return ordinality ? Lists.concat(output, List.of("ordinality")) : output;
+    }
+
+    @Override
+    public String describe(ColumnNames names) {
         return IntStream.range(0, functions.size())
-                .mapToObj(i -> functions.get(i).definition().sqlName() + arguments.get(i))
+                .mapToObj(i -> functions.get(i).definition().sqlName() + names.of(arguments.get(i)))
                 .collect(Collectors.joining(", ", "FunctionScan ", ordinality ? " with ordinality" : ""));
     }
 

@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.exec.ColumnNames;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.expr.CompiledExpr;
@@ -22,6 +23,7 @@ import org.tarndb.txn.view.IndexSearch;
 
 /** A condition that inverted indexes can answer once the values of its arguments are known. Immutable. */
 public sealed interface InvertedCondition {
+    String describe(ColumnNames names);
 
     /** Evaluates the arguments, and returns the keys to search for. During planning, an unknown value is an error. */
     IndexSearch resolve(EvaluationContext context);
@@ -103,9 +105,9 @@ public sealed interface InvertedCondition {
         }
 
         @Override
-        public String toString() {
+        public String describe(ColumnNames names) {
             List<String> texts = new ArrayList<>();
-            arguments.forEach(argument -> texts.add((anyElement ? "ANY " : "") + argument));
+            arguments.forEach(argument -> texts.add((anyElement ? "ANY " : "") + names.of(argument)));
             texts.add(operator.indexed(), index.name() + (index.columns().size() > 1 ? "[" + (part + 1) + "]" : ""));
             return texts.size() == 2
                     ? String.join(" " + operator.name() + " ", texts)
@@ -134,11 +136,11 @@ public sealed interface InvertedCondition {
         }
 
         @Override
-        public String toString() {
+        public String describe(ColumnNames names) {
             return operands.size() == 1
-                    ? operands.get(0).toString()
+                    ? operands.get(0).describe(names)
                     : operands.stream()
-                            .map(Object::toString)
+                            .map(operand -> operand.describe(names))
                             .collect(Collectors.joining(isAnd ? " AND " : " OR ", "(", ")"));
         }
     }

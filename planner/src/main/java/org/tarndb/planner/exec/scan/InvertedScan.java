@@ -3,6 +3,7 @@ package org.tarndb.planner.exec.scan;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.exec.ColumnNames;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
@@ -42,9 +43,15 @@ public record InvertedScan(
     }
 
     @Override
-    public String describe() {
+    public List<String> outputNames(ColumnNames names) {
+        return TableColumns.outputNames(table, recheck.columns, names);
+    }
+
+    @Override
+    public String describe(ColumnNames names) {
         return "InvertedScan " + table.name() + " (" + TableColumns.names(table, recheck.columns) + ") keys "
-                + condition + (descending ? " descending" : "") + " where " + recheck.filter;
+                + condition.describe(names) + (descending ? " descending" : "")
+                + names.clause(" where ", recheck.filter);
     }
 
     @Override

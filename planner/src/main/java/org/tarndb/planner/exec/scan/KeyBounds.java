@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.exec.ColumnNames;
 import org.tarndb.planner.expr.CompiledExpr;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
@@ -66,9 +67,8 @@ public record KeyBounds(
             return keys;
         }
 
-        @Override
-        public String toString() {
-            return (match == Match.ANY_ELEMENT ? "ANY " : "") + value;
+        String describe(ColumnNames names) {
+            return (match == Match.ANY_ELEMENT ? "ANY " : "") + names.of(value);
         }
     }
 
@@ -87,12 +87,8 @@ public record KeyBounds(
                     upperInclusive);
         }
 
-        @Override
-        public String toString() {
-            return (lowerInclusive ? "[" : "(")
-                    + (lower == null ? "" : lower)
-                    + ", "
-                    + (upper == null ? "" : upper)
+        String describe(ColumnNames names) {
+            return (lowerInclusive ? "[" : "(") + names.clause("", lower) + ", " + names.clause("", upper)
                     + (upperInclusive ? "]" : ")");
         }
     }
@@ -145,21 +141,22 @@ public record KeyBounds(
         return points.isEmpty() && intervals.isEmpty() && alternatives.isEmpty();
     }
 
-    @Override
-    public String toString() {
+    public String describe(ColumnNames names) {
         if (!alternatives.isEmpty()) {
-            return alternatives.stream().map(KeyBounds::toString).collect(Collectors.joining(" or "));
+            return alternatives.stream().map(bounds -> bounds.describe(names)).collect(Collectors.joining(" or "));
         }
         StringBuilder text = new StringBuilder();
-        for (List<Point> values : points) {
+        for (List<Point> part : points) {
+            List<String> values = Lists.map(part, point -> point.describe(names));
             text.append(text.isEmpty() ? "" : ", ");
             text.append(values.isEmpty() ? "each" : values.size() == 1 ? "= " + values.get(0) : "in " + values);
         }
         if (!intervals.isEmpty()) {
             text.append(text.isEmpty() ? "" : ", ");
-            text.append("in ").append(intervals.size() == 1 ? intervals.get(0) : intervals);
+            List<String> ranges = Lists.map(intervals, interval -> interval.describe(names));
+            text.append("in ").append(ranges.size() == 1 ? ranges.get(0) : ranges);
         }
-        excluded.forEach(bounds -> text.append(" except ").append(bounds));
+        excluded.forEach(bounds -> text.append(" except ").append(bounds.describe(names)));
         return text.toString();
     }
 }

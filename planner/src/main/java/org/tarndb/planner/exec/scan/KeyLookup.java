@@ -2,6 +2,7 @@ package org.tarndb.planner.exec.scan;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.exec.ColumnNames;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
@@ -44,8 +45,13 @@ public record KeyLookup(TableDef table, List<CompiledExpr> key, List<Integer> co
     }
 
     @Override
-    public String describe() {
-        return "KeyLookup " + table.name() + " (" + TableColumns.names(table, columns) + ") key = " + key;
+    public List<String> outputNames(ColumnNames names) {
+        return TableColumns.outputNames(table, columns, names);
+    }
+
+    @Override
+    public String describe(ColumnNames names) {
+        return "KeyLookup " + table.name() + " (" + TableColumns.names(table, columns) + ") key = " + names.of(key);
     }
 
     @Override

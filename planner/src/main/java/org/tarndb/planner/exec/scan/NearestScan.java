@@ -3,6 +3,7 @@ package org.tarndb.planner.exec.scan;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.exec.ColumnNames;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
@@ -63,10 +64,15 @@ public record NearestScan(
     }
 
     @Override
-    public String describe() {
+    public List<String> outputNames(ColumnNames names) {
+        return TableColumns.outputNames(table, columns, names);
+    }
+
+    @Override
+    public String describe(ColumnNames names) {
         return "NearestScan " + table.name() + " (" + TableColumns.names(table, columns) + ") using " + index.name()
                 + (index.shape().centroids().isEmpty() ? "" : " by lists")
-                + (filter == null ? "" : " where " + filter);
+                + names.clause(" where ", filter);
     }
 
     @Override

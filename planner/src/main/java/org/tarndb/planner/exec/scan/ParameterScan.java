@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.BatchBuilder;
+import org.tarndb.planner.exec.ColumnNames;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
@@ -19,7 +20,7 @@ public record ParameterScan(String name, int parameter, List<SqlType> outputType
     }
 
     @Override
-    public String describe() {
+    public String describe(ColumnNames names) {
         return "TransitionTableScan " + name;
     }
 

@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.exec.ColumnNames;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
@@ -136,11 +137,18 @@ public final class PartitionScan implements Plan {
     }
 
     @Override
-    public String describe() {
+    public List<String> outputNames(ColumnNames names) {
+        return TableColumns.outputNames(table(), columns, names);
+    }
+
+    @Override
+    public String describe(ColumnNames names) {
         return "PartitionScan " + table().name() + " (" + selection.ids.size() + " of "
                 + selection.partitions().ids().size() + " partitions)"
-                + (selection.bounds == null ? "" : " key " + selection.bounds)
-                + (order.isEmpty() ? "" : (isConcatenated(selection.ids) ? " in order " : " merged by ") + order);
+                + (selection.bounds == null ? "" : " key " + selection.bounds.describe(names))
+                + (order.isEmpty()
+                        ? ""
+                        : (isConcatenated(selection.ids) ? " in order " : " merged by ") + names.keys(order));
     }
 
     private boolean isConcatenated(List<Long> ids) {

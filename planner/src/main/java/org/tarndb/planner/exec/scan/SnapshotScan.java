@@ -4,10 +4,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.exec.ColumnNames;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.SnapshotSource;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -61,12 +63,17 @@ public record SnapshotScan(
     }
 
     @Override
-    public String describe() {
-        String names = columns.stream().map(this::name).collect(Collectors.joining(", "));
+    public List<String> outputNames(ColumnNames names) {
+        return Lists.map(columns, this::name);
+    }
+
+    @Override
+    public String describe(ColumnNames names) {
+        String selected = columns.stream().map(this::name).collect(Collectors.joining(", "));
         String ranges = bounds.stream()
-                .map(bound -> " " + name(bound.column()) + " " + bound.bounds())
+                .map(bound -> " " + name(bound.column()) + " " + bound.bounds().describe(names))
                 .collect(Collectors.joining(","));
-        return "SnapshotScan " + uri + " version " + version + " (" + names + ")"
+        return "SnapshotScan " + uri + " version " + version + " (" + selected + ")"
                 + (ranges.isEmpty() ? "" : " range" + ranges);
     }
 

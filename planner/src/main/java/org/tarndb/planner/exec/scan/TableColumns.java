@@ -2,6 +2,8 @@ package org.tarndb.planner.exec.scan;
 
 import java.util.List;
 import java.util.stream.Collectors;
+import org.tarndb.planner.exec.ColumnNames;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.type.SqlType;
 
@@ -55,6 +57,11 @@ public final class TableColumns {
             types[i] = type(table, columns.get(i));
         }
         return List.of(types);
+    }
+
+    /** Returns the names of a scan's output columns. */
+    static List<String> outputNames(TableDef table, List<Integer> columns, ColumnNames names) {
+        return names.ofTable(table.name().name(), Lists.map(columns, column -> name(table, column)));
     }
 
     static String names(TableDef table, List<Integer> columns) {

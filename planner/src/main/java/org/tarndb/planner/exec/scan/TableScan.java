@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.exec.ColumnNames;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.expr.CompiledExpr;
@@ -65,7 +66,12 @@ public record TableScan(
     }
 
     @Override
-    public String describe() {
+    public List<String> outputNames(ColumnNames names) {
+        return TableColumns.outputNames(table, columns, names);
+    }
+
+    @Override
+    public String describe(ColumnNames names) {
         String source = "TableScan " + table.name();
         if (index != null) {
             String predicate = index.shape().predicate();
@@ -74,8 +80,8 @@ public record TableScan(
                     + (predicate == null ? "" : " of rows with " + StoredSql.withoutIds(predicate));
         }
         return source + " (" + TableColumns.names(table, columns) + ")"
-                + (bounds.isAll() ? "" : " key " + bounds) + order
-                + (filter == null ? "" : " where " + filter);
+                + (bounds.isAll() ? "" : " key " + bounds.describe(names)) + order
+                + names.clause(" where ", filter);
     }
 
     /** Formats the key of an expression index. Returns an empty string for other indexes. */

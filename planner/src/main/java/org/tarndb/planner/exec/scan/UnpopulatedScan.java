@@ -1,6 +1,7 @@
 package org.tarndb.planner.exec.scan;
 
 import java.util.List;
+import org.tarndb.planner.exec.ColumnNames;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
@@ -18,7 +19,7 @@ public record UnpopulatedScan(TableDef view) implements Plan {
     }
 
     @Override
-    public String describe() {
+    public String describe(ColumnNames names) {
         return "UnpopulatedScan " + view.name();
     }
 

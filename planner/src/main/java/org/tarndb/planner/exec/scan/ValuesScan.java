@@ -3,6 +3,7 @@ package org.tarndb.planner.exec.scan;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.BatchBuilder;
+import org.tarndb.planner.exec.ColumnNames;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.ExpressionMemory;
 import org.tarndb.planner.exec.Operator;
@@ -35,8 +36,8 @@ public record ValuesScan(List<List<CompiledExpr>> rows, List<SqlType> outputType
     }
 
     @Override
-    public String describe() {
-        return rows.size() > 5 ? "Values (" + rows.size() + " rows)" : "Values " + rows;
+    public String describe(ColumnNames names) {
+        return rows.size() > 5 ? "Values (" + rows.size() + " rows)" : "Values " + Lists.map(rows, names::of);
     }
 
     @Override

@@ -13,6 +13,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.BatchBuilder;
+import org.tarndb.planner.exec.ColumnNames;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
@@ -26,6 +27,7 @@ import org.tarndb.storage.type.SqlType;
  */
 public record VirtualScan(
         String name,
+        List<String> columnNames,
         List<SqlType> outputTypes,
         VirtualScan.Source source,
         List<Integer> fields,
@@ -58,8 +60,14 @@ public record VirtualScan(
     }
 
     @Override
-    public String describe() {
-        return "VirtualScan " + name + (search == null ? "" : " " + search.column + " " + search.bounds);
+    public List<String> outputNames(ColumnNames names) {
+        return names.ofTable(name.substring(name.indexOf('.') + 1), columnNames);
+    }
+
+    @Override
+    public String describe(ColumnNames names) {
+        return "VirtualScan " + name
+                + (search == null ? "" : " " + search.column + " " + search.bounds.describe(names));
     }
 
     @Override

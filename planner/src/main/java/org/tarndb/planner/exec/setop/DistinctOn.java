@@ -3,6 +3,7 @@ package org.tarndb.planner.exec.setop;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.exec.ColumnNames;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
@@ -18,8 +19,8 @@ public record DistinctOn(Plan input, List<Integer> keys) implements Plan.Unary {
     }
 
     @Override
-    public String describe() {
-        return "DistinctOn " + keys;
+    public String describe(ColumnNames names) {
+        return "DistinctOn " + names.columns(keys);
     }
 
     @Override

@@ -2,6 +2,7 @@ package org.tarndb.planner.exec.setop;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.exec.ColumnNames;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.KeySet;
 import org.tarndb.planner.exec.Operator;
@@ -30,7 +31,7 @@ public record RecursiveUnion(Plan seed, Plan step, int workTableId, boolean dist
     }
 
     @Override
-    public String describe() {
+    public String describe(ColumnNames names) {
         return "RecursiveUnion" + (distinct ? "" : " ALL") + " work table " + workTableId;
     }
 

@@ -8,6 +8,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.BatchBuilder;
 import org.tarndb.planner.exec.BatchCursor;
+import org.tarndb.planner.exec.ColumnNames;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
@@ -44,7 +45,7 @@ public record SetOperation(SetKind kind, boolean all, List<Plan> inputs, double 
     }
 
     @Override
-    public String describe() {
+    public String describe(ColumnNames names) {
         return inputs.size() == 1 ? "Distinct" : kind + (all ? " ALL" : "");
     }
 

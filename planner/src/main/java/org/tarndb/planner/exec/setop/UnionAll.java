@@ -3,6 +3,7 @@ package org.tarndb.planner.exec.setop;
 import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.exec.ColumnNames;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
@@ -18,7 +19,7 @@ public record UnionAll(List<Plan> inputs) implements Plan.Union {
     }
 
     @Override
-    public String describe() {
+    public String describe(ColumnNames names) {
         return "UnionAll";
     }
 

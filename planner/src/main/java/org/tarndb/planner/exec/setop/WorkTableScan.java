@@ -1,6 +1,7 @@
 package org.tarndb.planner.exec.setop;
 
 import java.util.List;
+import org.tarndb.planner.exec.ColumnNames;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
@@ -10,7 +11,7 @@ import org.tarndb.storage.type.SqlType;
 public record WorkTableScan(int workTableId, List<SqlType> outputTypes, double estimatedRows) implements Plan {
 
     @Override
-    public String describe() {
+    public String describe(ColumnNames names) {
         return "WorkTableScan " + workTableId;
     }
 

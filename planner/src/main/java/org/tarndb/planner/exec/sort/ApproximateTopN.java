@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.exec.ColumnNames;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
@@ -52,8 +53,8 @@ public record ApproximateTopN(
     }
 
     @Override
-    public String describe() {
-        return "ApproximateTopN " + fetch + (offset == null ? "" : " offset " + offset) + " by " + keys
+    public String describe(ColumnNames names) {
+        return "ApproximateTopN " + names.of(fetch) + names.clause(" offset ", offset) + " by " + names.keys(keys)
                 + ", or else the second input";
     }
 

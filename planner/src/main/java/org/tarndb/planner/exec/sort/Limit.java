@@ -3,6 +3,7 @@ package org.tarndb.planner.exec.sort;
 import java.math.BigDecimal;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.exec.ColumnNames;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
@@ -30,8 +31,8 @@ public record Limit(
     }
 
     @Override
-    public String describe() {
-        return "Limit" + (fetch == null ? "" : " " + fetch) + (offset == null ? "" : " offset " + offset);
+    public String describe(ColumnNames names) {
+        return "Limit" + names.clause(" ", fetch) + names.clause(" offset ", offset);
     }
 
     @Override

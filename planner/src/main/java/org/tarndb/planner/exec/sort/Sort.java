@@ -1,6 +1,7 @@
 package org.tarndb.planner.exec.sort;
 
 import java.util.List;
+import org.tarndb.planner.exec.ColumnNames;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
@@ -22,8 +23,8 @@ public record Sort(Plan input, List<SortKey> keys, int presorted) implements Pla
     }
 
     @Override
-    public String describe() {
-        return "Sort " + keys + describe(presorted);
+    public String describe(ColumnNames names) {
+        return "Sort " + names.keys(keys) + describe(presorted);
     }
 
     static String describe(int presorted) {

@@ -1,6 +1,7 @@
 package org.tarndb.planner.exec.sort;
 
 import java.util.List;
+import org.tarndb.planner.exec.ColumnNames;
 
 /**
  * An ORDER BY item.
@@ -9,9 +10,8 @@ import java.util.List;
  */
 public record SortKey(int column, boolean descending, boolean nullsFirst) {
 
-    @Override
-    public String toString() {
-        return "$" + column + (descending ? " DESC" : "") + (nullsFirst ? " NULLS FIRST" : " NULLS LAST");
+    public String describe(ColumnNames names) {
+        return names.column(column) + (descending ? " DESC" : "") + (nullsFirst ? " NULLS FIRST" : " NULLS LAST");
     }
 
     /** Returns keys that bring rows with equal values in the columns together. */

@@ -6,6 +6,7 @@ import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.BatchBuilder;
 import org.tarndb.planner.exec.BatchCursor;
+import org.tarndb.planner.exec.ColumnNames;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
@@ -19,8 +20,8 @@ public record SortedMerge(List<Plan> inputs, List<SortKey> keys) implements Plan
     }
 
     @Override
-    public String describe() {
-        return "SortedMerge " + keys;
+    public String describe(ColumnNames names) {
+        return "SortedMerge " + names.keys(keys);
     }
 
     @Override

@@ -2,6 +2,7 @@ package org.tarndb.planner.exec.sort;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.exec.ColumnNames;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
@@ -61,9 +62,9 @@ public record TopN(
     }
 
     @Override
-    public String describe() {
-        return "TopN " + fetch + (offset == null ? "" : " offset " + offset) + (withTies ? " with ties" : "") + " by "
-                + keys + Sort.describe(presorted);
+    public String describe(ColumnNames names) {
+        return "TopN " + names.of(fetch) + names.clause(" offset ", offset) + (withTies ? " with ties" : "") + " by "
+                + names.keys(keys) + Sort.describe(presorted);
     }
 
     @Override

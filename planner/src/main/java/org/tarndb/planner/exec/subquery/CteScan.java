@@ -2,6 +2,7 @@ package org.tarndb.planner.exec.subquery;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.exec.ColumnNames;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
@@ -18,7 +19,7 @@ public record CteScan(SubPlan query) implements Plan {
     }
 
     @Override
-    public String describe() {
+    public String describe(ColumnNames names) {
         return "CteScan " + query.name();
     }
 
@@ -53,7 +54,7 @@ public record CteScan(SubPlan query) implements Plan {
     /** A node that discards the rows of correlated tables whenever the query that declares them starts. */
     public record Scope(Plan input, List<SubPlan> tables) implements Plan.Unary {
         @Override
-        public String describe() {
+        public String describe(ColumnNames names) {
             return "CteScope " + tables.stream().map(SubPlan::name).toList();
         }
 

@@ -2,6 +2,7 @@ package org.tarndb.planner.exec.subquery;
 
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.exec.ColumnNames;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
@@ -45,7 +46,7 @@ public final class SubPlan implements Plan.Unary {
     }
 
     @Override
-    public String describe() {
+    public String describe(ColumnNames names) {
         return "SubPlan " + name;
     }
 

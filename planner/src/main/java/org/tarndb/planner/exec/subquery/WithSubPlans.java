@@ -3,6 +3,7 @@ package org.tarndb.planner.exec.subquery;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.exec.ColumnNames;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
@@ -20,7 +21,7 @@ public record WithSubPlans(Plan input, List<SubPlan> subPlans) implements Plan.U
     }
 
     @Override
-    public String describe() {
+    public String describe(ColumnNames names) {
         return "Result";
     }
 

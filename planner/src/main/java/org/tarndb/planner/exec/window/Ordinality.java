@@ -1,6 +1,7 @@
 package org.tarndb.planner.exec.window;
 
 import java.util.List;
+import org.tarndb.planner.exec.ColumnNames;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
@@ -16,7 +17,12 @@ public record Ordinality(Plan input) implements Plan.Unary {
     }
 
     @Override
-    public String describe() {
+    public List<String> outputNames(ColumnNames names) {
+        return Lists.concat(names.row(), List.of("ordinality"));
+    }
+
+    @Override
+    public String describe(ColumnNames names) {
         return "Ordinality";
     }
 

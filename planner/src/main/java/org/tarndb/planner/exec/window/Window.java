@@ -5,11 +5,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.BatchBuilder;
 import org.tarndb.planner.exec.BatchCursor;
+import org.tarndb.planner.exec.ColumnNames;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.sort.ExternalSort;
 import org.tarndb.planner.exec.sort.SortKey;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.planner.vector.LongVector;
@@ -54,8 +56,14 @@ public record Window(
     }
 
     @Override
-    public String describe() {
-        return "Window partition " + partition + " order " + order + " " + calls + (presorted ? " presorted" : "");
+    public List<String> outputNames(ColumnNames names) {
+        return Lists.concat(names.row(), Lists.map(calls, call -> call.describe(names)));
+    }
+
+    @Override
+    public String describe(ColumnNames names) {
+        return "Window partition " + names.columns(partition) + " order " + names.keys(order) + " "
+                + Lists.map(calls, call -> call.describe(names)) + (presorted ? " presorted" : "");
     }
 
     @Override

@@ -2,6 +2,7 @@ package org.tarndb.planner.exec.window;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.exec.ColumnNames;
 import org.tarndb.planner.exec.aggregate.AggregateCall;
 import org.tarndb.planner.function.WindowFunction;
 import org.tarndb.storage.type.SqlType;
@@ -24,8 +25,9 @@ public record WindowCall(
         arguments = List.copyOf(arguments);
     }
 
-    @Override
-    public String toString() {
-        return aggregate != null ? aggregate.toString() : function + arguments.toString();
+    String describe(ColumnNames names) {
+        return aggregate != null
+                ? aggregate.describe(names)
+                : function + "(" + String.join(", ", names.columns(arguments)) + ")";
     }
 }

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.tarndb.planner.exec.ColumnNames;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Filter;
 import org.tarndb.planner.exec.Operator;
@@ -243,7 +244,7 @@ class JoinModelTest {
             }
 
             @Override
-            public String describe() {
+            public String describe(ColumnNames names) {
                 return "Shuffle";
             }
 
