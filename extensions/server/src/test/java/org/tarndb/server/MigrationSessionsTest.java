@@ -122,11 +122,14 @@ class MigrationSessionsTest {
                 "DO $$ BEGIN UPDATE t SET updated = now() WHERE created <= now(); END $$",
                 "CREATE TRIGGER touch BEFORE UPDATE ON t FOR EACH ROW EXECUTE FUNCTION touch(); UPDATE t SET n = 1",
                 "CREATE TRIGGER touch BEFORE UPDATE ON t FOR EACH ROW WHEN (OLD.* IS DISTINCT FROM NEW.*) EXECUTE FUNCTION touch();"
-                        + " UPDATE t SET n = 1; UPDATE t SET n = 2",
+                        + " UPDATE t SET n = 1; UPDATE t SET n = 2 WHERE n = 1",
                 "CREATE TRIGGER touch BEFORE UPDATE ON t FOR EACH ROW EXECUTE FUNCTION touch_changed();"
                         + " UPDATE t SET n = 1; UPDATE t SET n = 2; UPDATE t SET n = 3",
                 "CREATE TRIGGER touch BEFORE UPDATE ON t FOR EACH ROW EXECUTE FUNCTION touch_changed();"
                         + " UPDATE t SET updated = now()",
+                "UPDATE t SET updated = now(); UPDATE t SET n = 1 WHERE updated IS NULL",
+                "DO $$ BEGIN RAISE NOTICE '%', now(); END $$; UPDATE t SET updated = now()",
+                "DO $$ BEGIN ALTER TABLE t ADD c timestamptz DEFAULT now(); END $$; UPDATE t SET updated = now()",
                 "CREATE SEQUENCE s; UPDATE t SET n = nextval('s'), updated = CURRENT_TIMESTAMP"
             })
     void usualClockAndSequenceStayOnline(String sql) throws SQLException {
@@ -224,6 +227,23 @@ class MigrationSessionsTest {
             TestServer.assertState("55P03", () -> server.run("INSERT INTO t DEFAULT VALUES"));
             TestServer.run(migration, "DELETE FROM t WHERE at > '" + now + "'; COMMIT");
             assertEquals("1", server.run("SELECT count(*) FROM t"));
+        }
+    }
+
+    @Test
+    void timeThatTheClientHasReadBeforeTheFirstDdlStays() throws SQLException {
+        try (TestServer server = new TestServer();
+                Connection migration = server.connect("options=-c%20online_ddl=prefer");
+                Statement statement = migration.createStatement()) {
+            server.run("CREATE TABLE t (at timestamptz DEFAULT now()); SET lock_timeout = '1ms'");
+            statement.execute("BEGIN");
+            String now = TestServer.run(migration, "SELECT now()::text");
+            statement.execute("ALTER TABLE t ADD n int");
+            assertEquals("01000", statement.getWarnings().getSQLState());
+            TestServer.assertState("55P03", () -> server.run("INSERT INTO t DEFAULT VALUES"));
+            assertEquals(now, TestServer.run(migration, "SELECT now()::text"));
+            statement.execute("COMMIT; BEGIN; ALTER TABLE t ADD m int");
+            server.run("INSERT INTO t DEFAULT VALUES");
         }
     }
 

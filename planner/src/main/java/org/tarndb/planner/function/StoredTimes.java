@@ -15,8 +15,11 @@ public interface StoredTimes {
         return 0;
     }
 
-    /** Reports that a trigger or DDL has assigned a value to a column after reading the time. */
+    /** Reports that a trigger has assigned a value to a column after reading the time. */
     default void onStored(TableDef table, int ordinal) {}
+
+    /** Reports that DDL has filled a column, which is the only use of the reads after the given number of them. */
+    default void onFilled(TableDef table, int ordinal, long earlierReads) {}
 
     /** Reports that a statement writes to a table, and the columns whose values may derive from the clock. */
     default void onWrite(TableDef table, IntPredicate mayHoldTime) {}
@@ -24,8 +27,8 @@ public interface StoredTimes {
     /** Reports that a value or a row's existence depends on a column in another way than by copying it. */
     default void onCompared(TableDef table, int ordinal) {}
 
-    /** Reports that the BEFORE triggers of a row are about to fire, and the columns that the statement assigns. */
-    default void beforeTriggers(IntPredicate isAssigned) {}
+    /** Reports that the BEFORE triggers of a row are about to fire, and the columns that the statement changes. */
+    default void beforeTriggers(IntPredicate isChanged) {}
 
     /**
      * Reports that one expression or statement of a trigger uses columns of its rows.

@@ -13,6 +13,7 @@ import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.Transaction;
+import org.tarndb.txn.migration.DataStatement;
 import org.tarndb.txn.migration.Migration;
 import org.tarndb.txn.migration.MigrationGuard;
 import org.tarndb.txn.schema.OnlineDdl;
@@ -181,10 +182,13 @@ final class Fallback {
     }
 
     /** Returns whether a row that has failed may be valid with one time and dense sequences. */
-    private static boolean isDoubtful(TarnException error, @Nullable Transaction open) {
+    private boolean isDoubtful(TarnException error, @Nullable Transaction open) {
         return open != null
-                && RowConversion.isRowError(error)
-                && open.migrations().migration().mayCauseErrors();
+                && (RowConversion.isRowError(error)
+                        ? open.migrations().migration().mayCauseErrors()
+                        : error.code() != ErrorCode.FEATURE_NOT_SUPPORTED
+                                && DataStatement.dependsOnRow(error)
+                                && times.areMixed(open.migrations().migrationTime()));
     }
 
     private TarnException giveUp(TarnException cause, Cancellation cancellation) {

@@ -26,6 +26,7 @@ import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.Result;
 import org.tarndb.planner.api.Rows;
+import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.modify.TableModify;
 import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.QueryPlan;
@@ -136,6 +137,8 @@ public final class SessionMigration implements MigrationSession {
         }
         boolean autoCommits = host.commitsEachStatement();
         Transaction before = host.open();
+        boolean hadChangedSchema =
+                isTimeFixed && before != null && before.migrations().hasChangedSchema();
         long progress = before == null ? 0 : before.migrations().progress();
         if (log.start() != null && node instanceof Query && !host.isMigration()) {
             log.forgetRecent(); // No replay starts at such a query.
@@ -145,6 +148,7 @@ public final class SessionMigration implements MigrationSession {
         StatementLog.Entry entry = new StatementLog.Entry(statement.sql());
         entry.readsSetting = hasEffects;
         entry.isQuery = node instanceof Query;
+        entry.usesTables = !statement.planned().sizes().isEmpty();
         log.setRunning(entry);
         Result result = null;
         try {
@@ -155,6 +159,13 @@ public final class SessionMigration implements MigrationSession {
                 return attempt(statement, attempt);
             });
             Transaction open = host.open();
+            if (isTimeFixed
+                    && !hadChangedSchema
+                    && open != null
+                    && open.migrations().hasChangedSchema()) {
+                onFallback(
+                        statement.sql(), "The transaction has already used now(), so it needs that time for all rows.");
+            }
             boolean isCommand = statement.planned().plan() instanceof CommandPlan;
             if (open == null
                     || entry.isUnrepeatable
@@ -180,10 +191,11 @@ public final class SessionMigration implements MigrationSession {
             log.setRunning(null);
             log.continuesWrites = result != null && (result.rows() == null || node instanceof ShowVariable);
             Transaction open = host.open();
-            if (open == null) {
+            if (open == null && (autoCommits || !times.hasAny())) {
                 onEnd();
-            } else if (entry.isUnrepeatable
-                    && !(entry.locks && !hasEffects && open.migrations().progress() == progress)) {
+            } else if (open == null
+                    || (entry.isUnrepeatable
+                            && !(entry.locks && !hasEffects && open.migrations().progress() == progress))) {
                 restartLog(); // A replay can only skip a statement that has done nothing but lock.
             }
         }
@@ -224,12 +236,7 @@ public final class SessionMigration implements MigrationSession {
         try {
             result = plan.get();
             Rows rows = result.rows();
-            if (rows != null
-                    && rows.isStreaming()
-                    && host.isMigration()
-                    && (statement.planned().privileges().callsRoutines()
-                            || statement.planned().sizes().isEmpty()
-                            || times.readsStored(statement.planned()))) {
+            if (rows != null && rows.isStreaming() && mustFetch(statement.planned())) {
                 result = Result.ofRows(host.materialize(rows)); // A later fetch could not fall back.
             } else if (rows != null
                     && rows.isStreaming()
@@ -247,6 +254,14 @@ public final class SessionMigration implements MigrationSession {
             result.discard();
             throw e;
         }
+    }
+
+    /** Returns whether fetching the rows of a query may read the time for the client, or need the fallback. */
+    private boolean mustFetch(PlannedStatement planned) {
+        Plan operators = planned.plan().operators();
+        return host.isMigration()
+                ? planned.privileges().callsRoutines() || planned.sizes().isEmpty() || times.readsStored(planned)
+                : planned.sizes().isEmpty() && operators != null && operators.estimatedRows() <= 1;
     }
 
     /** Reports a new savepoint. */
@@ -315,6 +330,9 @@ public final class SessionMigration implements MigrationSession {
             if (!open.migrations().deferredObjectIds().isEmpty()) {
                 onFallback(sql, reason);
             }
+            if (host.onlineDdl() != OnlineDdl.REQUIRE) {
+                times.onLogEnd();
+            }
             open.migrations().cutOverToRead(cancellation);
             requireNoConflict();
         }
@@ -327,9 +345,9 @@ public final class SessionMigration implements MigrationSession {
     }
 
     private void restartLog() {
-        if (host.isMigration()) {
-            isTimeFixed |= times.hasAny() && host.onlineDdl() != OnlineDdl.REQUIRE;
-        } else {
+        if (times.hasAny()) {
+            isTimeFixed |= host.onlineDdl() != OnlineDdl.REQUIRE;
+        } else if (!host.isMigration()) {
             times.truncate(0);
         }
         log.clear();
@@ -351,7 +369,11 @@ public final class SessionMigration implements MigrationSession {
     /** Runs the work that precedes a commit, and then cuts over. */
     public void beforeCommit(Runnable deferredWork, Cancellation cancellation) {
         Supplier<Boolean> attempt = () -> {
-            deferredWork.run();
+            try {
+                deferredWork.run();
+            } finally {
+                times.afterStatement(false);
+            }
             Transaction open = host.open();
             if (open != null && open.migrations().isMigration()) {
                 counts.requireTrue(open.migrations().migration());
@@ -494,7 +516,7 @@ public final class SessionMigration implements MigrationSession {
     public void beforeOrdinary(HostStatement statement, StatementContext context) {
         onLookup(statement.sql());
         if (log.running() != null && !isInSandbox()) {
-            times.beforeOrdinary(statement.planned());
+            times.beforeOrdinary(statement.parsed().statement(), statement.planned());
         }
         rules.openTables(statement, context);
     }
@@ -534,6 +556,7 @@ public final class SessionMigration implements MigrationSession {
                 return position;
             }
         }
+        times.onEscape();
         log.beforeChange(sequence, true, markSession);
         return open == null ? position : open.migrations().migration().beforeMove(sequence, position);
     }
@@ -550,10 +573,10 @@ public final class SessionMigration implements MigrationSession {
         return sandbox.listener().draw(sequence, isRepairing() ? next : () -> log.draw(sequence, next));
     }
 
-    /** Returns whether a migration is running a query of its client. */
+    /** Returns whether a query of the client is running whose result no replay compares, or may change. */
     public boolean isAnsweringClient() {
         StatementLog.Entry entry = log.running();
-        return entry != null && entry.isQuery && host.isMigration() && !isInSandbox();
+        return entry != null && entry.isQuery && (host.isMigration() || !entry.usesTables) && !isInSandbox();
     }
 
     public void onTimeRead(Instant now, boolean isInTrigger) {

@@ -66,6 +66,7 @@ final class StatementLog {
         boolean readsSetting;
 
         boolean isQuery;
+        boolean usesTables;
 
         /** Whether it has an effect that a rollback keeps, or has ended the transaction, so that no replay may pass it. */
         boolean isUnrepeatable;

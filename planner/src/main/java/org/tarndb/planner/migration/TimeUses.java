@@ -13,15 +13,19 @@ import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.statement.DoBlock;
+import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.planner.analyzer.query.TableLinks;
 import org.tarndb.planner.analyzer.query.TableLinks.Column;
 import org.tarndb.planner.analyzer.query.TableLinks.Reference;
 import org.tarndb.planner.analyzer.query.TableLinks.Term;
 import org.tarndb.planner.exec.modify.ColumnValue;
 import org.tarndb.planner.exec.modify.TableModify;
+import org.tarndb.planner.exec.statement.QueryPlan;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.function.StoredTimes;
@@ -36,8 +40,9 @@ import org.tarndb.storage.catalog.TableDef;
 /**
  * The uses of {@code now()} in a transaction. A migration takes a new time whenever it meets newer rows, so different
  * rows and statements may see different times. That is harmless unless the migration compares a stored time, or several
- * references select the rows of one table by time (invariant M6). Every use of a stored time counts as a comparison,
- * unless {@link #addStage}, {@link #afterStatement} or {@link #onTriggerRead} proves otherwise. Not thread-safe.
+ * references select the rows of one table by time (invariant M6). A time counts as compared
+ * unless it is known to have gone only into certain columns, and those are known to be only copied. {@link #addStage},
+ * {@link #afterStatement} and {@link #onTriggerRead} have these proofs. Not thread-safe.
  */
 final class TimeUses implements StoredTimes {
     /** The reads of one stage, or of other statements at one time. */
@@ -53,7 +58,7 @@ final class TimeUses implements StoredTimes {
     private final Supplier<Catalog> catalog;
 
     private final List<Use> uses = new ArrayList<>();
-    /** The uses whose times a column may hold. The columns of a partition count as those of its root. */
+    /** The uses whose times a column may hold. A partitioned table holds those of its partitions. */
     private final Map<ObjectAddress, Set<Use>> stored = new HashMap<>();
     /** The columns on which stages depend in any way, for a trigger that first stores a time in a repair. */
     private final Map<ObjectAddress, Use> lastReaders = new HashMap<>();
@@ -73,10 +78,16 @@ final class TimeUses implements StoredTimes {
     /** Whether it has read the time outside a trigger. */
     private boolean hasRead;
 
-    /** The number of reads before the BEFORE triggers of the current row, and the columns that its statement assigns. */
+    /** The number of reads before its first one whose destination is not known yet, or -1. */
+    private long firstLooseRead = -1;
+
+    /** Whether it has run anything but queries and DO blocks. */
+    private boolean mayStore;
+
+    /** The number of reads before the BEFORE triggers of the current row, and the columns that its statement changes. */
     private long readsBeforeTriggers = -1;
 
-    private IntPredicate isAssigned = ordinal -> true;
+    private IntPredicate isChanged = ordinal -> true;
 
     TimeUses(Supplier<Catalog> catalog) {
         this.catalog = catalog;
@@ -109,6 +120,8 @@ final class TimeUses implements StoredTimes {
         hasStreamed &= count > 0;
         plans.clear();
         hasRead = false;
+        firstLooseRead = -1;
+        mayStore = false;
         if (count == 0) {
             stored.clear();
             lastReaders.clear();
@@ -121,18 +134,26 @@ final class TimeUses implements StoredTimes {
         return levels.get(levels.size() - 1);
     }
 
-    private ObjectAddress columnOf(TableDef table, int ordinal) {
-        TableDef root = rootOf(table);
-        int inRoot = root.ordinalOf(table.columns().get(ordinal).name());
-        return inRoot < 0 ? ObjectAddress.column(table, ordinal) : ObjectAddress.column(root, inRoot);
+    /** Returns a column, and the same one in all partitions. */
+    private Stream<ObjectAddress> columnsOf(TableDef table, int ordinal) {
+        String name = table.columns().get(ordinal).name();
+        return catalog.get().withPartitions(table).stream()
+                .filter(level -> level.ordinalOf(name) >= 0)
+                .map(level -> ObjectAddress.column(level, level.ordinalOf(name)));
     }
 
     private Set<Use> storedIn(TableDef table, int ordinal) {
-        return stored.getOrDefault(columnOf(table, ordinal), Set.of());
+        return stored.isEmpty() || !table.isPartitioned()
+                ? stored.getOrDefault(ObjectAddress.column(table, ordinal), Set.of())
+                : columnsOf(table, ordinal)
+                        .flatMap(column -> stored.getOrDefault(column, Set.of()).stream())
+                        .collect(Collectors.toSet());
     }
 
     private void store(TableDef table, int ordinal, Use use) {
-        stored.computeIfAbsent(columnOf(table, ordinal), key -> new HashSet<>()).add(use);
+        columnsOf(table, ordinal)
+                .forEach(column ->
+                        stored.computeIfAbsent(column, key -> new HashSet<>()).add(use));
         use.isCompared |= table.columns().stream()
                 .filter(ColumnDef::isGenerated)
                 .flatMap(column -> Objects.requireNonNull(column.expression()).columns(table).stream())
@@ -171,6 +192,7 @@ final class TimeUses implements StoredTimes {
                 ordinary.time = now;
             }
             hasRead |= !isInTrigger;
+            firstLooseRead = firstLooseRead < 0 ? reads - 1 : firstLooseRead;
         }
     }
 
@@ -178,16 +200,22 @@ final class TimeUses implements StoredTimes {
     public void onStored(TableDef table, int ordinal) {
         Use use = stage != null ? stage : ordinary;
         if (use != null && !storedIn(table, ordinal).contains(use)) {
-            ObjectAddress column = columnOf(table, ordinal);
+            ObjectAddress column = ObjectAddress.column(table, ordinal);
             use.isCompared |= stage != null && lastReaders.getOrDefault(column, use).index > use.index;
             store(table, ordinal, use);
         }
     }
 
     @Override
-    public void beforeTriggers(IntPredicate assigned) {
+    public void onFilled(TableDef table, int ordinal, long earlierReads) {
+        onStored(table, ordinal);
+        firstLooseRead = firstLooseRead >= earlierReads ? -1 : firstLooseRead;
+    }
+
+    @Override
+    public void beforeTriggers(IntPredicate changed) {
         readsBeforeTriggers = reads;
-        isAssigned = assigned;
+        isChanged = changed;
     }
 
     /** A test is harmless if it sees only one time, as in {@code NEW IS DISTINCT FROM OLD}. */
@@ -203,9 +231,10 @@ final class TimeUses implements StoredTimes {
             if (!found.isEmpty() && columns.test(ordinal)) {
                 sources.addAll(found);
                 values += (Lists.anyMatch(found, use -> use != reader) ? 1 : 0)
-                        + (isTest && isAssigned.test(ordinal) ? 1 : 0);
+                        + (isTest && isChanged.test(ordinal) ? 1 : 0);
             }
         }
+
         if (!isTest || values > 1 || reads != readsBeforeTriggers) {
             sources.forEach(use -> use.isCompared = true);
         }
@@ -222,9 +251,14 @@ final class TimeUses implements StoredTimes {
 
     /** Reports that the running statement passes on values, such as a variable or a setting, that may be its time. */
     void onEscape() {
-        if (hasRead && ordinary != null) {
+        if (firstLooseRead >= 0 && ordinary != null) {
             ordinary.isCompared = true;
         }
+    }
+
+    /** Reports that no replay can reach the statements so far, whose times any later one may compare. */
+    void onLogEnd() {
+        uses.forEach(use -> use.isCompared = true);
     }
 
     void onStreamed() {
@@ -232,7 +266,9 @@ final class TimeUses implements StoredTimes {
     }
 
     /** Reports a statement that is not a stage. */
-    void beforeOrdinary(PlannedStatement planned) {
+    void beforeOrdinary(Statement node, PlannedStatement planned) {
+        mayStore |= !(node instanceof DoBlock
+                || (planned.plan() instanceof QueryPlan && planned.targets().isEmpty()));
         plans.add(planned);
     }
 
@@ -251,8 +287,17 @@ final class TimeUses implements StoredTimes {
                         : Stream.empty());
     }
 
-    /** Ends the client's statement. Any stored time that it has read counts as compared, unless it only returns it. */
+    /**
+     * Ends the client's statement. Any stored time that it has read counts as compared, unless it only returns it. So does
+     * its own time, unless it has stored nothing, or is a single data statement, which can only store it in its target.
+     */
     void afterStatement(boolean isQuery) {
+        if (firstLooseRead >= 0
+                && ordinary != null
+                && mayStore
+                && !(plans.size() == 1 && plans.iterator().next().plan() instanceof TableModify)) {
+            ordinary.isCompared = true;
+        }
         for (PlannedStatement planned : uses.isEmpty() ? Set.<PlannedStatement>of() : plans) {
             if (!stored.isEmpty() && (hasRead || !isQuery || plans.size() > 1)) {
                 storedFor(planned).forEach(use -> use.isCompared = true);
@@ -269,6 +314,8 @@ final class TimeUses implements StoredTimes {
         }
         plans.clear();
         hasRead = false;
+        firstLooseRead = -1;
+        mayStore = false;
     }
 
     private List<Use> selectorsOf(TableDef table) {
@@ -289,7 +336,7 @@ final class TimeUses implements StoredTimes {
             }
             for (int ordinal = 0; ordinal < reference.table.columns().size(); ordinal++) {
                 if (reference.reads(ordinal)) {
-                    lastReaders.put(columnOf(reference.table, ordinal), use);
+                    columnsOf(reference.table, ordinal).forEach(column -> lastReaders.put(column, use));
                 }
                 if (reference.compares(ordinal)) {
                     onCompared(reference.table, ordinal);

@@ -493,7 +493,11 @@ public final class TableLinks {
      */
     private void restrict(Expr condition, List<Column> row, int first, boolean needsAnyRow) {
         Column value = column(condition, row);
-        consume(value);
+        if (value.terms.size() == 1 && isNullTest(value.terms.get(0).expr)) {
+            markInputs(value);
+        } else {
+            consume(value);
+        }
         if (value.terms.size() == 1 && !value.isOuter && isRestricted(condition, first)) {
             value.terms.get(0).reference.filters.add(value.terms.get(0).expr);
             return;
@@ -529,6 +533,13 @@ public final class TableLinks {
                 }
             }
         }
+    }
+
+    /** Returns whether a condition only asks if a column has a value, and so compares nothing. */
+    private static boolean isNullTest(Expr condition) {
+        return condition instanceof Call call
+                && (call.function() == Intrinsic.IS_NULL || call.function() == Intrinsic.IS_NOT_NULL)
+                && call.arguments().get(0) instanceof ColumnRef;
     }
 
     /** Adds a copy of a reference, for which it only matters whether a row passes its filters. */

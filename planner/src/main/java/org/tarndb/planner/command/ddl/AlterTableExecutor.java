@@ -458,7 +458,7 @@ final class AlterTableExecutor {
                                 context.session().services().storedTimes().onCompared(current, input));
             }
             if (needsStage) {
-                onTimeStored(column);
+                onTimeStored(column, context.session().services().storedTimes().reads());
             }
             using = new TableAlteration.Using(
                     column.type(),
@@ -510,12 +510,15 @@ final class AlterTableExecutor {
         return permitted;
     }
 
-    private void onTimeStored(ColumnDef column) {
+    private void onTimeStored(ColumnDef column, long earlierReads) {
         StatementContext context = ddl.session().context();
         if (!ddl.schema().explains()) {
             TableDef current = ddl.current(table);
             context.session().services().transactionTime(context.statementTime());
-            context.session().services().storedTimes().onStored(current, current.ordinalOf(column.name()));
+            context.session()
+                    .services()
+                    .storedTimes()
+                    .onFilled(current, current.ordinalOf(column.name()), earlierReads);
         }
     }
 
@@ -538,7 +541,7 @@ final class AlterTableExecutor {
         }
         alter(new TableAlteration.AddColumn(column, missing, readsTime ? current : null));
         if (readsTime) {
-            onTimeStored(column);
+            onTimeStored(column, timeReads);
         }
         return true;
     }

@@ -166,7 +166,7 @@ public final class TableWriter {
         }
         StoredTimes times = reportWrite();
         long timeReads = times.reads();
-        times.beforeTriggers(i -> values != null && values[i] != RowLayout.UNCHANGED);
+        times.beforeTriggers(i -> proposed != null && (old == null || !Objects.equals(old[i], proposed[i])));
         @Nullable Object[] result = before.beforeRow(old, proposed);
         if (result == null || values == null || proposed == null) {
             return result;
