@@ -38,7 +38,8 @@ class ArchitectureTest extends ArchitectureSuite {
             "function..",
             "catalog",
             "vector",
-            "api");
+            "api",
+            "collect");
 
     ArchitectureTest() {
         // The registry creates and resolves a directory before any database environment exists.

@@ -10,8 +10,8 @@ import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rel.type.RelDataTypeField;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.collect.Lists;
 import org.tarndb.planner.exec.aggregate.AggregateCall;
-import org.tarndb.planner.expr.Lists;
 
 /**
  * An aggregation with one grouping set. It is the only kind of aggregation in a tree. Its calls stay in Tarn's form,

@@ -24,8 +24,8 @@ import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.type.SqlTypeFactoryImpl;
 import org.apache.calcite.sql.type.SqlTypeName;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.collect.Lists;
 import org.tarndb.planner.expr.ColumnRef;
-import org.tarndb.planner.expr.Lists;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 

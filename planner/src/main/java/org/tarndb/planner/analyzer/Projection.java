@@ -4,10 +4,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.tarndb.planner.collect.Lists;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
-import org.tarndb.planner.expr.Lists;
 
 /** A list of expressions that is built up as the input of a plan node. Equal expressions share a column. */
 public final class Projection {

@@ -15,7 +15,7 @@ import org.tarndb.parser.ast.statement.RoutineParameter;
 import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.catalog.PgRoutines;
-import org.tarndb.planner.expr.Lists;
+import org.tarndb.planner.collect.Lists;
 import org.tarndb.planner.function.Coercions;
 import org.tarndb.planner.function.Routine;
 import org.tarndb.storage.catalog.Catalog;

@@ -9,8 +9,8 @@ import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.plpgsql.Program;
 import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.print.SqlPrinter;
-import org.tarndb.planner.expr.Lists;
-import org.tarndb.planner.expr.LruCache;
+import org.tarndb.planner.collect.Lists;
+import org.tarndb.planner.collect.LruCache;
 
 /**
  * The syntax trees of the SQL that the catalog stores as text. Each new statement binds the views, policies and

@@ -3,6 +3,7 @@ package org.tarndb.planner.exec;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.collect.Lists;
 import org.tarndb.planner.exec.sort.SortKey;
 import org.tarndb.planner.exec.subquery.SubqueryRunner;
 import org.tarndb.planner.expr.ColumnRef;
@@ -10,7 +11,6 @@ import org.tarndb.planner.expr.CompiledExpr;
 import org.tarndb.planner.expr.CorrelationRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
-import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.expr.NamedValue;
 import org.tarndb.planner.expr.Subquery;
 

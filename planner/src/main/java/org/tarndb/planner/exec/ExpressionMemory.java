@@ -2,8 +2,8 @@ package org.tarndb.planner.exec;
 
 import java.util.List;
 import java.util.function.Supplier;
+import org.tarndb.planner.collect.Lists;
 import org.tarndb.planner.expr.CompiledExpr;
-import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.txn.memory.Reservation;
 

@@ -6,9 +6,9 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.tarndb.planner.collect.Lists;
 import org.tarndb.planner.exec.subquery.CteScan;
 import org.tarndb.planner.exec.subquery.SubPlan;
-import org.tarndb.planner.expr.Lists;
 
 /** The conversion of a plan to the lines of EXPLAIN, which follows the names of columns from the scans upward. */
 final class NodeBuilder {

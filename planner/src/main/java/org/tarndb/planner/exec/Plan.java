@@ -1,7 +1,7 @@
 package org.tarndb.planner.exec;
 
 import java.util.List;
-import org.tarndb.planner.expr.Lists;
+import org.tarndb.planner.collect.Lists;
 import org.tarndb.storage.type.SqlType;
 
 /** A node of a physical plan. Plans are immutable, so any number of threads can execute one concurrently. */

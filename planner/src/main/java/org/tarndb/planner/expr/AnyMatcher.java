@@ -11,6 +11,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.collect.Lists;
 import org.tarndb.planner.function.ComparisonType;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.function.Intrinsic;

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.collect.Lists;
 import org.tarndb.planner.function.Function;
 import org.tarndb.planner.function.FunctionDefinition;
 import org.tarndb.planner.function.Intrinsic;

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.collect.Lists;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.function.FunctionDefinition;
 import org.tarndb.planner.vector.Batch;

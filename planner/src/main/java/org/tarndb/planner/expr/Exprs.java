@@ -13,6 +13,7 @@ import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.tarndb.planner.collect.Lists;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.function.Function.Input;
 import org.tarndb.planner.function.FunctionDefinition;

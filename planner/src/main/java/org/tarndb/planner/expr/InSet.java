@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.collect.Lists;
 import org.tarndb.planner.function.ComparisonType;
 import org.tarndb.planner.function.ConstantContext;
 import org.tarndb.planner.function.EvaluationContext;

@@ -3,6 +3,7 @@ package org.tarndb.planner.expr;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.tarndb.planner.collect.Lists;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.BooleanVector;

@@ -10,10 +10,10 @@ import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlKind;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.algebra.Rexes;
+import org.tarndb.planner.collect.Lists;
 import org.tarndb.planner.exec.join.HashJoin;
 import org.tarndb.planner.exec.join.JoinKind;
 import org.tarndb.planner.exec.scan.KeyBounds;
-import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.optimizer.rewrite.Rels;
 
 /**

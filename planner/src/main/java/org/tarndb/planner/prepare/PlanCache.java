@@ -2,7 +2,7 @@ package org.tarndb.planner.prepare;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.planner.expr.LruCache;
+import org.tarndb.planner.collect.LruCache;
 import org.tarndb.planner.function.Variables;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.SearchPath;

@@ -23,7 +23,7 @@ import org.tarndb.parser.ast.statement.TableConstraint;
 import org.tarndb.parser.ast.statement.Truncate;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.Routines;
-import org.tarndb.planner.expr.Lists;
+import org.tarndb.planner.collect.Lists;
 import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.CollationDef;
 import org.tarndb.storage.catalog.IndexDef;

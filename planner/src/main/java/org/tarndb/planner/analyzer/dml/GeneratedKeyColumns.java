@@ -10,7 +10,7 @@ import org.tarndb.parser.ast.query.SelectItem;
 import org.tarndb.parser.ast.query.SelectItem.SelectExpression;
 import org.tarndb.parser.script.Highlighter;
 import org.tarndb.parser.script.TokenClass;
-import org.tarndb.planner.expr.Lists;
+import org.tarndb.planner.collect.Lists;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.SchemaObject;

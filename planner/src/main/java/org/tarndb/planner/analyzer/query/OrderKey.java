@@ -3,9 +3,9 @@ package org.tarndb.planner.analyzer.query;
 import java.util.List;
 import java.util.function.ToIntFunction;
 import org.tarndb.parser.ast.query.SortItem;
+import org.tarndb.planner.collect.Lists;
 import org.tarndb.planner.exec.sort.SortKey;
 import org.tarndb.planner.expr.Expr;
-import org.tarndb.planner.expr.Lists;
 
 /** A bound item of an ORDER BY clause. */
 record OrderKey(Expr expr, boolean descending, boolean nullsFirst) {

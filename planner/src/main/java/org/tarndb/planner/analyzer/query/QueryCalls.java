@@ -11,10 +11,10 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.expression.FunctionCall;
 import org.tarndb.planner.analyzer.CallKind;
 import org.tarndb.planner.analyzer.RowScope;
+import org.tarndb.planner.collect.Lists;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
-import org.tarndb.planner.expr.Lists;
 
 /**
  * The non-scalar calls of one SELECT. In bound expressions, each call appears as a virtual column that follows the

@@ -13,11 +13,11 @@ import org.tarndb.planner.analyzer.ResolvedTree;
 import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.Scope;
 import org.tarndb.planner.analyzer.StatementErrors;
+import org.tarndb.planner.collect.Lists;
 import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.expr.Case;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
-import org.tarndb.planner.expr.Lists;
 import org.tarndb.storage.type.TypeKind;
 
 /**

@@ -14,7 +14,7 @@ import org.tarndb.parser.ast.statement.ObjectType;
 import org.tarndb.parser.ast.statement.UpdateExtension;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.StatementErrors;
-import org.tarndb.planner.expr.Lists;
+import org.tarndb.planner.collect.Lists;
 import org.tarndb.planner.function.AvailableExtension;
 import org.tarndb.planner.function.Extension;
 import org.tarndb.planner.function.ViewProvider;

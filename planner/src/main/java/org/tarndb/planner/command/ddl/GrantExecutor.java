@@ -21,7 +21,7 @@ import org.tarndb.parser.ast.statement.DropBehavior;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.catalog.LargeObjectTables;
-import org.tarndb.planner.expr.Lists;
+import org.tarndb.planner.collect.Lists;
 import org.tarndb.storage.catalog.Acl;
 import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Catalog;

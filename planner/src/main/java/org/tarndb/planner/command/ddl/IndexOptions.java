@@ -15,7 +15,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.statement.Option;
 import org.tarndb.planner.analyzer.SettingValues;
-import org.tarndb.planner.expr.Lists;
+import org.tarndb.planner.collect.Lists;
 import org.tarndb.storage.catalog.IndexOption;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;

@@ -11,7 +11,7 @@ import org.tarndb.parser.ast.statement.ObjectType;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.Routines;
 import org.tarndb.planner.analyzer.StatementErrors;
-import org.tarndb.planner.expr.Lists;
+import org.tarndb.planner.collect.Lists;
 import org.tarndb.planner.function.builtin.BuiltinFunctions;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ObjectAddress;

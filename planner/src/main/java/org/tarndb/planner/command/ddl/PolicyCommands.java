@@ -15,7 +15,7 @@ import org.tarndb.parser.ast.statement.ChangePolicy;
 import org.tarndb.parser.ast.statement.ObjectType;
 import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.planner.analyzer.StatementErrors;
-import org.tarndb.planner.expr.Lists;
+import org.tarndb.planner.collect.Lists;
 import org.tarndb.storage.catalog.Acl;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.PolicyDef;

@@ -33,7 +33,7 @@ import org.tarndb.parser.ast.statement.Truncate;
 import org.tarndb.planner.analyzer.SettingValues;
 import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.api.ResultColumn;
-import org.tarndb.planner.expr.Lists;
+import org.tarndb.planner.collect.Lists;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.ColumnDef;

@@ -5,6 +5,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.collect.Lists;
 import org.tarndb.planner.exec.BatchBuilder;
 import org.tarndb.planner.exec.ColumnNames;
 import org.tarndb.planner.exec.ExecutionContext;
@@ -12,7 +13,6 @@ import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.sort.SortKey;
 import org.tarndb.planner.exec.sort.SortedChunks;
-import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.storage.type.SqlType;
 

@@ -2,6 +2,7 @@ package org.tarndb.planner.exec.join;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.collect.Lists;
 import org.tarndb.planner.exec.ColumnNames;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Operator;
@@ -9,7 +10,6 @@ import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.expr.CompiledExpr;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
-import org.tarndb.planner.expr.Lists;
 import org.tarndb.storage.type.SqlType;
 
 /**

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.planner.expr.Lists;
+import org.tarndb.planner.collect.Lists;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.TableDef;

@@ -2,8 +2,8 @@ package org.tarndb.planner.exec.scan;
 
 import java.util.List;
 import java.util.stream.Collectors;
+import org.tarndb.planner.collect.Lists;
 import org.tarndb.planner.exec.ColumnNames;
-import org.tarndb.planner.expr.Lists;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.type.SqlType;
 

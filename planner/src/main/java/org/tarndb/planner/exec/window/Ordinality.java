@@ -1,11 +1,11 @@
 package org.tarndb.planner.exec.window;
 
 import java.util.List;
+import org.tarndb.planner.collect.Lists;
 import org.tarndb.planner.exec.ColumnNames;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
-import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.vector.LongVector;
 import org.tarndb.storage.type.SqlType;
 

@@ -3,6 +3,7 @@ package org.tarndb.planner.optimizer.predicate;
 import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.collect.Lists;
 import org.tarndb.planner.exec.Filter;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.scan.KeyBounds;
@@ -11,7 +12,6 @@ import org.tarndb.planner.exec.scan.ScanOrder;
 import org.tarndb.planner.exec.scan.TableScan;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
-import org.tarndb.planner.expr.Lists;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.TableDef;
 

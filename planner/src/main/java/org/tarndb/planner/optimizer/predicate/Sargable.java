@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.collect.Lists;
 import org.tarndb.planner.exec.scan.KeyBounds;
 import org.tarndb.planner.exec.scan.KeyBounds.Match;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
-import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.expr.Literal;
 
 /**

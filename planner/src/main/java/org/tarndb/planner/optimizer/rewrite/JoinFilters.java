@@ -17,9 +17,9 @@ import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.algebra.Rexes;
+import org.tarndb.planner.collect.Lists;
 import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.expr.Exprs;
-import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.storage.type.SqlType;
 

@@ -17,8 +17,8 @@ import org.apache.calcite.rex.RexNode;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.algebra.CatalogTable;
 import org.tarndb.planner.algebra.Rexes;
+import org.tarndb.planner.collect.Lists;
 import org.tarndb.planner.expr.Exprs;
-import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.optimizer.statistics.RowEstimator;
 import org.tarndb.storage.error.Cancellation;
 

@@ -12,10 +12,10 @@ import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.tarndb.planner.algebra.Rexes;
+import org.tarndb.planner.collect.Lists;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
-import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.optimizer.predicate.ImplicationProver;
 
 /**

@@ -2,11 +2,11 @@ package org.tarndb.planner.optimizer.statistics;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.collect.Lists;
 import org.tarndb.planner.exec.scan.KeyRanges;
 import org.tarndb.planner.exec.scan.PartitionScan;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
-import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.optimizer.predicate.KeyAccess;
 import org.tarndb.planner.optimizer.predicate.ScanConditions;
 import org.tarndb.storage.catalog.Catalog;

@@ -1,4 +1,4 @@
-package org.tarndb.planner.expr;
+package org.tarndb.planner.collect;
 
 import java.util.Iterator;
 import java.util.LinkedHashMap;
