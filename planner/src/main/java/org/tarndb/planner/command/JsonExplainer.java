@@ -23,6 +23,7 @@ import org.tarndb.planner.exec.scan.KeyLookup;
 import org.tarndb.planner.exec.scan.NearestScan;
 import org.tarndb.planner.exec.scan.TableScan;
 import org.tarndb.planner.exec.sort.Sort;
+import org.tarndb.planner.exec.sort.SortKey;
 import org.tarndb.planner.exec.sort.TopN;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.type.JsonText;
@@ -133,9 +134,9 @@ record JsonExplainer(Explainer options) {
         } else if (plan instanceof Correlate join) {
             addJoinType(join.kind(), values);
         } else if (plan instanceof Sort sort) {
-            values.put("Sort Key", names.keys(sort.keys()));
+            values.put("Sort Key", SortKey.describe(sort.keys(), names));
         } else if (plan instanceof TopN sort) {
-            values.put("Sort Key", names.keys(sort.keys()));
+            values.put("Sort Key", SortKey.describe(sort.keys(), names));
         }
     }
 

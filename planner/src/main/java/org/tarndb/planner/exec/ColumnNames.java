@@ -4,8 +4,6 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.collect.Lists;
-import org.tarndb.planner.exec.sort.SortKey;
-import org.tarndb.planner.exec.subquery.SubqueryRunner;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.CompiledExpr;
 import org.tarndb.planner.expr.CorrelationRef;
@@ -20,7 +18,7 @@ import org.tarndb.planner.expr.Subquery;
  *
  * @param row the columns of the node's inputs, one input after another, or the node's own if it has none
  * @param outer the columns of the enclosing queries, by correlation ID. Printing a subquery adds its own.
- * @param qualifies whether the plan reads several tables, so that a name includes that of its table
+ * @param qualifies whether the plan combines several inputs, so that a name includes that of its table
  */
 public record ColumnNames(List<String> row, Map<Integer, List<String>> outer, boolean qualifies) {
     /** The limit for the name of a computed column, which could otherwise double with each node. */
@@ -63,10 +61,6 @@ public record ColumnNames(List<String> row, Map<Integer, List<String>> outer, bo
         return expr == null ? "" : prefix + of(expr);
     }
 
-    public List<String> keys(List<SortKey> keys) {
-        return Lists.map(keys, key -> key.describe(this));
-    }
-
     private Expr withNames(Expr expr) {
         if (expr instanceof ColumnRef column) {
             return new NamedValue(column(column.index()), expr.type());
@@ -76,8 +70,8 @@ public record ColumnNames(List<String> row, Map<Integer, List<String>> outer, bo
                     nameIn(outer.getOrDefault(column.correlationId(), List.of()), column.index()), expr.type());
         }
         Expr named = Exprs.mapChildren(expr, this::withNames);
-        if (named instanceof Subquery subquery && subquery.body() instanceof SubqueryRunner runner) {
-            outer.put(runner.correlationId(), Lists.map(subquery.children(), Expr::toString));
+        if (named instanceof Subquery subquery) {
+            outer.put(subquery.body().correlationId(), Lists.map(subquery.children(), Expr::toString));
         }
         return named;
     }

@@ -7,8 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.tarndb.planner.collect.Lists;
-import org.tarndb.planner.exec.subquery.CteScan;
-import org.tarndb.planner.exec.subquery.SubPlan;
 
 /** The conversion of a plan to the lines of EXPLAIN, which follows the names of columns from the scans upward. */
 final class NodeBuilder {
@@ -26,9 +24,7 @@ final class NodeBuilder {
     }
 
     private static boolean combinesTables(Plan plan) {
-        return plan instanceof Plan.Join
-                || plan instanceof SubPlan
-                || Lists.anyMatch(plan.inputs(), NodeBuilder::combinesTables);
+        return plan.inputs().size() > 1 || Lists.anyMatch(plan.inputs(), NodeBuilder::combinesTables);
     }
 
     private Explainer.Node visit(Plan plan) {
@@ -41,7 +37,7 @@ final class NodeBuilder {
                 scope.outer().put(join.correlationId(), List.copyOf(row));
             }
         }
-        if (plan instanceof CteScan scan) {
+        if (plan instanceof Plan.Reference scan) {
             if (!outputs.containsKey(scan.query())) {
                 visit(scan.query());
             }

@@ -49,11 +49,13 @@ public interface Plan {
     /** A node that reads its input in bulk, however few of its own rows are needed. */
     interface Blocking extends Plan {}
 
-    /** A node whose rows combine those of two inputs. */
-    interface Join extends Plan {}
+    /** A leaf that returns the rows of a plan that appears elsewhere. */
+    interface Reference extends Plan {
+        Plan query();
+    }
 
     /** A join whose further inputs read the current row of the first. */
-    interface Correlated extends Join {
+    interface Correlated extends Plan {
         int correlationId();
     }
 

@@ -16,6 +16,9 @@ import org.tarndb.storage.type.SqlType;
 public record Subquery(Body body, List<Expr> children, SqlType type, Volatility volatility) implements CompositeExpr {
     /** The executable query. */
     public interface Body {
+        /** Returns the ID by which the query refers to the values of the children. */
+        int correlationId();
+
         /** Returns the result for one row of values of the children. */
         @Nullable
         Object evaluate(Subquery call, @Nullable Object[] values, EvaluationContext context);

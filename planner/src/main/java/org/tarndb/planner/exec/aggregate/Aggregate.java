@@ -82,7 +82,7 @@ public record Aggregate(
         return "Aggregate by " + names.columns(groupColumns)
                 + (groupingSets.size() == 1 ? "" : " sets " + Lists.map(groupingSets, names::columns)) + " "
                 + Lists.map(calls, call -> call.describe(names))
-                + (presorted.isEmpty() ? "" : " presorted by " + names.keys(presorted));
+                + (presorted.isEmpty() ? "" : " presorted by " + SortKey.describe(presorted, names));
     }
 
     @Override

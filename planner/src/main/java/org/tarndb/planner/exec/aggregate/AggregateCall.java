@@ -72,7 +72,7 @@ public record AggregateCall(
                 + (distinct ? "DISTINCT " : "")
                 + list
                 + ")"
-                + (order.isEmpty() ? "" : " ORDER BY " + names.keys(order))
+                + (order.isEmpty() ? "" : " ORDER BY " + SortKey.describe(order, names))
                 + (filter == NO_FILTER ? "" : " FILTER " + names.column(filter));
     }
 }

@@ -29,7 +29,7 @@ public record HashJoin(
         @Nullable CompiledExpr condition,
         boolean ordered,
         double estimatedRows)
-        implements Plan.Join {
+        implements Plan {
     /**
      * A pair of join columns. Their types may differ but must be comparable.
      *

@@ -19,7 +19,7 @@ import org.tarndb.storage.type.SqlType;
  */
 public record NestedLoopJoin(
         Plan left, Plan right, JoinKind kind, @Nullable CompiledExpr condition, boolean ordered, double estimatedRows)
-        implements Plan.Join {
+        implements Plan {
     public static NestedLoopJoin of(
             Plan left, Plan right, JoinKind kind, @Nullable Expr condition, double estimatedRows) {
         return new NestedLoopJoin(left, right, kind, ExprCompiler.compileOptional(condition), true, estimatedRows);

@@ -148,7 +148,8 @@ public final class PartitionScan implements Plan {
                 + (selection.bounds == null ? "" : " key " + selection.bounds.describe(names))
                 + (order.isEmpty()
                         ? ""
-                        : (isConcatenated(selection.ids) ? " in order " : " merged by ") + names.keys(order));
+                        : (isConcatenated(selection.ids) ? " in order " : " merged by ")
+                                + SortKey.describe(order, names));
     }
 
     private boolean isConcatenated(List<Long> ids) {

@@ -54,8 +54,8 @@ public record ApproximateTopN(
 
     @Override
     public String describe(ColumnNames names) {
-        return "ApproximateTopN " + names.of(fetch) + names.clause(" offset ", offset) + " by " + names.keys(keys)
-                + ", or else the second input";
+        return "ApproximateTopN " + names.of(fetch) + names.clause(" offset ", offset) + " by "
+                + SortKey.describe(keys, names) + ", or else the second input";
     }
 
     @Override

@@ -24,7 +24,7 @@ public record Sort(Plan input, List<SortKey> keys, int presorted) implements Pla
 
     @Override
     public String describe(ColumnNames names) {
-        return "Sort " + names.keys(keys) + describe(presorted);
+        return "Sort " + SortKey.describe(keys, names) + describe(presorted);
     }
 
     static String describe(int presorted) {

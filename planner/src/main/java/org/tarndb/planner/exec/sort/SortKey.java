@@ -1,6 +1,7 @@
 package org.tarndb.planner.exec.sort;
 
 import java.util.List;
+import org.tarndb.planner.collect.Lists;
 import org.tarndb.planner.exec.ColumnNames;
 
 /**
@@ -10,7 +11,11 @@ import org.tarndb.planner.exec.ColumnNames;
  */
 public record SortKey(int column, boolean descending, boolean nullsFirst) {
 
-    public String describe(ColumnNames names) {
+    public static List<String> describe(List<SortKey> keys, ColumnNames names) {
+        return Lists.map(keys, key -> key.describe(names));
+    }
+
+    private String describe(ColumnNames names) {
         return names.column(column) + (descending ? " DESC" : "") + (nullsFirst ? " NULLS FIRST" : " NULLS LAST");
     }
 

@@ -21,7 +21,7 @@ public record SortedMerge(List<Plan> inputs, List<SortKey> keys) implements Plan
 
     @Override
     public String describe(ColumnNames names) {
-        return "SortedMerge " + names.keys(keys);
+        return "SortedMerge " + SortKey.describe(keys, names);
     }
 
     @Override

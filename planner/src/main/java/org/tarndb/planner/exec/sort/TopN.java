@@ -64,7 +64,7 @@ public record TopN(
     @Override
     public String describe(ColumnNames names) {
         return "TopN " + names.of(fetch) + names.clause(" offset ", offset) + (withTies ? " with ties" : "") + " by "
-                + names.keys(keys) + Sort.describe(presorted);
+                + SortKey.describe(keys, names) + Sort.describe(presorted);
     }
 
     @Override

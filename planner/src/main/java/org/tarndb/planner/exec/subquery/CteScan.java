@@ -12,7 +12,7 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 
 /** A scan of a materialized common table expression. Its query runs once, and only as far as some scan has read. */
-public record CteScan(SubPlan query) implements Plan {
+public record CteScan(SubPlan query) implements Plan.Reference {
     @Override
     public List<SqlType> outputTypes() {
         return query.outputTypes();

@@ -62,7 +62,7 @@ public record Window(
 
     @Override
     public String describe(ColumnNames names) {
-        return "Window partition " + names.columns(partition) + " order " + names.keys(order) + " "
+        return "Window partition " + names.columns(partition) + " order " + SortKey.describe(order, names) + " "
                 + Lists.map(calls, call -> call.describe(names)) + (presorted ? " presorted" : "");
     }
 
