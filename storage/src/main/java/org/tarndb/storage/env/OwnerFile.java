@@ -34,6 +34,9 @@ final class OwnerFile implements AutoCloseable {
     private static final boolean LINUX = System.getProperty("os.name", "").equals("Linux");
     private static final int MAX_BYTES = 1024;
 
+    /** How long an owner relies on a check. A successor waits that long, so it finds what was written meanwhile. */
+    private static final long LEASE_NANOS = 100_000;
+
     /** The position of the start time in /proc/PID/stat, counted from the field after the command. */
     private static final int START_FIELD = 19;
 
@@ -46,6 +49,7 @@ final class OwnerFile implements AutoCloseable {
     private final Path path;
     private final RandomAccessFile file;
     private final @Nullable Object inode;
+    private volatile long leaseEndNanos = System.nanoTime();
 
     private OwnerFile(Path path, RandomAccessFile file) throws IOException {
         this.path = path;
@@ -135,6 +139,15 @@ final class OwnerFile implements AutoCloseable {
     /** Replaces an abandoned file. Returns null if the disk is too full even for an empty file. */
     static @Nullable OwnerFile create(Path path, String description) throws IOException {
         Files.deleteIfExists(path);
+        long deletedNanos = System.nanoTime();
+        OwnerFile owned = createNew(path, description);
+        while (System.nanoTime() - deletedNanos < LEASE_NANOS) {
+            Thread.onSpinWait();
+        }
+        return owned;
+    }
+
+    private static @Nullable OwnerFile createNew(Path path, String description) throws IOException {
         try {
             LocalFileSystem.createPrivateFile(path);
         } catch (FileAlreadyExistsException e) {
@@ -176,7 +189,7 @@ final class OwnerFile implements AutoCloseable {
         for (Path directory = path; directory != null; directory = directory.getParent()) {
             OwnerFile owned = OWNED.get(directory);
             if (owned != null) {
-                if (!owned.isCurrent()) {
+                if (!owned.renewLease()) {
                     throw new TarnException(
                                     ErrorCode.DATABASE_IN_USE,
                                     "lost the lock on database directory \"" + directory + "\"")
@@ -187,6 +200,17 @@ final class OwnerFile implements AutoCloseable {
                 return;
             }
         }
+    }
+
+    private boolean renewLease() {
+        long nowNanos = System.nanoTime();
+        if (nowNanos - leaseEndNanos >= 0) {
+            if (!isCurrent()) {
+                return false;
+            }
+            leaseEndNanos = nowNanos + LEASE_NANOS;
+        }
+        return true;
     }
 
     private boolean isCurrent() {

@@ -232,7 +232,7 @@ final class JournalWorker {
         if (batch.entries().isEmpty()) {
             return;
         }
-        segments.requireRecentLock();
+        segments.requireLock();
         statistics = statistics.withBatch(batch.entries().size(), batch.bytes());
         boolean sync = false;
         for (int i = 0; i < batch.entries().size(); i++) {

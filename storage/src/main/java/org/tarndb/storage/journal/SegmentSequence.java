@@ -23,9 +23,6 @@ final class SegmentSequence implements AutoCloseable {
     /** With smaller segments, those bytes would bring the next checkpoint noticeably closer. */
     private static final long MIN_KEEPING_BYTES = 16 * MAX_KEPT_BYTES;
 
-    /** Less than the time that another process needs to take over a directory and recover it. */
-    private static final long LOCK_FRESH_NANOS = 1_000_000;
-
     private final Env env;
     private final FileSystem files;
     private final Path directory;
@@ -43,7 +40,6 @@ final class SegmentSequence implements AutoCloseable {
     private @Nullable SegmentWriter current;
     private long lastSequence;
     private long lastSalt;
-    private long lockFreshUntilNanos;
     private long lastEnd;
     private long lastCsn;
     private long releasedCsn = Long.MIN_VALUE;
@@ -59,7 +55,6 @@ final class SegmentSequence implements AutoCloseable {
         this.env = env;
         this.files = env.files();
         this.directory = location.directory();
-        this.lockFreshUntilNanos = env.clock().nanoTime();
         this.databaseId = location.databaseId();
         this.watermark = new Watermark(files, location.watermark(), databaseId);
         this.segmentBytes = segmentBytes;
@@ -128,19 +123,7 @@ final class SegmentSequence implements AutoCloseable {
 
     /** Throws DATABASE_IN_USE if another process has taken over the database. */
     void requireLock() {
-        long nowNanos = env.clock().nanoTime();
         files.requireLock(directory);
-        lockFreshUntilNanos = nowNanos + LOCK_FRESH_NANOS;
-    }
-
-    /**
-     * Behaves like {@link #requireLock}, unless that has just succeeded. This suffices before a write, because recovery
-     * ignores what follows the end that a successor has recorded. It does not suffice before an acknowledgment.
-     */
-    void requireRecentLock() {
-        if (env.clock().nanoTime() - lockFreshUntilNanos >= 0) {
-            requireLock();
-        }
     }
 
     void setSegmentBytes(long bytes) {
