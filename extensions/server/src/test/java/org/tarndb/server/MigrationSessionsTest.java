@@ -130,6 +130,7 @@ class MigrationSessionsTest {
                 "UPDATE t SET updated = now(); UPDATE t SET n = 1 WHERE updated IS NULL",
                 "DO $$ BEGIN RAISE NOTICE '%', now(); END $$; UPDATE t SET updated = now()",
                 "DO $$ BEGIN ALTER TABLE t ADD c timestamptz DEFAULT now(); END $$; UPDATE t SET updated = now()",
+                "UPDATE t SET updated = now() WHERE created <= now(); INSERT INTO history VALUES (now())",
                 "CREATE SEQUENCE s; UPDATE t SET n = nextval('s'), updated = CURRENT_TIMESTAMP"
             })
     void usualClockAndSequenceStayOnline(String sql) throws SQLException {
@@ -138,6 +139,7 @@ class MigrationSessionsTest {
             server.run("""
                     CREATE TABLE t (created timestamptz DEFAULT now(), updated timestamptz CHECK (updated >= created));
                     CREATE INDEX ON t (created);
+                    CREATE TABLE history (at timestamptz PRIMARY KEY);
                     CREATE FUNCTION touch() RETURNS trigger LANGUAGE plpgsql
                     AS $$ BEGIN NEW.updated := now(); RETURN NEW; END $$;
                     CREATE FUNCTION touch_changed() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
@@ -151,6 +153,23 @@ class MigrationSessionsTest {
             server.run("INSERT INTO t DEFAULT VALUES");
             TestServer.run(migration, "COMMIT");
             assertEquals("2001", server.run("SELECT count(updated) FROM t"));
+        }
+    }
+
+    /** A row that expires between two times would be neither archived nor kept. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "CREATE TABLE old AS SELECT * FROM t WHERE expires <= now(); DELETE FROM u WHERE expires <= now()",
+                "UPDATE t SET n = CASE WHEN expires <= now() THEN 1 END; DELETE FROM t WHERE n IS NOT NULL"
+            })
+    void secondSelectionByTimeNeedsOneTime(String sql) throws SQLException {
+        try (TestServer server = new TestServer();
+                Connection migration = server.connect("options=-c%20online_ddl=require%20-c%20online_dml=on")) {
+            server.run("CREATE TABLE t AS SELECT now() AS expires; CREATE TABLE u AS TABLE t");
+            TestServer.run(migration, "BEGIN; ALTER TABLE t ADD n int;" + sql);
+            server.run("INSERT INTO t VALUES (now())");
+            TestServer.assertState("0A000", () -> TestServer.run(migration, "COMMIT"));
         }
     }
 

@@ -183,6 +183,25 @@ public final class Exprs {
                                 || (isStoredCall(call) && volatility(call) != Volatility.IMMUTABLE)));
     }
 
+    /** Returns whether an expression is a condition that only asks which values are equal or null. */
+    public static boolean onlyTestsEquality(Expr expr) {
+        return expr.type().equals(SqlType.BOOLEAN)
+                && !contains(
+                        expr,
+                        part -> part instanceof Call call
+                                && !(call.function() instanceof Intrinsic operator
+                                        && switch (operator) {
+                                            case EQUAL,
+                                                    NOT_EQUAL,
+                                                    IS_DISTINCT_FROM,
+                                                    IS_NOT_DISTINCT_FROM,
+                                                    IS_NULL,
+                                                    IS_NOT_NULL,
+                                                    NOT -> true;
+                                            default -> false;
+                                        }));
+    }
+
     /** Returns whether an expression might raise an error, so that it must not be evaluated for additional rows. */
     public static boolean canFail(Expr expr) {
         return contains(expr, Exprs::nodeCanFail);

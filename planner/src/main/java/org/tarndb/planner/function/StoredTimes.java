@@ -30,10 +30,12 @@ public interface StoredTimes {
     /** Reports that the BEFORE triggers of a row are about to fire, and the columns that the statement changes. */
     default void beforeTriggers(IntPredicate isChanged) {}
 
+    default void afterTriggers() {}
+
     /**
      * Reports that one expression or statement of a trigger uses columns of its rows.
      *
-     * @param isTest whether it is a condition of a BEFORE trigger that reads neither the time nor a table
+     * @param isTest whether it is a condition that only asks which values are equal or null
      */
     default void onTriggerRead(TableDef table, IntPredicate columns, boolean isTest) {}
 }

@@ -1,5 +1,6 @@
 package org.tarndb.planner.migration;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -78,6 +79,10 @@ public interface MigrationHost {
     void openDefinitions(PlannedStatement planned, boolean isUsed, Cancellation cancellation);
 
     long rowsRead();
+
+    /** Returns the transaction's time if it has been read outside the log since the last call, and otherwise null. */
+    @Nullable
+    Instant takeUnloggedTime();
 
     /** See {@link MigrationSession#startCsn}. */
     long startCsn();

@@ -26,7 +26,6 @@ import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.Result;
 import org.tarndb.planner.api.Rows;
-import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.modify.TableModify;
 import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.QueryPlan;
@@ -66,7 +65,7 @@ public final class SessionMigration implements MigrationSession {
     private final StageChoice choice;
     /** Whether a function has changed the session, for example with {@code set_config}. */
     private boolean hasEffects;
-    /** Whether {@code now()} must stay the same, because no replay can reach the statements that have read it. */
+    /** Whether {@code now()} must stay the same, because the client or a statement that no replay can reach has it. */
     private boolean isTimeFixed;
 
     public SessionMigration(MigrationHost host) {
@@ -132,13 +131,20 @@ public final class SessionMigration implements MigrationSession {
             return attempt.get();
         }
         Cancellation cancellation = context.cancellation();
+        Instant unlogged = host.takeUnloggedTime();
+        if (unlogged != null) {
+            times.onRead(unlogged, false, false);
+            times.onEscape();
+            isTimeFixed |= host.onlineDdl() != OnlineDdl.REQUIRE;
+        }
         if (log.isFull()) {
             fallback.retry(context, false, () -> seal(statement.sql(), cancellation));
         }
         boolean autoCommits = host.commitsEachStatement();
         Transaction before = host.open();
-        boolean hadChangedSchema =
-                isTimeFixed && before != null && before.migrations().hasChangedSchema();
+        boolean couldBlock = isTimeFixed
+                && statement.planned().plan() instanceof CommandPlan
+                && host.blockedTableIds().isEmpty();
         long progress = before == null ? 0 : before.migrations().progress();
         if (log.start() != null && node instanceof Query && !host.isMigration()) {
             log.forgetRecent(); // No replay starts at such a query.
@@ -147,22 +153,25 @@ public final class SessionMigration implements MigrationSession {
         }
         StatementLog.Entry entry = new StatementLog.Entry(statement.sql());
         entry.readsSetting = hasEffects;
-        entry.isQuery = node instanceof Query;
-        entry.usesTables = !statement.planned().sizes().isEmpty();
+        entry.returnsRows = node instanceof Query
+                || (statement.planned().plan() instanceof TableModify plan
+                        && !plan.returning().isEmpty());
         log.setRunning(entry);
         Result result = null;
         try {
             result = fallback.retry(context, autoCommits, () -> {
                 if (cannotRepeat(node)) {
                     beforeEffect(true, cancellation);
+                } else if (entry.returnsRows && times.readsStored(statement.planned())) {
+                    fixTime(cancellation);
                 }
                 return attempt(statement, attempt);
             });
             Transaction open = host.open();
-            if (isTimeFixed
-                    && !hadChangedSchema
+            if (couldBlock
                     && open != null
-                    && open.migrations().hasChangedSchema()) {
+                    && open.migrations().hasChangedSchema()
+                    && !host.blockedTableIds().isEmpty()) {
                 onFallback(
                         statement.sql(), "The transaction has already used now(), so it needs that time for all rows.");
             }
@@ -231,21 +240,16 @@ public final class SessionMigration implements MigrationSession {
     }
 
     private Result attempt(HostStatement statement, Supplier<Result> plan) {
-        boolean isQuery = statement.planned().plan() instanceof QueryPlan;
+
         Result result = null;
         try {
             result = plan.get();
             Rows rows = result.rows();
-            if (rows != null && rows.isStreaming() && mustFetch(statement.planned())) {
+            if (rows != null && rows.isStreaming() && host.isMigration()) {
                 result = Result.ofRows(host.materialize(rows)); // A later fetch could not fall back.
-            } else if (rows != null
-                    && rows.isStreaming()
-                    && !host.isMigration()
-                    && !statement.planned().sizes().isEmpty()) {
-                times.onStreamed();
             }
         } finally {
-            times.afterStatement(isQuery);
+            times.afterStatement();
         }
         try {
             requireNoConflict();
@@ -254,14 +258,6 @@ public final class SessionMigration implements MigrationSession {
             result.discard();
             throw e;
         }
-    }
-
-    /** Returns whether fetching the rows of a query may read the time for the client, or need the fallback. */
-    private boolean mustFetch(PlannedStatement planned) {
-        Plan operators = planned.plan().operators();
-        return host.isMigration()
-                ? planned.privileges().callsRoutines() || planned.sizes().isEmpty() || times.readsStored(planned)
-                : planned.sizes().isEmpty() && operators != null && operators.estimatedRows() <= 1;
     }
 
     /** Reports a new savepoint. */
@@ -309,7 +305,7 @@ public final class SessionMigration implements MigrationSession {
         beforeEffect(true, cancellation);
         StatementLog.Entry entry = log.running();
         if (entry != null) {
-            entry.locks = entry.isQuery && !host.isMigration();
+            entry.locks = entry.returnsRows && !host.isMigration();
         }
     }
 
@@ -372,7 +368,7 @@ public final class SessionMigration implements MigrationSession {
             try {
                 deferredWork.run();
             } finally {
-                times.afterStatement(false);
+                times.afterStatement();
             }
             Transaction open = host.open();
             if (open != null && open.migrations().isMigration()) {
@@ -515,7 +511,7 @@ public final class SessionMigration implements MigrationSession {
     /** Takes the locks that a migration needs to run a statement in its ordinary form. */
     public void beforeOrdinary(HostStatement statement, StatementContext context) {
         onLookup(statement.sql());
-        if (log.running() != null && !isInSandbox()) {
+        if (fallback.isRetrying() && !isInSandbox()) {
             times.beforeOrdinary(statement.parsed().statement(), statement.planned());
         }
         rules.openTables(statement, context);
@@ -573,16 +569,34 @@ public final class SessionMigration implements MigrationSession {
         return sandbox.listener().draw(sequence, isRepairing() ? next : () -> log.draw(sequence, next));
     }
 
-    /** Returns whether a query of the client is running whose result no replay compares, or may change. */
-    public boolean isAnsweringClient() {
-        StatementLog.Entry entry = log.running();
-        return entry != null && entry.isQuery && (host.isMigration() || !entry.usesTables) && !isInSandbox();
+    /** Makes the times so far final. The client may send one back as a constant, which no replay could advance. */
+    private void fixTime(Cancellation cancellation) {
+        if (host.isMigration()) {
+            beforeEffect(true, cancellation);
+        }
+        times.onLogEnd();
+        isTimeFixed |= host.onlineDdl() != OnlineDdl.REQUIRE;
     }
 
-    public void onTimeRead(Instant now, boolean isInTrigger) {
-        if (log.start() != null || host.isMigration()) {
+    /** Reports that a statement is about to read the time, which may make the migration take a new one. */
+    public void beforeTimeRead() {
+        StatementLog.Entry entry = log.running();
+        if (entry != null && entry.returnsRows && !isInSandbox()) {
+            fixTime(host.currentContext().cancellation());
+        }
+    }
+
+    /** Reports a read of the time. Returns false if it is outside the log. */
+    public boolean tryRecordTime(Instant now, boolean isInTrigger) {
+        boolean isLogged = log.start() != null || host.isMigration();
+        if (isLogged) {
             times.onRead(now, isInSandbox(), isInTrigger);
         }
+        StatementLog.Entry entry = log.running();
+        if (entry != null && entry.returnsRows) {
+            times.onEscape();
+        }
+        return isLogged;
     }
 
     public StoredTimes times() {

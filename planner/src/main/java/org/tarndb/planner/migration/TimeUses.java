@@ -40,7 +40,7 @@ import org.tarndb.storage.catalog.TableDef;
 /**
  * The uses of {@code now()} in a transaction. A migration takes a new time whenever it meets newer rows, so different
  * rows and statements may see different times. That is harmless unless the migration compares a stored time, or several
- * references select the rows of one table by time (invariant M6). A time counts as compared
+ * references select rows by time (invariant M6). A time counts as compared
  * unless it is known to have gone only into certain columns, and those are known to be only copied. {@link #addStage},
  * {@link #afterStatement} and {@link #onTriggerRead} have these proofs. Not thread-safe.
  */
@@ -51,6 +51,10 @@ final class TimeUses implements StoredTimes {
         private @Nullable Instant time;
 
         private boolean isCompared;
+        /** Whether a value that it stores depends on both the time and a row, so that even its presence tells something. */
+        private boolean dependsOnRows;
+        /** The most references to one table through which it selects rows by time. */
+        private long selections;
         /** The position in the transaction. */
         private int index;
     }
@@ -58,20 +62,16 @@ final class TimeUses implements StoredTimes {
     private final Supplier<Catalog> catalog;
 
     private final List<Use> uses = new ArrayList<>();
-    /** The uses whose times a column may hold. A partitioned table holds those of its partitions. */
+    /** The uses whose times a column may hold. A row may move, so a table counts with all its partitions. */
     private final Map<ObjectAddress, Set<Use>> stored = new HashMap<>();
     /** The columns on which stages depend in any way, for a trigger that first stores a time in a repair. */
     private final Map<ObjectAddress, Use> lastReaders = new HashMap<>();
-    /** The uses that select rows by time, once for each reference, by table ID. */
-    private final Map<Long, List<Use>> selectors = new HashMap<>();
 
     /** The stage that is running, or null. */
     private @Nullable Use stage;
 
     private @Nullable Use ordinary;
     private long reads;
-    /** Whether a query before the migration has streamed its rows, whose reads of the time are not reported. */
-    private boolean hasStreamed;
 
     // The client's running statement, apart from its stages
     private final Set<PlannedStatement> plans = Collections.newSetFromMap(new IdentityHashMap<>(2));
@@ -84,10 +84,11 @@ final class TimeUses implements StoredTimes {
     /** Whether it has run anything but queries and DO blocks. */
     private boolean mayStore;
 
-    /** The number of reads before the BEFORE triggers of the current row, and the columns that its statement changes. */
-    private long readsBeforeTriggers = -1;
+    /** The number of reads before the BEFORE triggers of the current row. */
+    private long readsBeforeTriggers;
 
-    private IntPredicate isChanged = ordinal -> true;
+    /** The columns that the statement changes in that row, or null unless these triggers are running. */
+    private @Nullable IntPredicate isChanged;
 
     TimeUses(Supplier<Catalog> catalog) {
         this.catalog = catalog;
@@ -98,10 +99,6 @@ final class TimeUses implements StoredTimes {
         use.index = uses.size();
         uses.add(use);
         return use;
-    }
-
-    private boolean isLive(Use use) {
-        return use.index < uses.size() && uses.get(use.index) == use;
     }
 
     int size() {
@@ -117,16 +114,21 @@ final class TimeUses implements StoredTimes {
     void truncate(int count) {
         uses.subList(count, uses.size()).clear();
         ordinary = null;
-        hasStreamed &= count > 0;
+
+        forgetStatement();
+        if (count == 0) {
+            stored.clear();
+            lastReaders.clear();
+            reads = 0;
+        }
+    }
+
+    private void forgetStatement() {
         plans.clear();
         hasRead = false;
         firstLooseRead = -1;
         mayStore = false;
-        if (count == 0) {
-            stored.clear();
-            lastReaders.clear();
-            selectors.clear();
-        }
+        isChanged = null;
     }
 
     private TableDef rootOf(TableDef table) {
@@ -134,16 +136,16 @@ final class TimeUses implements StoredTimes {
         return levels.get(levels.size() - 1);
     }
 
-    /** Returns a column, and the same one in all partitions. */
+    /** Returns a column, and the same one at all levels of its partitioned table. */
     private Stream<ObjectAddress> columnsOf(TableDef table, int ordinal) {
         String name = table.columns().get(ordinal).name();
-        return catalog.get().withPartitions(table).stream()
+        return catalog.get().withPartitions(rootOf(table)).stream()
                 .filter(level -> level.ordinalOf(name) >= 0)
                 .map(level -> ObjectAddress.column(level, level.ordinalOf(name)));
     }
 
     private Set<Use> storedIn(TableDef table, int ordinal) {
-        return stored.isEmpty() || !table.isPartitioned()
+        return stored.isEmpty() || isChanged != null
                 ? stored.getOrDefault(ObjectAddress.column(table, ordinal), Set.of())
                 : columnsOf(table, ordinal)
                         .flatMap(column -> stored.getOrDefault(column, Set.of()).stream())
@@ -192,6 +194,8 @@ final class TimeUses implements StoredTimes {
                 ordinary.time = now;
             }
             hasRead |= !isInTrigger;
+            ordinary.isCompared |= isInTrigger && isChanged == null; // Nobody reports what this trigger assigns.
+
             firstLooseRead = firstLooseRead < 0 ? reads - 1 : firstLooseRead;
         }
     }
@@ -218,6 +222,11 @@ final class TimeUses implements StoredTimes {
         isChanged = changed;
     }
 
+    @Override
+    public void afterTriggers() {
+        isChanged = null;
+    }
+
     /** A test is harmless if it sees only one time, as in {@code NEW IS DISTINCT FROM OLD}. */
     @Override
     public void onTriggerRead(TableDef table, IntPredicate columns, boolean isTest) {
@@ -231,11 +240,11 @@ final class TimeUses implements StoredTimes {
             if (!found.isEmpty() && columns.test(ordinal)) {
                 sources.addAll(found);
                 values += (Lists.anyMatch(found, use -> use != reader) ? 1 : 0)
-                        + (isTest && isChanged.test(ordinal) ? 1 : 0);
+                        + (isChanged != null && isChanged.test(ordinal) ? 1 : 0);
             }
         }
 
-        if (!isTest || values > 1 || reads != readsBeforeTriggers) {
+        if (!isTest || isChanged == null || values > 1 || reads != readsBeforeTriggers) {
             sources.forEach(use -> use.isCompared = true);
         }
     }
@@ -261,10 +270,6 @@ final class TimeUses implements StoredTimes {
         uses.forEach(use -> use.isCompared = true);
     }
 
-    void onStreamed() {
-        hasStreamed = true;
-    }
-
     /** Reports a statement that is not a stage. */
     void beforeOrdinary(Statement node, PlannedStatement planned) {
         mayStore |= !(node instanceof DoBlock
@@ -288,10 +293,10 @@ final class TimeUses implements StoredTimes {
     }
 
     /**
-     * Ends the client's statement. Any stored time that it has read counts as compared, unless it only returns it. So does
-     * its own time, unless it has stored nothing, or is a single data statement, which can only store it in its target.
+     * Ends the client's statement. Any stored time that it has read counts as compared. So does its own time, unless it
+     * has stored nothing, or is a single data statement, which can only store it in its target.
      */
-    void afterStatement(boolean isQuery) {
+    void afterStatement() {
         if (firstLooseRead >= 0
                 && ordinary != null
                 && mayStore
@@ -299,27 +304,18 @@ final class TimeUses implements StoredTimes {
             ordinary.isCompared = true;
         }
         for (PlannedStatement planned : uses.isEmpty() ? Set.<PlannedStatement>of() : plans) {
-            if (!stored.isEmpty() && (hasRead || !isQuery || plans.size() > 1)) {
+            if (!stored.isEmpty()) {
                 storedFor(planned).forEach(use -> use.isCompared = true);
             }
             if (planned.executable() instanceof TableModify plan) {
                 compareKeys(plan);
             }
-            for (int i = 0; hasRead && ordinary != null && i < planned.sizes().size(); i++) {
-                List<Use> others = selectorsOf(planned.sizes().get(i).table());
-                if (!others.contains(ordinary)) {
-                    others.add(ordinary);
-                }
+            if (hasRead && ordinary != null && !planned.sizes().isEmpty()) {
+                ordinary.selections = 1;
+                ordinary.dependsOnRows = true;
             }
         }
-        plans.clear();
-        hasRead = false;
-        firstLooseRead = -1;
-        mayStore = false;
-    }
-
-    private List<Use> selectorsOf(TableDef table) {
-        return selectors.computeIfAbsent(rootOf(table).id(), id -> new ArrayList<>());
+        forgetStatement();
     }
 
     /**
@@ -330,13 +326,16 @@ final class TimeUses implements StoredTimes {
     Use addStage(TableModify plan, TableLinks links, Map<Integer, Column> values) {
         Use use = add();
         onEscape(); // A variable, an argument or dynamic SQL may have passed a time to the stage.
+        Map<Long, Long> references = new HashMap<>();
         for (Reference reference : links.references()) {
             if (links.selectsByTime()) {
-                selectorsOf(reference.table).add(use);
+                use.selections = Math.max(
+                        use.selections, references.merge(rootOf(reference.table).id(), 1L, Long::sum));
             }
             for (int ordinal = 0; ordinal < reference.table.columns().size(); ordinal++) {
                 if (reference.reads(ordinal)) {
                     columnsOf(reference.table, ordinal).forEach(column -> lastReaders.put(column, use));
+                    storedIn(reference.table, ordinal).forEach(source -> source.isCompared |= source.dependsOnRows);
                 }
                 if (reference.compares(ordinal)) {
                     onCompared(reference.table, ordinal);
@@ -376,6 +375,7 @@ final class TimeUses implements StoredTimes {
                 }
             }
             if (value.readsTime()) {
+                use.dependsOnRows |= value.readsRows();
                 found.add(use);
             }
             sources.put(ordinal, found);
@@ -401,7 +401,7 @@ final class TimeUses implements StoredTimes {
 
     /** Returns whether a statement has read a time that the migration has replaced with {@code now}. */
     boolean hasStale(@Nullable Instant now) {
-        return (hasStreamed && now != null) || uses.stream().anyMatch(use -> isStale(use, now));
+        return uses.stream().anyMatch(use -> isStale(use, now));
     }
 
     boolean hasAny() {
@@ -411,8 +411,11 @@ final class TimeUses implements StoredTimes {
     /** Returns whether the result may differ from one with a single time. */
     boolean areMixed(@Nullable Instant now) {
         return Lists.anyMatch(uses, use -> use.isCompared && isStale(use, now))
-                || selectors.values().stream()
-                        .map(all -> Lists.filter(all, use -> use.time != null && isLive(use)))
-                        .anyMatch(all -> all.size() > 1 && Lists.anyMatch(all, use -> isStale(use, now)));
+                || (Lists.anyMatch(uses, use -> use.selections > 0 && isStale(use, now))
+                        && uses.stream()
+                                        .filter(use -> use.time != null)
+                                        .mapToLong(use -> use.selections)
+                                        .sum()
+                                > 1);
     }
 }

@@ -217,13 +217,12 @@ class FunctionServices implements SessionServices {
     @Override
     public Instant transactionTime(Instant statementTime) {
         SessionMigration migration = session.transaction().migration();
-        if (migration != null && migration.isAnsweringClient()) {
-            session.beforeEffect(
-                    true); // The client may send the time back as a constant, which no replay could advance.
+        if (migration != null) {
+            migration.beforeTimeRead();
         }
         Instant now = Objects.requireNonNullElse(session.transaction().startTime(), statementTime);
-        if (migration != null) {
-            migration.onTimeRead(now, triggerDepth() > 0);
+        if (migration == null || !migration.tryRecordTime(now, triggerDepth() > 0)) {
+            session.transaction().onUnloggedRead(now);
         }
         return now;
     }
@@ -338,6 +337,7 @@ class FunctionServices implements SessionServices {
         private final SessionSettings.Frozen settings;
         private final UserDef user;
         private final UserDef sessionUser;
+        private final SessionTransaction transaction;
         private final @Nullable Instant transactionStart;
 
         Frozen(DefaultSession session) {
@@ -346,6 +346,7 @@ class FunctionServices implements SessionServices {
             this.settings = session.settings().freeze();
             this.user = session.identity().current();
             this.sessionUser = session.identity().sessionUser();
+            this.transaction = session.transaction();
             this.transactionStart = session.transaction().startTime();
         }
 
@@ -371,7 +372,9 @@ class FunctionServices implements SessionServices {
 
         @Override
         public Instant transactionTime(Instant statementTime) {
-            return Objects.requireNonNullElse(transactionStart, statementTime);
+            Instant now = Objects.requireNonNullElse(transactionStart, statementTime);
+            transaction.onUnloggedRead(now);
+            return now;
         }
 
         @Override

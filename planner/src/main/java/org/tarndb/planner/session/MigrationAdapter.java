@@ -134,6 +134,11 @@ record MigrationAdapter(DefaultSession session) implements MigrationHost {
     }
 
     @Override
+    public @Nullable Instant takeUnloggedTime() {
+        return session.transaction().takeUnloggedTime();
+    }
+
+    @Override
     public long startCsn() {
         return session.transaction().startCsn();
     }

@@ -85,6 +85,9 @@ final class SessionTransaction implements TransactionModes.State {
     private @Nullable Transaction reader;
 
     private @Nullable Instant startTime;
+
+    /** That time, if a statement has read it outside the log of a migration. */
+    private @Nullable Instant unloggedTime;
     /** A CSN that was confirmed before that time. */
     private long startCsn;
 
@@ -332,6 +335,7 @@ final class SessionTransaction implements TransactionModes.State {
         Transaction transaction = open;
         open = null;
         startTime = null;
+        unloggedTime = null;
         relationLocks.onTransactionEnd();
         if (migration != null) {
             migration.onEnd();
@@ -643,6 +647,18 @@ final class SessionTransaction implements TransactionModes.State {
         Transaction transaction = migration == null ? null : writing();
         Instant later = transaction == null ? null : transaction.migrations().migrationTime();
         return later != null ? later : startTime;
+    }
+
+    /** Reports a read of a time, which may be that of an earlier transaction, outside the log of a migration. */
+    void onUnloggedRead(Instant time) {
+        unloggedTime = time.equals(startTime) ? time : unloggedTime;
+    }
+
+    @Nullable
+    Instant takeUnloggedTime() {
+        Instant time = unloggedTime;
+        unloggedTime = null;
+        return time;
     }
 
     long startCsn() {

@@ -180,7 +180,7 @@ final class SessionTriggers implements TriggerEvaluator {
                     table,
                     ordinal -> Exprs.contains(
                             source, part -> part instanceof ColumnRef column && column.index() % width == ordinal),
-                    trigger.timing() == TriggerDef.Timing.BEFORE && !Exprs.mayReadTime(source));
+                    Exprs.onlyTestsEquality(source));
         }
         return condition.test(values::apply, stack.currentContext());
     }

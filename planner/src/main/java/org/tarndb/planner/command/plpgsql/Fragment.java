@@ -313,7 +313,7 @@ final class Fragment {
                     ordinal -> Stream.of(references)
                             .anyMatch(
                                     reference -> reference.reads(table.columns().get(ordinal))),
-                    isTest && trigger.when().equals("BEFORE"));
+                    isTest);
         }
     }
 
@@ -417,7 +417,7 @@ final class Fragment {
                 simple == null ? SqlType.UNKNOWN : simple.type(),
                 expression == null ? null : context.tree().domainOf(expression),
                 context.privileges().result(),
-                simple != null && simple.type().equals(SqlType.BOOLEAN) && !Exprs.mayReadTime(simple));
+                simple != null && Exprs.onlyTestsEquality(simple));
         literals.dependOn(binding.privileges, catalog, path);
         return binding;
     }

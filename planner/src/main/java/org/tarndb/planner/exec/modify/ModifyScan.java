@@ -6,6 +6,7 @@ import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.Rows;
+import org.tarndb.planner.collect.Lists;
 import org.tarndb.planner.exec.BatchBuilder;
 import org.tarndb.planner.exec.ColumnNames;
 import org.tarndb.planner.exec.ExecutionContext;
@@ -28,6 +29,11 @@ public record ModifyScan(TableModify statement, Plan source) implements Plan {
     @Override
     public List<SqlType> outputTypes() {
         return statement.columns().stream().map(ResultColumn::type).toList();
+    }
+
+    @Override
+    public List<String> outputNames(ColumnNames names) {
+        return Lists.map(statement.columns(), ResultColumn::name);
     }
 
     @Override

@@ -168,10 +168,7 @@ public final class TableWriter {
         long timeReads = times.reads();
         times.beforeTriggers(i -> proposed != null && (old == null || !Objects.equals(old[i], proposed[i])));
         @Nullable Object[] result = before.beforeRow(old, proposed);
-        if (result == null || values == null || proposed == null) {
-            return result;
-        }
-        for (int i = 0; i < values.length; i++) {
+        for (int i = 0; result != null && values != null && proposed != null && i < values.length; i++) {
             if (result[i] != proposed[i]) { // An unchanged large value keeps its reference.
                 values[i] = result[i];
                 if (times.reads() != timeReads) {
@@ -179,7 +176,8 @@ public final class TableWriter {
                 }
             }
         }
-        return values;
+        times.afterTriggers();
+        return result == null || values == null ? result : values;
     }
 
     private StoredTimes reportWrite() {
