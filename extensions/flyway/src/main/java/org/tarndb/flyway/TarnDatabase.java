@@ -1,6 +1,7 @@
 package org.tarndb.flyway;
 
 import java.sql.Connection;
+import java.time.Instant;
 import org.flywaydb.core.api.FlywayException;
 import org.flywaydb.core.api.Location;
 import org.flywaydb.core.api.configuration.Configuration;
@@ -40,6 +41,15 @@ final class TarnDatabase extends Database<MigrationConnection> {
     @Override
     public boolean useSingleConnection() {
         return true;
+    }
+
+    /** Flyway reads its history back within a group of migrations, which would block if a row held {@code now()}. */
+    @Override
+    @SuppressWarnings("rawtypes")
+    public String getInsertStatement(Table table) {
+        return "INSERT INTO " + table
+                + " (installed_rank, version, description, type, script, checksum, installed_by, execution_time,"
+                + " success, installed_on) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, timestamptz '" + Instant.now() + "')";
     }
 
     @Override

@@ -1,5 +1,6 @@
 package org.tarndb.flyway;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -24,6 +25,10 @@ import java.util.concurrent.Phaser;
 import java.util.stream.Stream;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.FlywayException;
+import org.flywaydb.core.api.callback.BaseCallback;
+import org.flywaydb.core.api.callback.Callback;
+import org.flywaydb.core.api.callback.Context;
+import org.flywaydb.core.api.callback.Event;
 import org.flywaydb.core.api.configuration.FluentConfiguration;
 import org.flywaydb.core.api.logging.Log;
 import org.flywaydb.core.api.logging.LogCreator;
@@ -112,6 +117,30 @@ class FlywayTest {
         Files.writeString(directory.resolve("afterConnect.sql"), "SET ROLE app");
         configure(CUSTOMER, "CREATE TABLE t (id int)").load().migrate();
         assertEquals("app", execute("SELECT tableowner FROM pg_tables WHERE tablename = 't'"));
+    }
+
+    @Test
+    void groupStaysOnline() throws Exception {
+        configure(CUSTOMER).load().migrate();
+        Callback writer = new BaseCallback() {
+            @Override
+            public boolean supports(Event event, Context context) {
+                return event == Event.BEFORE_EACH_MIGRATE;
+            }
+
+            @Override
+            public void handle(Event event, Context context) {
+                assertDoesNotThrow(() -> execute("SET lock_timeout = '1ms'; INSERT INTO customer DEFAULT VALUES"));
+            }
+        };
+        String fill = "ALTER TABLE customer ADD %1$s int; UPDATE customer SET %1$s = id";
+        configure(CUSTOMER, fill.formatted("a"), fill.formatted("b"), fill.formatted("c"))
+                .initSql("SET online_ddl = require")
+                .group(true)
+                .callbacks(writer)
+                .load()
+                .migrate();
+        assertEquals("3", execute("SELECT count(*) FROM customer WHERE a = id AND c = id"));
     }
 
     @Test

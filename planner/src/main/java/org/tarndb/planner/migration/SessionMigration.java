@@ -125,7 +125,7 @@ public final class SessionMigration implements MigrationSession {
             Supplier<Function<Cancellation, Result>> repetition) {
         Statement node = statement.parsed().statement();
         if (fallback.isReplaying()) {
-            return attempt(statement, attempt);
+            return attempt(attempt);
         }
         if (host.isJob() || (log.start() == null && host.readOnly()) || isOutsideLog(node)) {
             return attempt.get();
@@ -165,7 +165,7 @@ public final class SessionMigration implements MigrationSession {
                 } else if (entry.returnsRows && times.readsStored(statement.planned())) {
                     fixTime(cancellation);
                 }
-                return attempt(statement, attempt);
+                return attempt(attempt);
             });
             Transaction open = host.open();
             if (couldBlock
@@ -239,7 +239,7 @@ public final class SessionMigration implements MigrationSession {
                 || node instanceof SessionStatement.Execute;
     }
 
-    private Result attempt(HostStatement statement, Supplier<Result> plan) {
+    private Result attempt(Supplier<Result> plan) {
 
         Result result = null;
         try {
