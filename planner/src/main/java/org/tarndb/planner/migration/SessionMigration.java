@@ -125,7 +125,7 @@ public final class SessionMigration implements MigrationSession {
             Supplier<Function<Cancellation, Result>> repetition) {
         Statement node = statement.parsed().statement();
         if (fallback.isReplaying()) {
-            return attempt(attempt);
+            return attempt(statement, attempt);
         }
         if (host.isJob() || (log.start() == null && host.readOnly()) || isOutsideLog(node)) {
             return attempt.get();
@@ -162,10 +162,8 @@ public final class SessionMigration implements MigrationSession {
             result = fallback.retry(context, autoCommits, () -> {
                 if (cannotRepeat(node)) {
                     beforeEffect(true, cancellation);
-                } else if (entry.returnsRows && times.readsStored(statement.planned())) {
-                    fixTime(cancellation);
                 }
-                return attempt(attempt);
+                return attempt(statement, attempt);
             });
             Transaction open = host.open();
             if (couldBlock
@@ -239,7 +237,7 @@ public final class SessionMigration implements MigrationSession {
                 || node instanceof SessionStatement.Execute;
     }
 
-    private Result attempt(Supplier<Result> plan) {
+    private Result attempt(HostStatement statement, Supplier<Result> plan) {
 
         Result result = null;
         try {
@@ -253,6 +251,9 @@ public final class SessionMigration implements MigrationSession {
         }
         try {
             requireNoConflict();
+            if (isReturningRows() && times.readsStored(statement.planned())) {
+                fixTime(host.currentContext().cancellation());
+            }
             return result;
         } catch (TarnException e) {
             result.discard();
@@ -569,6 +570,11 @@ public final class SessionMigration implements MigrationSession {
         return sandbox.listener().draw(sequence, isRepairing() ? next : () -> log.draw(sequence, next));
     }
 
+    private boolean isReturningRows() {
+        StatementLog.Entry entry = log.running();
+        return entry != null && entry.returnsRows;
+    }
+
     /** Makes the times so far final. The client may send one back as a constant, which no replay could advance. */
     private void fixTime(Cancellation cancellation) {
         if (host.isMigration()) {
@@ -579,9 +585,8 @@ public final class SessionMigration implements MigrationSession {
     }
 
     /** Reports that a statement is about to read the time, which may make the migration take a new one. */
-    public void beforeTimeRead() {
-        StatementLog.Entry entry = log.running();
-        if (entry != null && entry.returnsRows && !isInSandbox()) {
+    public void beforeTimeRead(boolean isInTrigger) {
+        if (isReturningRows() && !isInTrigger && !isInSandbox()) {
             fixTime(host.currentContext().cancellation());
         }
     }
@@ -592,8 +597,7 @@ public final class SessionMigration implements MigrationSession {
         if (isLogged) {
             times.onRead(now, isInSandbox(), isInTrigger);
         }
-        StatementLog.Entry entry = log.running();
-        if (entry != null && entry.returnsRows) {
+        if (isReturningRows() && !isInTrigger) {
             times.onEscape();
         }
         return isLogged;

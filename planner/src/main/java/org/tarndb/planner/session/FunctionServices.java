@@ -218,7 +218,7 @@ class FunctionServices implements SessionServices {
     public Instant transactionTime(Instant statementTime) {
         SessionMigration migration = session.transaction().migration();
         if (migration != null) {
-            migration.beforeTimeRead();
+            migration.beforeTimeRead(triggerDepth() > 0);
         }
         Instant now = Objects.requireNonNullElse(session.transaction().startTime(), statementTime);
         if (migration == null || !migration.tryRecordTime(now, triggerDepth() > 0)) {
