@@ -368,7 +368,7 @@ public final class Migration implements MigrationHooks {
         history.rewind(statementNumber);
         draws.rewind();
         onUndo(false);
-        jobs.awaitUndone(cancellation);
+        jobs.awaitUndone(newStatement(cancellation));
         enabled = true;
         guard.begin(cancellation);
     }

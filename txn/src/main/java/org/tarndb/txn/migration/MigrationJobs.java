@@ -68,7 +68,7 @@ public final class MigrationJobs {
 
     private void apply(RunningStatement statement, Runnable ddl) {
         removeUndone(); // The statement may have restarted.
-        awaitUndone(statement.cancellation());
+        awaitUndone(statement);
         ddl.run();
         transaction.checkJobConflicts(statement.tip().catalog());
     }
@@ -249,17 +249,13 @@ public final class MigrationJobs {
     }
 
     /** Waits until the catalog has no undone job, which would reject a repetition of its statement. */
-    void awaitUndone(Cancellation cancellation) {
+    void awaitUndone(RunningStatement statement) {
         for (Job job : undone) {
-            Cancellation stop = transaction.abortSignal().newChild();
-            try (Cancellation.Registration registration = stop.follow(cancellation)) {
-                job.await(stop);
-            } catch (TarnException e) {
-                if (!job.isEnded()) {
-                    throw e;
-                }
+            while (!job.isEnded()) {
+                statement.waits().awaitConfirmed(statement.tip());
+                job.awaitRemoval();
             }
-            if (job.existsIn(transaction.context().pipeline.tip().catalog())) {
+            if (job.existsIn(statement.tip().catalog())) {
                 transaction.context().pipeline.requireWritable(); // Only the next leader can remove it.
             }
         }
