@@ -26,6 +26,7 @@ import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.Result;
 import org.tarndb.planner.api.Rows;
+import org.tarndb.planner.collect.Lists;
 import org.tarndb.planner.exec.modify.TableModify;
 import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.QueryPlan;
@@ -153,9 +154,10 @@ public final class SessionMigration implements MigrationSession {
         }
         StatementLog.Entry entry = new StatementLog.Entry(statement.sql());
         entry.readsSetting = hasEffects;
-        entry.returnsRows = node instanceof Query
+        entry.returnsTime = node instanceof Query
                 || (statement.planned().plan() instanceof TableModify plan
-                        && !plan.returning().isEmpty());
+                        && Lists.anyMatch(
+                                plan.columns(), column -> column.type().kind().isDateTime()));
         log.setRunning(entry);
         Result result = null;
         try {
@@ -251,7 +253,7 @@ public final class SessionMigration implements MigrationSession {
         }
         try {
             requireNoConflict();
-            if (isReturningRows() && times.readsStored(statement.planned())) {
+            if (mayReturnTime() && times.readsStored(statement.planned())) {
                 fixTime(host.currentContext().cancellation());
             }
             return result;
@@ -306,7 +308,7 @@ public final class SessionMigration implements MigrationSession {
         beforeEffect(true, cancellation);
         StatementLog.Entry entry = log.running();
         if (entry != null) {
-            entry.locks = entry.returnsRows && !host.isMigration();
+            entry.locks = entry.returnsTime && !host.isMigration();
         }
     }
 
@@ -570,9 +572,9 @@ public final class SessionMigration implements MigrationSession {
         return sandbox.listener().draw(sequence, isRepairing() ? next : () -> log.draw(sequence, next));
     }
 
-    private boolean isReturningRows() {
+    private boolean mayReturnTime() {
         StatementLog.Entry entry = log.running();
-        return entry != null && entry.returnsRows;
+        return entry != null && entry.returnsTime;
     }
 
     /** Makes the times so far final. The client may send one back as a constant, which no replay could advance. */
@@ -586,7 +588,7 @@ public final class SessionMigration implements MigrationSession {
 
     /** Reports that a statement is about to read the time, which may make the migration take a new one. */
     public void beforeTimeRead(boolean isInTrigger) {
-        if (isReturningRows() && !isInTrigger && !isInSandbox()) {
+        if (mayReturnTime() && !isInTrigger && !isInSandbox()) {
             fixTime(host.currentContext().cancellation());
         }
     }
@@ -597,7 +599,7 @@ public final class SessionMigration implements MigrationSession {
         if (isLogged) {
             times.onRead(now, isInSandbox(), isInTrigger);
         }
-        if (isReturningRows() && !isInTrigger) {
+        if (mayReturnTime() && !isInTrigger) {
             times.onEscape();
         }
         return isLogged;

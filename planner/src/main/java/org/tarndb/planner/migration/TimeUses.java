@@ -28,6 +28,7 @@ import org.tarndb.planner.exec.modify.ColumnValue;
 import org.tarndb.planner.exec.modify.TableModify;
 import org.tarndb.planner.exec.statement.QueryPlan;
 import org.tarndb.planner.expr.ColumnRef;
+import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.function.StoredTimes;
 import org.tarndb.planner.prepare.PlannedStatement;
 import org.tarndb.storage.catalog.Catalog;
@@ -300,7 +301,9 @@ final class TimeUses implements StoredTimes {
         if (firstLooseRead >= 0
                 && ordinary != null
                 && mayStore
-                && !(plans.size() == 1 && plans.iterator().next().plan() instanceof TableModify)) {
+                && !(plans.size() == 1
+                        && plans.iterator().next().plan() instanceof TableModify plan
+                        && Lists.noneMatch(plan.returning(), value -> Exprs.mayReadTime(value.source())))) {
             ordinary.isCompared = true;
         }
         for (PlannedStatement planned : uses.isEmpty() ? Set.<PlannedStatement>of() : plans) {
