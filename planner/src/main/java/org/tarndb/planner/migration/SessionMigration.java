@@ -1,6 +1,7 @@
 package org.tarndb.planner.migration;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -25,6 +26,7 @@ import org.tarndb.parser.ast.statement.StartTransaction;
 import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.Result;
+import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.collect.Lists;
 import org.tarndb.planner.exec.modify.TableModify;
@@ -41,6 +43,7 @@ import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCategory;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.TypeKind;
 import org.tarndb.storage.version.SequencePosition;
 import org.tarndb.txn.Transaction;
 import org.tarndb.txn.ddl.BlockingRequiredException;
@@ -68,6 +71,9 @@ public final class SessionMigration implements MigrationSession {
     private boolean hasEffects;
     /** Whether {@code now()} must stay the same, because the client or a statement that no replay can reach has it. */
     private boolean isTimeFixed;
+
+    /** Whether the rows of a query, which read the time only as they are fetched, may tell it to the client. */
+    private boolean hasTimeQuery;
 
     public SessionMigration(MigrationHost host) {
         this.host = host;
@@ -136,7 +142,7 @@ public final class SessionMigration implements MigrationSession {
         if (unlogged != null) {
             times.onRead(unlogged, false, false);
             times.onEscape();
-            isTimeFixed |= host.onlineDdl() != OnlineDdl.REQUIRE;
+            isTimeFixed |= (hasTimeQuery || log.start() == null) && host.onlineDdl() != OnlineDdl.REQUIRE;
         }
         if (log.isFull()) {
             fallback.retry(context, false, () -> seal(statement.sql(), cancellation));
@@ -154,10 +160,8 @@ public final class SessionMigration implements MigrationSession {
         }
         StatementLog.Entry entry = new StatementLog.Entry(statement.sql());
         entry.readsSetting = hasEffects;
-        entry.returnsTime = node instanceof Query
-                || (statement.planned().plan() instanceof TableModify plan
-                        && Lists.anyMatch(
-                                plan.columns(), column -> column.type().kind().isDateTime()));
+        entry.returnsTime = canReturnTime(node, statement.planned());
+        hasTimeQuery |= entry.returnsTime || cannotRepeat(node);
         log.setRunning(entry);
         Result result = null;
         try {
@@ -208,6 +212,18 @@ public final class SessionMigration implements MigrationSession {
                 restartLog(); // A replay can only skip a statement that has done nothing but lock.
             }
         }
+    }
+
+    /** Returns whether a result can tell the client a time. One with only counts or keys of a table cannot. */
+    private static boolean canReturnTime(Statement node, PlannedStatement planned) {
+        List<ResultColumn> columns = planned.plan().columns();
+        return node instanceof Query
+                ? planned.sizes().isEmpty()
+                        || Lists.anyMatch(
+                                columns,
+                                column -> !column.type().kind().isInteger()
+                                        && column.type().kind() != TypeKind.BOOLEAN)
+                : Lists.anyMatch(columns, column -> column.type().kind().isDateTime());
     }
 
     /** Returns whether a statement has no effect on the transaction, or one that the session reports itself. */
@@ -361,6 +377,7 @@ public final class SessionMigration implements MigrationSession {
         fallback.onEnd();
         hasEffects = false;
         isTimeFixed = false;
+        hasTimeQuery = false;
     }
 
     // The fallback

@@ -65,7 +65,7 @@ final class StatementLog {
         /** Whether it may read a setting that an earlier function or routine has computed. */
         boolean readsSetting;
 
-        /** Whether it is a query, or has RETURNING with a date or time. */
+        /** Whether its result may tell the client a time. */
         boolean returnsTime;
 
         /** Whether it has an effect that a rollback keeps, or has ended the transaction, so that no replay may pass it. */

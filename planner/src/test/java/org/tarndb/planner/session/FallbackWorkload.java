@@ -53,8 +53,8 @@ final class FallbackWorkload implements MigrationSchedule.Workload {
             "SELECT count(*) FROM $t WHERE v IS NULL",
             "SELECT v FROM $t WHERE id = 10",
             "SELECT v FROM $t WHERE id = 11 FOR UPDATE",
+            "SELECT count(*) FROM $t WHERE created > now()",
             "DO 'BEGIN PERFORM count(*) FROM $t WHERE created > now(); END'",
-            "SELECT 1",
             "DO 'BEGIN IF EXISTS (SELECT FROM $t WHERE v IS NULL) THEN RAISE ''nulls''; END IF; END'",
             "DO 'BEGIN PERFORM set_config(''m.sum'', (SELECT sum(v) FROM $t)::text, true); END'"
                     + " | INSERT INTO facts SELECT $v, nullif(current_setting('m.sum'), '')::bigint",
