@@ -310,6 +310,7 @@ class PrivilegeRulesTest {
         String ungranted = " FROM h AS OF CSN " + run(admin, csn).get(0);
         run(admin, "GRANT SELECT (id) ON h TO eve");
         String oneColumn = " FROM h AS OF CSN " + run(admin, csn).get(0);
+        String granted = run(admin, "SELECT clock_timestamp()::text").get(0);
         run(admin, "ALTER TABLE h DROP hidden; GRANT SELECT ON h TO eve; ALTER TABLE h ENABLE ROW LEVEL SECURITY");
         run(admin, "CREATE POLICY p ON h USING (id > 1)");
         String restricted = " FROM h AS OF CSN " + run(admin, csn).get(0);
@@ -322,7 +323,7 @@ class PrivilegeRulesTest {
         assertEquals(List.of("1"), run(eve, "SELECT id" + oneColumn));
         assertDenied("SELECT hidden" + oneColumn);
         assertDenied("SELECT id" + ungranted);
-        run(eve, "CREATE TEMP VIEW earlier AS SELECT id" + oneColumn);
+        run(eve, "CREATE TEMP VIEW earlier AS SELECT id FROM h FOR SYSTEM_TIME AS OF '" + granted + "'");
         assertEquals(List.of("1"), run(eve, "TABLE earlier"));
         assertDenied("SELECT 1 FROM h WHERE EXISTS (SELECT" + ungranted + ")");
         run(admin, "ALTER TABLE h OWNER TO eve");
