@@ -98,6 +98,10 @@ final class DigestedRows extends ForwardingRows {
         }
     }
 
+    boolean isOpen() {
+        return isOpen;
+    }
+
     @Override
     public void close() {
         isOpen = false;

@@ -72,7 +72,10 @@ public final class SessionMigration implements MigrationSession {
     /** Whether {@code now()} must stay the same, because the client or a statement that no replay can reach has it. */
     private boolean isTimeFixed;
 
-    /** Whether the rows of a query, which read the time only as they are fetched, may tell it to the client. */
+    /** The latest result that may tell the client a time, which it reads only as it is fetched, or null once closed. */
+    private @Nullable DigestedRows timeRows;
+
+    /** Whether a cursor or an earlier result may do so too. */
     private boolean hasTimeQuery;
 
     public SessionMigration(MigrationHost host) {
@@ -142,8 +145,10 @@ public final class SessionMigration implements MigrationSession {
         if (unlogged != null) {
             times.onRead(unlogged, false, false);
             times.onEscape();
-            isTimeFixed |= (hasTimeQuery || log.start() == null) && host.onlineDdl() != OnlineDdl.REQUIRE;
+            isTimeFixed |=
+                    (hasTimeQuery || timeRows != null || log.start() == null) && host.onlineDdl() != OnlineDdl.REQUIRE;
         }
+        timeRows = timeRows != null && timeRows.isOpen() ? timeRows : null;
         if (log.isFull()) {
             fallback.retry(context, false, () -> seal(statement.sql(), cancellation));
         }
@@ -161,7 +166,7 @@ public final class SessionMigration implements MigrationSession {
         StatementLog.Entry entry = new StatementLog.Entry(statement.sql());
         entry.readsSetting = hasEffects;
         entry.returnsTime = canReturnTime(node, statement.planned());
-        hasTimeQuery |= entry.returnsTime || cannotRepeat(node);
+        hasTimeQuery |= cannotRepeat(node);
         log.setRunning(entry);
         Result result = null;
         try {
@@ -190,7 +195,13 @@ public final class SessionMigration implements MigrationSession {
                 log.add(entry, repetition.get(), context.parameters().heapBytes(), Result.ofCount(0), false);
                 return result;
             }
-            return log.add(entry, repetition.get(), context.parameters().heapBytes(), result, hasCount);
+            Result logged =
+                    log.add(entry, repetition.get(), context.parameters().heapBytes(), result, hasCount);
+            if (entry.returnsTime && logged.rows() instanceof DigestedRows rows) {
+                hasTimeQuery |= timeRows != null;
+                timeRows = rows;
+            }
+            return logged;
         } catch (TarnException e) {
             if (log.start() != null
                     && !e.isDeferred()
@@ -218,12 +229,16 @@ public final class SessionMigration implements MigrationSession {
     private static boolean canReturnTime(Statement node, PlannedStatement planned) {
         List<ResultColumn> columns = planned.plan().columns();
         return node instanceof Query
-                ? planned.sizes().isEmpty()
+                ? !readsTable(planned)
                         || Lists.anyMatch(
                                 columns,
                                 column -> !column.type().kind().isInteger()
                                         && column.type().kind() != TypeKind.BOOLEAN)
                 : Lists.anyMatch(columns, column -> column.type().kind().isDateTime());
+    }
+
+    static boolean readsTable(PlannedStatement planned) {
+        return !planned.sizes().isEmpty() || Lists.anyMatch(planned.sources(), TableDef.class::isInstance);
     }
 
     /** Returns whether a statement has no effect on the transaction, or one that the session reports itself. */
@@ -377,6 +392,7 @@ public final class SessionMigration implements MigrationSession {
         fallback.onEnd();
         hasEffects = false;
         isTimeFixed = false;
+        timeRows = null;
         hasTimeQuery = false;
     }
 

@@ -313,7 +313,7 @@ final class TimeUses implements StoredTimes {
             if (planned.executable() instanceof TableModify plan) {
                 compareKeys(plan);
             }
-            if (hasRead && ordinary != null && !planned.sizes().isEmpty()) {
+            if (hasRead && ordinary != null && SessionMigration.readsTable(planned)) {
                 ordinary.selections = 1;
                 ordinary.dependsOnRows = true;
             }

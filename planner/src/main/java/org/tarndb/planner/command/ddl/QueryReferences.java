@@ -71,9 +71,7 @@ class QueryReferences extends ObjectReferences {
     }
 
     /**
-     * Throws FEATURE_NOT_SUPPORTED if a new definition determines a CSN itself, instead of taking it from its caller.
-     *
-     */
+     * Throws FEATURE_NOT_SUPPORTED if a new definition determines a CSN itself, instead of taking it from its caller. */
     static void rejectFixedCsn(Node root) {
         for (NamedTable table : find(NamedTable.class, root)) {
             if (table.asOf() instanceof NamedTable.AsOf.AtCsn at && !isArgument(at.csn())) {
