@@ -231,7 +231,8 @@ class RowSecurityTest {
         String sql = "SELECT id FROM t AS OF CSN "
                 + run(admin, "SELECT confirmed_csn FROM information_schema.tarn_database")
                         .get(0);
-        run(eve, "CREATE VIEW earlier AS " + sql);
+        String time = run(admin, "SELECT clock_timestamp()::text").get(0);
+        run(eve, "CREATE VIEW earlier AS SELECT id FROM t FOR SYSTEM_TIME AS OF '" + time + "'");
         assertEquals(List.of("1", "2"), run(eve, sql));
         run(
                 admin,

@@ -147,7 +147,7 @@ class SpillTest {
     void reportsSpills() {
         assertFalse(client.text("EXPLAIN ANALYZE " + SORT + " DESC LIMIT 50").matches(".*spilled=[1-9].*"));
         String plan = client.text("EXPLAIN ANALYZE " + SORT);
-        assertTrue(plan.matches(".*Sort [^)]*spilled=[1-9].*Memory: peak=[1-9].*"), plan);
+        assertTrue(plan.matches(".*Sort [^]]*][^)]*spilled=[1-9].*Memory: peak=[1-9].*"), plan);
         assertEquals(
                 1L, client.value("SELECT value FROM information_schema.tarn_metrics WHERE name = 'spill.statements'"));
     }
