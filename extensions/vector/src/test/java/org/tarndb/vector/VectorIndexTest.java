@@ -228,7 +228,8 @@ class VectorIndexTest {
     }
 
     private boolean usesIndex(Connection connection, String query) throws SQLException {
-        return run(connection, "EXPLAIN ANALYZE " + query).matches(".*NearestScan.*TopN[^(]*\\(never executed.*");
+        return run(connection, "EXPLAIN ANALYZE " + query)
+                .matches(".*NearestScan.*TopN[^=]* rows=\\d+ +\\(never executed.*");
     }
 
     @ParameterizedTest

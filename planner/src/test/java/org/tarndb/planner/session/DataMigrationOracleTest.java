@@ -60,7 +60,7 @@ class DataMigrationOracleTest {
     void fallbacksEqualSerialReplay() {
         long first = Long.getLong("seed", 0);
         int lateFallbacks = 0;
-        LongStream seeds = LongStream.range(first, first + Integer.getInteger("schedules", Sweep.count(12, 120)));
+        LongStream seeds = LongStream.range(first, first + Integer.getInteger("schedules", Sweep.count(16, 120)));
         // In seed 15990, a replay with a savepoint meets 0A000. In 18263, a streamed query reads the time.
         for (long seed : LongStream.concat(seeds, LongStream.of(15990, 18263)).toArray()) {
             MigrationSchedule schedule = withFallbacks(seed);
