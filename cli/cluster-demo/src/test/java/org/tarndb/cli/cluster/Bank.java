@@ -67,8 +67,13 @@ final class Bank {
         }
     }
 
-    static void awaitBuilds(LocalCluster cluster) throws InterruptedException {
+    /** @param mayFail whether the fault entitles the leader to fail a build, which is then repeated */
+    static void awaitBuilds(LocalCluster cluster, boolean mayFail) throws InterruptedException {
         for (String table : TABLES) {
+            if (mayFail) {
+                cluster.runIdempotent(
+                        "CREATE INDEX IF NOT EXISTS " + table + "_ticket ON " + table + " (ticket) ONLINE NOWAIT");
+            }
             cluster.awaitIndex(table, table + "_ticket");
         }
     }

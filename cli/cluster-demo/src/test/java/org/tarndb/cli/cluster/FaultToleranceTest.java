@@ -92,8 +92,9 @@ class FaultToleranceTest {
         nemesis.inject(fault, leader, victim);
         cluster.start();
         LocalCluster.Condition progress = nemesis.clients().progress();
-        Bank.awaitBuilds(cluster);
-        migrations.await(fault == Fault.FULL_DISK || fault == Fault.DAMAGE);
+        boolean mayFail = fault == Fault.FULL_DISK || fault == Fault.DAMAGE;
+        Bank.awaitBuilds(cluster, mayFail);
+        migrations.await(mayFail);
         cluster.await("commits after the repair", progress);
         nemesis.clients().whilePaused(() -> {
             lists.resolveOutcomes(cluster);
