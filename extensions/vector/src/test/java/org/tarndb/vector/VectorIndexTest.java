@@ -229,7 +229,7 @@ class VectorIndexTest {
 
     private boolean usesIndex(Connection connection, String query) throws SQLException {
         return run(connection, "EXPLAIN ANALYZE " + query)
-                .matches(".*NearestScan.*TopN[^=]* rows=\\d+ +\\(never executed.*");
+                .matches(".*NearestScan.*TopN(?>.*? rows=)\\d+ +\\(never executed.*");
     }
 
     @ParameterizedTest
