@@ -176,6 +176,8 @@ class FormatUpgradeTest {
     @Test
     void keepsPublicationAndViewOfTableSnapshot() throws Exception {
         try (Connection connection = open("publisher")) {
+            // The view lists a publication once its worker has started.
+            FormatCompatibilityTest.await(connection, "SELECT count(*) > 0 FROM information_schema.tarn_publications");
             assertEquals(
                     List.of("feed"),
                     query(connection, "SELECT publication_name FROM information_schema.tarn_publications"));
