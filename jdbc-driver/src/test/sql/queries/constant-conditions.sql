@@ -40,3 +40,17 @@ SELECT j || '1.00' FROM t GROUP BY j || '1.0';
 CREATE INDEX ON t (((j || '1.0') ->> 1));
 SELECT count(*) FROM t WHERE (j || '1.00') ->> 1 = '1.0';
 --> 0
+
+-- A condition without columns sees the start of the transaction, not that of its statement.
+BEGIN;
+SELECT set_config('test.start', now()::text, true) IS NULL, pg_sleep(0.002) IS NULL;
+--> false|false
+DO $$ BEGIN EXECUTE format('CREATE VIEW later AS SELECT id FROM t WHERE now() > %L', current_setting('test.start')); END $$;
+SELECT count(*) FROM later;
+--> 0
+DO $$ BEGIN EXECUTE format('DELETE FROM t WHERE CURRENT_TIMESTAMP <> %L', now()); END $$;
+DO $$ BEGIN EXECUTE format('DELETE FROM t WHERE %L::text::timestamptz > %L', 'now', now()); END $$;
+DO $$ DECLARE start timestamptz := now(); BEGIN DELETE FROM t WHERE now() > start OR id < 0; END $$;
+SELECT count(*) > 0 FROM t;
+--> true
+ROLLBACK;

@@ -203,7 +203,7 @@ public final class PlanGuards {
     /** Returns NaN if a value is missing or fails. The execution reports the error if it needs that value. */
     private static double measure(Probe probe, ReadView view, EvaluationContext execution) {
         try {
-            return probe.measure(view, new Values(execution));
+            return probe.measure(view, new Values(execution, false));
         } catch (TarnException e) {
             return Double.NaN;
         }
@@ -246,7 +246,7 @@ public final class PlanGuards {
 
     /** Returns whether a condition is TRUE, or null if that is unknown. The plan may rely on the answer. */
     public @Nullable Boolean isTrue(Expr condition) {
-        if (!isObservable(condition)) {
+        if (!isObservable(condition) || Exprs.mayReadTime(condition)) {
             return null;
         }
         CompiledExpr compiled = ExprCompiler.compile(condition);
@@ -271,7 +271,7 @@ public final class PlanGuards {
     private @Nullable Boolean decide(Object key, boolean needsParameters, Predicate<EvaluationContext> test) {
         double outcome = outcomes.computeIfAbsent(key, unused -> {
             Probe probe = (ignored, values) ->
-                    needsParameters && isPreparing(values) ? Double.NaN : test.test(values) ? 1 : 0;
+                    needsParameters && isPreparing(values) ? Double.NaN : test.test(new Values(values, true)) ? 1 : 0;
             double measured = needsParameters ? Double.NaN : measure(probe, view, ConstantContext.INSTANCE);
             if (Double.isNaN(measured)) {
                 measured = measure(probe, view, execution);
@@ -329,8 +329,12 @@ public final class PlanGuards {
         return outcome;
     }
 
-    /** The part of an execution that a probe can see. In particular, a function cannot run statements in it. */
-    private record Values(EvaluationContext execution) implements EvaluationContext {
+    /**
+     * The part of an execution that a probe can see. In particular, a function cannot run statements in it.
+     *
+     * @param isExact whether the result of the statement relies on the probe
+     */
+    private record Values(EvaluationContext execution, boolean isExact) implements EvaluationContext {
         @Override
         public Parameters parameters() {
             return execution.parameters();
@@ -343,7 +347,8 @@ public final class PlanGuards {
 
         @Override
         public Instant transactionTime() {
-            return statementTime(); // Close enough for an estimate, on which no result depends.
+            // Only the execution may read the time, which a migration tracks and can still replace.
+            return isExact ? ConstantContext.INSTANCE.transactionTime() : statementTime();
         }
 
         @Override
