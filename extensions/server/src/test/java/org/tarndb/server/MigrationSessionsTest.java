@@ -22,6 +22,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -60,13 +61,15 @@ class MigrationSessionsTest {
             TestServer.run(migration, "SET online_ddl = " + setting + "; SET online_dml = " + dml);
             TestServer.run(writer, "SET lock_timeout = 0"); // It may wait for several statements in a cold JVM.
             CompletableFuture<?> write = CompletableFuture.completedFuture("");
-
+            String result = "";
             for (String line : script.lines().skip(1).toList()) {
                 if (line.startsWith("M")) {
-                    if (runUnlessRejected(migration, line, setting)) {
-                        continue;
+                    String values = runUnlessRejected(migration, line.replace("$result", result), setting);
+                    if (values == null) {
+                        break;
                     }
-                    break;
+                    result = line.matches("M: (SELECT|EXECUTE|.* RETURNING) .*") ? values : result;
+                    continue;
                 }
                 write = write.thenRunAsync(() -> run(writer, line), threads);
                 while (!write.isDone() && server.run(WAITS).equals("0")) {
@@ -131,6 +134,12 @@ class MigrationSessionsTest {
                 "DO $$ BEGIN RAISE NOTICE '%', now(); END $$; UPDATE t SET updated = now()",
                 "DO $$ BEGIN ALTER TABLE t ADD c timestamptz DEFAULT now(); END $$; UPDATE t SET updated = now()",
                 "UPDATE t SET updated = now() WHERE created <= now(); INSERT INTO history VALUES (now())",
+                "UPDATE t SET updated = now(); SELECT at FROM history WHERE at < now() - interval '1 day'",
+                "ALTER TABLE t ADD u uuid UNIQUE DEFAULT uuidv7(); CREATE TABLE c (u uuid REFERENCES t (u), v uuid);"
+                        + " INSERT INTO c SELECT u FROM t; UPDATE c SET v = (SELECT u FROM t WHERE t.u = c.u);"
+                        + " UPDATE t SET updated = now() FROM c WHERE c.v = t.u",
+                "DO $$ BEGIN IF NOT EXISTS (SELECT FROM history) THEN INSERT INTO history VALUES (now()); END IF; END $$;"
+                        + " UPDATE t SET updated = now()",
                 "CREATE SEQUENCE s; UPDATE t SET n = nextval('s'), updated = CURRENT_TIMESTAMP"
             })
     void usualClockAndSequenceStayOnline(String sql) throws SQLException {
@@ -170,6 +179,29 @@ class MigrationSessionsTest {
             TestServer.run(migration, "BEGIN; ALTER TABLE t ADD n int;" + sql);
             server.run("INSERT INTO t VALUES (now())");
             TestServer.assertState("0A000", () -> TestServer.run(migration, "COMMIT"));
+        }
+    }
+
+    @Test
+    void uniqueKeyRejectsEqualTimes() throws SQLException {
+        try (TestServer server = new TestServer();
+                Connection migration = server.connect("options=-c%20online_ddl=prefer")) {
+            server.run("CREATE TABLE t (id int); INSERT INTO t VALUES (1)");
+            TestServer.run(migration, "BEGIN; ALTER TABLE t ADD at timestamptz UNIQUE; UPDATE t SET at = now()");
+            server.run("INSERT INTO t VALUES (2)");
+            TestServer.assertState("23505", () -> TestServer.run(migration, "COMMIT"));
+        }
+    }
+
+    @Test
+    void validationAcceptsNewerRows() throws SQLException {
+        try (TestServer server = new TestServer();
+                Connection migration = server.connect("options=-c%20online_ddl=require")) {
+            server.run("CREATE TABLE t (at timestamptz); ALTER TABLE t ADD CONSTRAINT k CHECK (at <= now()) NOT VALID");
+            TestServer.run(migration, "BEGIN; CREATE TABLE other ()");
+            server.run("INSERT INTO t VALUES (now())");
+            TestServer.run(migration, "ALTER TABLE t VALIDATE CONSTRAINT k; COMMIT");
+            assertEquals("t", server.run("SELECT convalidated FROM pg_constraint WHERE conname = 'k'"));
         }
     }
 
@@ -272,11 +304,10 @@ class MigrationSessionsTest {
                 : server.connect("preferQueryMode=" + protocol);
     }
 
-    /** Returns false after rolling back a migration that {@code require} has rejected. */
-    private static boolean runUnlessRejected(Connection migration, String line, String setting) {
+    /** Returns the result, or null after rolling back a migration that {@code require} has rejected. */
+    private static @Nullable String runUnlessRejected(Connection migration, String line, String setting) {
         try {
-            run(migration, line);
-            return true;
+            return run(migration, line);
         } catch (CompletionException e) {
             if (!(setting.equals("require")
                     && e.getCause() instanceof SQLException error
@@ -284,15 +315,16 @@ class MigrationSessionsTest {
                 throw e;
             }
             run(migration, "M: ROLLBACK");
-            return false;
+            return null;
         }
     }
 
-    private static void run(Connection connection, String line) {
+    private static String run(Connection connection, String line) {
         String[] step = line.substring("M: ".length()).split(" --> ", 2);
         try {
             String values = TestServer.run(connection, step[0]);
             assertEquals(step.length > 1 ? step[1] : values, values, line);
+            return values;
         } catch (SQLException e) {
             throw new CompletionException(line, e);
         }

@@ -50,10 +50,7 @@ public final class PgCryptoExtension extends BundledExtension {
                 .random();
         d.scalar("gen_random_bytes(count integer) -> bytea", "Up to 1024 random bytes.", PgCryptoExtension::randomBytes)
                 .random();
-        d.scalar(
-                        "gen_random_uuid() -> uuid",
-                        "Random UUID.",
-                        a -> a.context().entropy().nextUuid())
+        d.scalar("gen_random_uuid() -> uuid", "Random UUID.", a -> a.context().randomUuid())
                 .random();
     }
 

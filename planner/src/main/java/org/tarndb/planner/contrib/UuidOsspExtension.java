@@ -33,10 +33,7 @@ public final class UuidOsspExtension extends BundledExtension {
                 "uuid_generate_v3(namespace uuid, name text) -> uuid",
                 "Name-based UUID that uses MD5.",
                 a -> nameBased(a, DigestUtils.getMd5Digest(), 3));
-        d.scalar(
-                        "uuid_generate_v4() -> uuid",
-                        "Random UUID.",
-                        a -> a.context().entropy().nextUuid())
+        d.scalar("uuid_generate_v4() -> uuid", "Random UUID.", a -> a.context().randomUuid())
                 .random();
         d.scalar(
                 "uuid_generate_v5(namespace uuid, name text) -> uuid",

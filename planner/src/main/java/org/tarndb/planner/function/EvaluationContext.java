@@ -1,6 +1,7 @@
 package org.tarndb.planner.function;
 
 import java.time.Instant;
+import java.util.UUID;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.Parameters;
@@ -20,6 +21,10 @@ public interface EvaluationContext {
     /** Returns the value of {@code now()}. A migration records this as a use of the time. */
     default Instant transactionTime() {
         return session().services().transactionTime(statementTime());
+    }
+
+    default UUID randomUuid() {
+        return session().services().randomUuid(entropy());
     }
 
     SessionInfo session();

@@ -67,7 +67,7 @@ public sealed interface Function permits Intrinsic, FunctionDefinition {
     default boolean readsTime() {
         return input() == Input.CLOCK
                 || switch (sqlName()) {
-                    case "statement_timestamp", "clock_timestamp", "timeofday" -> true;
+                    case "statement_timestamp", "clock_timestamp", "timeofday", "uuidv7" -> true;
                     default -> false;
                 };
     }

@@ -6,12 +6,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.Notice;
 import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.UserDef;
+import org.tarndb.storage.env.Entropy;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
@@ -264,6 +266,11 @@ public interface SessionServices {
     /** Returns whether {@link #setSeed} has been called. */
     default boolean isSeeded() {
         return false;
+    }
+
+    /** Returns a random UUID, which is the same one when a migration replays the statement. */
+    default UUID randomUuid(Entropy entropy) {
+        return entropy.nextUuid();
     }
 
     /** Returns the current time in epoch microseconds, adjusted to be greater than the previous result. */

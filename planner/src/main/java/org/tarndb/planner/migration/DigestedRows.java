@@ -3,19 +3,24 @@ package org.tarndb.planner.migration;
 import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.ForwardingRows;
 import org.tarndb.planner.api.ListRows;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.Representation;
 import org.tarndb.storage.type.SqlType;
 
 /** A result that keeps a digest of the rows that the client has fetched. Not thread-safe. */
 final class DigestedRows extends ForwardingRows {
     private static final long MULTIPLIER = 0x9e3779b97f4a7c15L;
+    private static final int CHARACTERS_PER_WORD = Long.SIZE / Character.SIZE;
 
-    /** The current row, so that each value is decoded once. */
+    private final List<ResultColumn> columns;
+
+    /** The objects of the current row, so that each value is decoded once. */
     private final @Nullable Object[] row;
 
     private long digest;
@@ -31,7 +36,8 @@ final class DigestedRows extends ForwardingRows {
 
     DigestedRows(Rows source) {
         super(source);
-        row = new Object[source.columns().size()];
+        columns = source.columns();
+        row = new Object[columns.size()];
     }
 
     @Override
@@ -48,10 +54,8 @@ final class DigestedRows extends ForwardingRows {
             hasEnded = !found;
             mix(found ? 1 : 0);
         }
-        List<ResultColumn> columns = source.columns();
         for (int i = 0; found && i < row.length; i++) {
-            row[i] = source.get(i);
-            add(columns.get(i).type(), row[i]);
+            add(i, columns.get(i).type());
         }
         return found;
     }
@@ -62,16 +66,30 @@ final class DigestedRows extends ForwardingRows {
         return value != null ? value : source.getObject(column);
     }
 
-    private void add(SqlType type, @Nullable Object value) {
-        if (value instanceof Long || value instanceof Integer) {
-            mix(((Number) value).longValue());
-        } else if (value != null) {
-            String text = value instanceof String string ? string : type.format(value, ZoneOffset.UTC);
-            for (int i = 0; i < text.length(); i++) {
-                mix(text.charAt(i));
+    private void add(int column, SqlType type) {
+        row[column] = null;
+        if (source.isNull(column)) {
+            mix(-1);
+        } else if (type.representation() == Representation.LONG) {
+            mix(-2);
+            mix(source.getLong(column));
+        } else {
+            Object value = Objects.requireNonNull(source.get(column));
+            row[column] = value;
+            add(value instanceof String text ? text : type.format(value, ZoneOffset.UTC));
+        }
+    }
+
+    private void add(String text) {
+        long word = 0;
+        mix(text.length());
+        for (int i = 0; i < text.length(); i++) {
+            word = word << Character.SIZE | text.charAt(i);
+            if (i % CHARACTERS_PER_WORD == CHARACTERS_PER_WORD - 1) {
+                mix(word);
             }
         }
-        mix(value == null ? -1 : -2);
+        mix(word);
     }
 
     private void mix(long value) {
@@ -107,6 +125,6 @@ final class DigestedRows extends ForwardingRows {
         isOpen = false;
         source.close();
         Arrays.fill(row, null);
-        source = new ListRows(source.columns(), List.of()); // The log must not retain the rows.
+        source = new ListRows(columns, List.of()); // The log must not retain the rows.
     }
 }

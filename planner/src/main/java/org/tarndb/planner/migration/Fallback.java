@@ -50,9 +50,13 @@ final class Fallback {
     private final TimeUses times;
     private final UsedNames names;
     private final UpdateCounts counts;
+    private final DrawnColumns drawnColumns;
 
     /** The statements for which the transaction has sent a warning. */
     private final Set<String> warnings = new HashSet<>();
+
+    /** Whether a command has run under an exception handler, which could catch an error that a round finds later. */
+    private boolean hasHandledCommand;
 
     // The client's running statement or commit
 
@@ -68,12 +72,19 @@ final class Fallback {
 
     private boolean wantsRestage;
 
-    Fallback(MigrationHost host, StatementLog log, TimeUses times, UsedNames names, UpdateCounts counts) {
+    Fallback(
+            MigrationHost host,
+            StatementLog log,
+            TimeUses times,
+            UsedNames names,
+            UpdateCounts counts,
+            DrawnColumns drawnColumns) {
         this.host = host;
         this.log = log;
         this.times = times;
         this.names = names;
         this.counts = counts;
+        this.drawnColumns = drawnColumns;
     }
 
     boolean isRetrying() {
@@ -104,7 +115,12 @@ final class Fallback {
         hasStarted = isRetrying;
     }
 
+    void onHandledCommand() {
+        hasHandledCommand = true;
+    }
+
     void onEnd() {
+        hasHandledCommand = false;
         warnings.clear();
     }
 
@@ -172,20 +188,34 @@ final class Fallback {
         if (CONFLICTS.contains(error.code()) || (error.isDeferred() && names.findChanged() != null)) {
             return mayBlock && (isBlocking || previous == Replay.ONLINE) ? Replay.BLOCK_ALL : Replay.ONLINE;
         }
+        if (error.code() == ErrorCode.UNIQUE_VIOLATION
+                && error.isDeferred()
+                && previous == null
+                && log.hasSharedDraws()
+                && !isDoubtful(error, open)) {
+            log.forgetDraws(); // A writer may have stored a value that a stage has drawn, and moved the counter
+            // past it.
+            return Replay.ONLINE;
+        }
         boolean isUnrepairable = error.code() == ErrorCode.OUT_OF_MEMORY
                 ? !isBlocking && open != null && open.migrations().hasStages()
                 : error.code() == ErrorCode.FEATURE_NOT_SUPPORTED && error.isDeferred();
         if (!mayBlock || !(isUnrepairable || isDoubtful(error, open))) {
             return previous != Replay.ONLINE && isDoubtful(error, open) ? Replay.ONLINE : null;
         }
-        return times.hasAny() || isBlocking || log.recent() == null ? Replay.BLOCK_ALL : Replay.BLOCK_RECENT;
+        return times.hasAny() || drawnColumns.areOrdered() || isBlocking || log.recent() == null
+                ? Replay.BLOCK_ALL
+                : Replay.BLOCK_RECENT;
     }
 
-    /** Returns whether a row that has failed may be valid with one time and dense sequences. */
+    /** Returns whether a row that has failed may be valid with one time and dense sequences, or be handled. */
     private boolean isDoubtful(TarnException error, @Nullable Transaction open) {
         return open != null
                 && (RowConversion.isRowError(error)
                         ? open.migrations().migration().mayCauseErrors()
+                                || (hasHandledCommand
+                                        && error.isDeferred()
+                                        && open.migrations().hasStages())
                         : error.code() != ErrorCode.FEATURE_NOT_SUPPORTED
                                 && DataStatement.dependsOnRow(error)
                                 && times.areMixed(open.migrations().migrationTime()));
@@ -196,8 +226,7 @@ final class Fallback {
         Transaction open = host.open();
         TarnException error = host.onlineDdl() == OnlineDdl.REQUIRE && host.isMigration() && isDoubtful(cause, open)
                 ? Migration.mustBlock(
-                        "Only a run with one value of now() and without gaps in its sequences can confirm this error: "
-                                + cause.primaryMessage() + ".")
+                        "Only a run while writers wait can confirm this error: " + cause.primaryMessage() + ".")
                 : cause;
         if (open != null && open.pendingConflict() != null) {
             open.rollBackIfFailed(cancellation);
@@ -233,12 +262,18 @@ final class Fallback {
             if (!yields) {
                 migration.lockDeferred(cancellation);
             }
+            if (migration.hasDrawsOutOfOrder()) {
+                log.forgetDraws();
+            }
         } else if (kind == Replay.RESTAGE && !host.onlineDml()) {
             log.writtenIds().forEach(counts::tolerate);
         }
         isRewound = true;
         hasStarted = true;
         names.clear();
+        if (from == log.start()) {
+            drawnColumns.clear();
+        }
         times.truncate(from.timeUses());
         log.rewind(from);
         if (releasesReads) {

@@ -12,6 +12,9 @@ public interface HostStatement {
 
     PlannedStatement planned();
 
+    /** Returns the traits of the current plan. */
+    StatementTraits traits();
+
     /** Resolves the statement's names again if the session's search path has changed. */
     void followSearchPath(Cancellation cancellation);
 }

@@ -1,41 +1,21 @@
 package org.tarndb.planner.migration;
 
 import java.time.Instant;
-import java.util.List;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.ast.query.Query;
-import org.tarndb.parser.ast.statement.CallProcedure;
-import org.tarndb.parser.ast.statement.Commit;
-import org.tarndb.parser.ast.statement.Copy;
-import org.tarndb.parser.ast.statement.DoBlock;
 import org.tarndb.parser.ast.statement.Explain;
-import org.tarndb.parser.ast.statement.ReleaseSavepoint;
-import org.tarndb.parser.ast.statement.Rollback;
-import org.tarndb.parser.ast.statement.Savepoint;
-import org.tarndb.parser.ast.statement.SessionStatement;
-import org.tarndb.parser.ast.statement.SessionStatement.Discard;
-import org.tarndb.parser.ast.statement.SetSchema;
-import org.tarndb.parser.ast.statement.SetTransaction;
-import org.tarndb.parser.ast.statement.SetVariable;
 import org.tarndb.parser.ast.statement.ShowVariable;
-import org.tarndb.parser.ast.statement.StartTransaction;
 import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.Result;
-import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.Rows;
-import org.tarndb.planner.collect.Lists;
-import org.tarndb.planner.exec.modify.TableModify;
-import org.tarndb.planner.exec.statement.CommandPlan;
-import org.tarndb.planner.exec.statement.QueryPlan;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.function.StoredTimes;
 import org.tarndb.planner.migration.StatementLog.Position;
-import org.tarndb.planner.prepare.PlannedStatement;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.TableDef;
@@ -43,7 +23,6 @@ import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCategory;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
-import org.tarndb.storage.type.TypeKind;
 import org.tarndb.storage.version.SequencePosition;
 import org.tarndb.txn.Transaction;
 import org.tarndb.txn.ddl.BlockingRequiredException;
@@ -64,6 +43,7 @@ public final class SessionMigration implements MigrationSession {
     private final TimeUses times;
     private final UsedNames names;
     private final UpdateCounts counts = new UpdateCounts();
+    private final DrawnColumns drawnColumns = new DrawnColumns();
     private final Fallback fallback;
     private final BlockingChecks rules;
     private final StageChoice choice;
@@ -78,12 +58,15 @@ public final class SessionMigration implements MigrationSession {
     /** Whether a cursor or an earlier result may do so too. */
     private boolean hasTimeQuery;
 
+    /** The latest statement, if it is a write that can pass a time only to its target, or else null. */
+    private @Nullable StatementContext plainWrite;
+
     public SessionMigration(MigrationHost host) {
         this.host = host;
         this.log = new StatementLog(host);
         this.times = new TimeUses(host::catalog);
         this.names = new UsedNames(host.database());
-        this.fallback = new Fallback(host, log, times, names, counts);
+        this.fallback = new Fallback(host, log, times, names, counts, drawnColumns);
         this.rules = new BlockingChecks(host, this::mode);
         this.choice = new StageChoice(host, this, new StagePlanner(host, this, times));
     }
@@ -94,6 +77,10 @@ public final class SessionMigration implements MigrationSession {
 
     public StageChoice choice() {
         return choice;
+    }
+
+    DrawnColumns drawnColumns() {
+        return drawnColumns;
     }
 
     /** Returns whether the session's statements must pass through {@link #run}. */
@@ -114,12 +101,8 @@ public final class SessionMigration implements MigrationSession {
         if (log.start() != null || host.open() != null || !host.commitsEachStatement()) {
             return false;
         }
-        PlannedStatement planned = statement.planned();
-        return !planned.privileges().callsRoutines()
-                && (planned.plan() instanceof TableModify plan
-                        ? !host.onlineDml() && plan.table().triggers().isEmpty() && !plan.mayChangeKeys()
-                        : planned.plan() instanceof QueryPlan
-                                && planned.targets().isEmpty());
+        StatementTraits traits = statement.traits();
+        return traits.isPlain && !(traits.mayStore && host.onlineDml());
     }
 
     /**
@@ -134,16 +117,17 @@ public final class SessionMigration implements MigrationSession {
             Supplier<Result> attempt,
             Supplier<Function<Cancellation, Result>> repetition) {
         Statement node = statement.parsed().statement();
+        StatementTraits traits = statement.traits();
         if (fallback.isReplaying()) {
             return attempt(statement, attempt);
         }
-        if (host.isJob() || (log.start() == null && host.readOnly()) || isOutsideLog(node)) {
+        if (host.isJob() || (log.start() == null && host.readOnly()) || traits.isOutsideLog) {
             return attempt.get();
         }
         Cancellation cancellation = context.cancellation();
         Instant unlogged = host.takeUnloggedTime();
         if (unlogged != null) {
-            times.onRead(unlogged, false, false);
+            times.onRead(unlogged, false, false, false);
             times.onEscape();
             isTimeFixed |=
                     (hasTimeQuery || timeRows != null || log.start() == null) && host.onlineDdl() != OnlineDdl.REQUIRE;
@@ -154,24 +138,23 @@ public final class SessionMigration implements MigrationSession {
         }
         boolean autoCommits = host.commitsEachStatement();
         Transaction before = host.open();
-        boolean couldBlock = isTimeFixed
-                && statement.planned().plan() instanceof CommandPlan
-                && host.blockedTableIds().isEmpty();
+        boolean couldBlock =
+                isTimeFixed && traits.isCommand && host.blockedTableIds().isEmpty();
         long progress = before == null ? 0 : before.migrations().progress();
-        if (log.start() != null && node instanceof Query && !host.isMigration()) {
+        if (log.start() != null && traits.isQuery && !host.isMigration()) {
             log.forgetRecent(); // No replay starts at such a query.
         } else {
             log.markPosition(before, times.size());
         }
         StatementLog.Entry entry = new StatementLog.Entry(statement.sql());
-        entry.readsSetting = hasEffects;
-        entry.returnsTime = canReturnTime(node, statement.planned());
-        hasTimeQuery |= cannotRepeat(node);
+        entry.isQuery = traits.isQuery;
+        entry.returnsTime = traits.values == ResultValues.ANY;
+        hasTimeQuery |= traits.cannotRepeat;
         log.setRunning(entry);
         Result result = null;
         try {
             result = fallback.retry(context, autoCommits, () -> {
-                if (cannotRepeat(node)) {
+                if (traits.cannotRepeat) {
                     beforeEffect(true, cancellation);
                 }
                 return attempt(statement, attempt);
@@ -184,13 +167,16 @@ public final class SessionMigration implements MigrationSession {
                 onFallback(
                         statement.sql(), "The transaction has already used now(), so it needs that time for all rows.");
             }
-            boolean isCommand = statement.planned().plan() instanceof CommandPlan;
+            entry.readsSetting = hasEffects;
             if (open == null
                     || entry.isUnrepeatable
-                    || (isCommand && open.migrations().progress() == progress && !runsCode(node))) {
+                    || (traits.isCommand
+                            && open.migrations().progress() == progress
+                            && !traits.runsCode
+                            && !(hasEffects && node instanceof ShowVariable))) {
                 return result;
             }
-            boolean hasCount = !host.onlineDml() && (entry.tableId != null || !isCommand);
+            boolean hasCount = !host.onlineDml() && (entry.tableId != null || !traits.isCommand);
             if (node instanceof Explain) {
                 log.add(entry, repetition.get(), context.parameters().heapBytes(), Result.ofCount(0), false);
                 return result;
@@ -225,53 +211,8 @@ public final class SessionMigration implements MigrationSession {
         }
     }
 
-    /** Returns whether a result can tell the client a time. One with only counts or keys of a table cannot. */
-    private static boolean canReturnTime(Statement node, PlannedStatement planned) {
-        List<ResultColumn> columns = planned.plan().columns();
-        return node instanceof Query
-                ? !readsTable(planned)
-                        || Lists.anyMatch(
-                                columns,
-                                column -> !column.type().kind().isInteger()
-                                        && column.type().kind() != TypeKind.BOOLEAN)
-                : Lists.anyMatch(columns, column -> column.type().kind().isDateTime());
-    }
-
-    static boolean readsTable(PlannedStatement planned) {
-        return !planned.sizes().isEmpty() || Lists.anyMatch(planned.sources(), TableDef.class::isInstance);
-    }
-
-    /** Returns whether a statement has no effect on the transaction, or one that the session reports itself. */
-    private static boolean isOutsideLog(Statement node) {
-        return node instanceof StartTransaction
-                || node instanceof Commit
-                || node instanceof Rollback
-                || node instanceof Savepoint
-                || node instanceof ReleaseSavepoint
-                || node instanceof SetTransaction
-                || (node instanceof Explain explain && !explain.analyze());
-    }
-
-    /** Returns whether a statement uses a stream, or an object of the session that a rollback does not restore. */
-    private static boolean cannotRepeat(Statement node) {
-        return node instanceof Copy
-                || node instanceof SessionStatement.Declare
-                || node instanceof SessionStatement.Fetch
-                || node instanceof SessionStatement.Deallocate
-                || node instanceof Discard;
-    }
-
-    /** Returns whether a command matters to a replay even if it has used no table. */
-    private static boolean runsCode(Statement node) {
-        return node instanceof DoBlock
-                || node instanceof CallProcedure
-                || node instanceof SetVariable
-                || node instanceof SetSchema
-                || node instanceof SessionStatement.Execute;
-    }
-
     private Result attempt(HostStatement statement, Supplier<Result> plan) {
-
+        boolean readsStored;
         Result result = null;
         try {
             result = plan.get();
@@ -280,11 +221,11 @@ public final class SessionMigration implements MigrationSession {
                 result = Result.ofRows(host.materialize(rows)); // A later fetch could not fall back.
             }
         } finally {
-            times.afterStatement();
+            readsStored = times.afterStatement();
         }
         try {
             requireNoConflict();
-            if (mayReturnTime() && times.readsStored(statement.planned())) {
+            if (readsStored && statement.traits().values != ResultValues.COUNTS) {
                 fixTime(host.currentContext().cancellation());
             }
             return result;
@@ -339,7 +280,7 @@ public final class SessionMigration implements MigrationSession {
         beforeEffect(true, cancellation);
         StatementLog.Entry entry = log.running();
         if (entry != null) {
-            entry.locks = entry.returnsTime && !host.isMigration();
+            entry.locks = entry.isQuery && !host.isMigration();
         }
     }
 
@@ -381,16 +322,19 @@ public final class SessionMigration implements MigrationSession {
             times.truncate(0);
         }
         log.clear();
+        drawnColumns.clear();
     }
 
     /** Reports the end of the transaction. */
     public void onEnd() {
+        drawnColumns.clear();
         log.clear();
         times.truncate(0);
         names.clear();
         counts.clear();
         fallback.onEnd();
         hasEffects = false;
+        plainWrite = null;
         isTimeFixed = false;
         timeRows = null;
         hasTimeQuery = false;
@@ -445,6 +389,11 @@ public final class SessionMigration implements MigrationSession {
                 && open.migrations().isMigration()
                 && times.areMixed(open.migrations().migrationTime())) {
             throw Migration.mustBlock("The migration compares values of now(), so it needs one time for all rows.");
+        }
+        if (open != null
+                && drawnColumns.areOrdered()
+                && open.migrations().migration().hasDrawsOutOfOrder()) {
+            throw Migration.mustBlock("The migration orders values that it has drawn from a sequence.");
         }
     }
 
@@ -548,7 +497,15 @@ public final class SessionMigration implements MigrationSession {
     public void beforeOrdinary(HostStatement statement, StatementContext context) {
         onLookup(statement.sql());
         if (fallback.isRetrying() && !isInSandbox()) {
-            times.beforeOrdinary(statement.parsed().statement(), statement.planned());
+            times.beforeOrdinary(statement.traits());
+            plainWrite = statement.traits().isPlain
+                            && statement.planned().plan().columns().isEmpty()
+                    ? context
+                    : null;
+            drawnColumns.beforeOrdinary(statement.planned());
+            if (statement.traits().isCommand && host.dependsOnOutcome()) {
+                fallback.onHandledCommand();
+            }
         }
         rules.openTables(statement, context);
     }
@@ -605,6 +562,11 @@ public final class SessionMigration implements MigrationSession {
         return sandbox.listener().draw(sequence, isRepairing() ? next : () -> log.draw(sequence, next));
     }
 
+    /** Returns a random UUID, which a replay takes from the statement's earlier run, since the client may have it. */
+    public UUID drawUuid(Supplier<UUID> next) {
+        return isInSandbox() ? next.get() : log.drawUuid(next);
+    }
+
     private boolean mayReturnTime() {
         StatementLog.Entry entry = log.running();
         return entry != null && entry.returnsTime;
@@ -630,7 +592,7 @@ public final class SessionMigration implements MigrationSession {
     public boolean tryRecordTime(Instant now, boolean isInTrigger) {
         boolean isLogged = log.start() != null || host.isMigration();
         if (isLogged) {
-            times.onRead(now, isInSandbox(), isInTrigger);
+            times.onRead(now, isInSandbox(), isInTrigger, host.currentContext() == plainWrite);
         }
         if (mayReturnTime() && !isInTrigger) {
             times.onEscape();

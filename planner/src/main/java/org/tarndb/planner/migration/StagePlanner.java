@@ -241,8 +241,8 @@ final class StagePlanner {
                     inserts && data.sources().get(0).own() != null && (links.isOrdered() || links.computesAhead());
             body.isReproducible = !links.callsChangingFunction();
             if (runs) {
-
                 body.use = times.addStage(plan, links, repairs.values());
+                migration.drawnColumns().addStage(session.catalog(), plan.table(), links, repairs.values());
             }
             return data;
         } finally {

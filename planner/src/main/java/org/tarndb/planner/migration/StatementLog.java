@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
@@ -40,7 +41,7 @@ final class StatementLog {
     private static final long BYTES_PER_CHARACTER = 16;
     private static final long DRAW_BYTES = 32;
 
-    /** The number of sequence values that a statement draws again in a replay. Further ones are new. */
+    /** The number of sequence values or UUIDs that a statement draws again in a replay. Further ones are new. */
     private static final int MAX_DRAWS = 100_000;
 
     /** The number of statements that a starting migration repeats, so that their locks do not stop writers. */
@@ -62,10 +63,12 @@ final class StatementLog {
         @Nullable
         Long tableId;
 
-        /** Whether it may read a setting that an earlier function or routine has computed. */
+        /** Whether it may read a setting that a function or routine has computed. */
         boolean readsSetting;
 
-        /** Whether its result may tell the client a time. */
+        boolean isQuery;
+
+        /** Whether its result may tell the client any time that it reads. */
         boolean returnsTime;
 
         /** Whether it has an effect that a rollback keeps, or has ended the transaction, so that no replay may pass it. */
@@ -85,6 +88,10 @@ final class StatementLog {
 
         private Map<Long, Draws> drawn = Map.of();
         private Map<Long, Draws> reusable = Map.of();
+
+        private List<UUID> uuids = List.of();
+        /** The number of {@link #uuids} that the current run has returned. */
+        private int usedUuids;
 
         Entry(String sql) {
             this.sql = sql;
@@ -327,6 +334,35 @@ final class StatementLog {
         return value;
     }
 
+    /** Returns whether statements have drawn from a counter that other sessions use. */
+    boolean hasSharedDraws() {
+        return !drawnIds.isEmpty();
+    }
+
+    /** Makes the next replay draw new values, except those that a result may have shown to the client. */
+    void forgetDraws() {
+        for (int i = entries.size() - 1; i >= 0 && entries.get(i).rows == null; i--) {
+            entries.get(i).drawn = Map.of();
+        }
+        if (running != null) {
+            running.drawn = Map.of();
+        }
+    }
+
+    /** Returns a random UUID. A replay returns the same ones. */
+    UUID drawUuid(Supplier<UUID> next) {
+        Entry entry = running;
+        if (entry == null || entry.usedUuids == MAX_DRAWS) {
+            return next.get();
+        }
+        if (entry.usedUuids == entry.uuids.size()) {
+            entry.uuids = entry.uuids.isEmpty() ? new ArrayList<>(1) : entry.uuids;
+            entry.uuids.add(next.get());
+            bytes += DRAW_BYTES;
+        }
+        return entry.uuids.get(entry.usedUuids++);
+    }
+
     /** Undoes the effects from a position on that a rollback does not undo. The locks must still be held. */
     void rewind(Position from) {
         recent = from == recent ? recent : null;
@@ -336,6 +372,7 @@ final class StatementLog {
                 .toList()) {
             undo.addAll(entry.undo.values());
             entry.undo = Map.of();
+            entry.usedUuids = 0;
             if (!entry.drawn.isEmpty()) {
                 entry.drawn
                         .values()

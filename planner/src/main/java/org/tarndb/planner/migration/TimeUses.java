@@ -2,10 +2,8 @@ package org.tarndb.planner.migration;
 
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -17,8 +15,6 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.ast.statement.DoBlock;
-import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.planner.analyzer.query.TableLinks;
 import org.tarndb.planner.analyzer.query.TableLinks.Column;
 import org.tarndb.planner.analyzer.query.TableLinks.Reference;
@@ -26,17 +22,17 @@ import org.tarndb.planner.analyzer.query.TableLinks.Term;
 import org.tarndb.planner.collect.Lists;
 import org.tarndb.planner.exec.modify.ColumnValue;
 import org.tarndb.planner.exec.modify.TableModify;
-import org.tarndb.planner.exec.statement.QueryPlan;
 import org.tarndb.planner.expr.ColumnRef;
-import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.function.StoredTimes;
 import org.tarndb.planner.prepare.PlannedStatement;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.type.TypeKind;
 
 /**
  * The uses of {@code now()} in a transaction. A migration takes a new time whenever it meets newer rows, so different
@@ -50,6 +46,9 @@ final class TimeUses implements StoredTimes {
     static final class Use {
         /** The first time that was read, or null. */
         private @Nullable Instant time;
+
+        /** Whether it has also read a later time. */
+        private boolean hasSeveralTimes;
 
         private boolean isCompared;
         /** Whether a value that it stores depends on both the time and a row, so that even its presence tells something. */
@@ -75,9 +74,13 @@ final class TimeUses implements StoredTimes {
     private long reads;
 
     // The client's running statement, apart from its stages
-    private final Set<PlannedStatement> plans = Collections.newSetFromMap(new IdentityHashMap<>(2));
+    private @Nullable StatementTraits firstPlan;
+    private final Set<StatementTraits> laterPlans = new HashSet<>();
     /** Whether it has read the time outside a trigger. */
     private boolean hasRead;
+
+    /** Whether one of its data statements has read the time for itself. */
+    private boolean hasReadInWrite;
 
     /** The number of reads before its first one whose destination is not known yet, or -1. */
     private long firstLooseRead = -1;
@@ -115,7 +118,7 @@ final class TimeUses implements StoredTimes {
     void truncate(int count) {
         uses.subList(count, uses.size()).clear();
         ordinary = null;
-
+        stored.values().forEach(sources -> sources.removeIf(use -> use.index >= count));
         forgetStatement();
         if (count == 0) {
             stored.clear();
@@ -125,22 +128,28 @@ final class TimeUses implements StoredTimes {
     }
 
     private void forgetStatement() {
-        plans.clear();
+        firstPlan = null;
+        laterPlans.clear();
         hasRead = false;
+        hasReadInWrite = false;
         firstLooseRead = -1;
         mayStore = false;
         isChanged = null;
     }
 
-    private TableDef rootOf(TableDef table) {
-        List<TableDef> levels = catalog.get().withAncestors(table);
+    private static TableDef rootOf(Catalog catalog, TableDef table) {
+        List<TableDef> levels = catalog.withAncestors(table);
         return levels.get(levels.size() - 1);
     }
 
-    /** Returns a column, and the same one at all levels of its partitioned table. */
     private Stream<ObjectAddress> columnsOf(TableDef table, int ordinal) {
+        return columnsOf(catalog.get(), table, ordinal);
+    }
+
+    /** Returns a column, and the same one at all levels of its partitioned table. */
+    static Stream<ObjectAddress> columnsOf(Catalog catalog, TableDef table, int ordinal) {
         String name = table.columns().get(ordinal).name();
-        return catalog.get().withPartitions(rootOf(table)).stream()
+        return catalog.withPartitions(rootOf(catalog, table)).stream()
                 .filter(level -> level.ordinalOf(name) >= 0)
                 .map(level -> ObjectAddress.column(level, level.ordinalOf(name)));
     }
@@ -162,10 +171,30 @@ final class TimeUses implements StoredTimes {
                 .flatMap(column -> Objects.requireNonNull(column.expression()).columns(table).stream())
                 .anyMatch(table.columns().get(ordinal)::equals);
         // A cascade copies the value, or deletes by it.
-        use.isCompared |= catalog.get().referencesToRowsOf(table).stream().anyMatch(reference -> {
-            TableDef referenced = catalog.get().requireTable(reference.key().referencedTableId());
-            return referenced.referencedColumns(reference.key()).contains(referenced.ordinalOf(table, ordinal));
-        });
+        use.isCompared |= !isUuid(table, ordinal)
+                && catalog.get().referencesToRowsOf(table).stream().anyMatch(reference -> {
+                    TableDef referenced =
+                            catalog.get().requireTable(reference.key().referencedTableId());
+                    return referenced.referencedColumns(reference.key()).contains(referenced.ordinalOf(table, ordinal));
+                });
+    }
+
+    /** Returns whether a column can hold a time only in a UUID, which no other time could make equal to another. */
+    static boolean isUuid(TableDef table, int ordinal) {
+        return table.columns().get(ordinal).type().kind() == TypeKind.UUID;
+    }
+
+    /** Returns whether a unique key or an exclusion constraint compares a column, or an expression that uses it. */
+    private static boolean isInKey(TableDef table, int ordinal) {
+        return table.primaryKey().contains(ordinal)
+                || table.indexes().stream()
+                        .filter(IndexDef::unique)
+                        .flatMap(index -> index.columns().stream())
+                        .anyMatch(part -> part.sql() == null
+                                ? part.ordinal() == ordinal
+                                : part.sql()
+                                        .columns(table)
+                                        .contains(table.columns().get(ordinal)));
     }
 
     @Override
@@ -178,17 +207,22 @@ final class TimeUses implements StoredTimes {
         for (int ordinal = 0;
                 plan.onConflict() != null && ordinal < plan.table().columns().size();
                 ordinal++) {
-            if (plan.table().isKeyColumn(ordinal)) {
+            if (isInKey(plan.table(), ordinal) && !isUuid(plan.table(), ordinal)) {
                 onCompared(plan.table(), ordinal);
             }
         }
     }
 
-    /** Reports a read of the time. Those of a stage's checks and conversions do not count. */
-    void onRead(Instant now, boolean isInSandbox, boolean isInTrigger) {
+    /**
+     * Reports a read of the time. Those of a stage's checks and conversions do not count.
+     *
+     * @param isInWrite whether the reader is a data statement that runs no others and returns no rows
+     */
+    void onRead(Instant now, boolean isInSandbox, boolean isInTrigger, boolean isInWrite) {
         reads++;
         if (stage != null) {
             stage.time = stage.time == null ? now : stage.time;
+            stage.hasSeveralTimes |= !now.equals(stage.time);
         } else if (!isInSandbox) {
             if (ordinary == null || !now.equals(ordinary.time)) {
                 ordinary = add();
@@ -196,8 +230,8 @@ final class TimeUses implements StoredTimes {
             }
             hasRead |= !isInTrigger;
             ordinary.isCompared |= isInTrigger && isChanged == null; // Nobody reports what this trigger assigns.
-
-            firstLooseRead = firstLooseRead < 0 ? reads - 1 : firstLooseRead;
+            hasReadInWrite |= isInWrite;
+            firstLooseRead = firstLooseRead < 0 && !isInWrite ? reads - 1 : firstLooseRead;
         }
     }
 
@@ -261,7 +295,11 @@ final class TimeUses implements StoredTimes {
 
     /** Reports that the running statement passes on values, such as a variable or a setting, that may be its time. */
     void onEscape() {
-        if (firstLooseRead >= 0 && ordinary != null) {
+        markComparedIf(firstLooseRead >= 0 || hasReadInWrite);
+    }
+
+    private void markComparedIf(boolean mayBeCompared) {
+        if (mayBeCompared && ordinary != null) {
             ordinary.isCompared = true;
         }
     }
@@ -272,15 +310,13 @@ final class TimeUses implements StoredTimes {
     }
 
     /** Reports a statement that is not a stage. */
-    void beforeOrdinary(Statement node, PlannedStatement planned) {
-        mayStore |= !(node instanceof DoBlock
-                || (planned.plan() instanceof QueryPlan && planned.targets().isEmpty()));
-        plans.add(planned);
-    }
-
-    /** Returns whether a statement reads a column that holds a time of this transaction. */
-    boolean readsStored(PlannedStatement planned) {
-        return !stored.isEmpty() && storedFor(planned).findAny().isPresent();
+    void beforeOrdinary(StatementTraits statement) {
+        mayStore |= statement.mayStore;
+        if (firstPlan == null) {
+            firstPlan = statement;
+        } else if (statement != firstPlan) {
+            laterPlans.add(statement);
+        }
     }
 
     private Stream<Use> storedFor(PlannedStatement planned) {
@@ -296,29 +332,35 @@ final class TimeUses implements StoredTimes {
     /**
      * Ends the client's statement. Any stored time that it has read counts as compared. So does its own time, unless it
      * has stored nothing, or is a single data statement, which can only store it in its target.
+     *
+     * @return whether it has read a stored time
      */
-    void afterStatement() {
-        if (firstLooseRead >= 0
-                && ordinary != null
+    boolean afterStatement() {
+        markComparedIf(firstLooseRead >= 0
                 && mayStore
-                && !(plans.size() == 1
-                        && plans.iterator().next().plan() instanceof TableModify plan
-                        && Lists.noneMatch(plan.returning(), value -> Exprs.mayReadTime(value.source())))) {
-            ordinary.isCompared = true;
-        }
-        for (PlannedStatement planned : uses.isEmpty() ? Set.<PlannedStatement>of() : plans) {
-            if (!stored.isEmpty()) {
-                storedFor(planned).forEach(use -> use.isCompared = true);
-            }
-            if (planned.executable() instanceof TableModify plan) {
-                compareKeys(plan);
-            }
-            if (hasRead && ordinary != null && SessionMigration.readsTable(planned)) {
-                ordinary.selections = 1;
-                ordinary.dependsOnRows = true;
+                && !(firstPlan != null
+                        && laterPlans.isEmpty()
+                        && firstPlan.planned().plan() instanceof TableModify));
+        boolean readsStored = false;
+        if (firstPlan != null && !uses.isEmpty()) {
+            laterPlans.add(firstPlan);
+            for (StatementTraits statement : laterPlans) {
+                List<Use> found = stored.isEmpty()
+                        ? List.of()
+                        : storedFor(statement.planned()).toList();
+                found.forEach(use -> use.isCompared = true);
+                readsStored |= !found.isEmpty();
+                if (statement.planned().executable() instanceof TableModify plan) {
+                    compareKeys(plan);
+                }
+                if (hasRead && ordinary != null && statement.readsTable) {
+                    ordinary.selections = 1;
+                    ordinary.dependsOnRows = true;
+                }
             }
         }
         forgetStatement();
+        return readsStored;
     }
 
     /**
@@ -328,19 +370,21 @@ final class TimeUses implements StoredTimes {
      */
     Use addStage(TableModify plan, TableLinks links, Map<Integer, Column> values) {
         Use use = add();
-        onEscape(); // A variable, an argument or dynamic SQL may have passed a time to the stage.
+        markComparedIf(
+                firstLooseRead >= 0); // A variable, an argument or dynamic SQL may have passed a time to the stage.
         Map<Long, Long> references = new HashMap<>();
         for (Reference reference : links.references()) {
             if (links.selectsByTime()) {
                 use.selections = Math.max(
-                        use.selections, references.merge(rootOf(reference.table).id(), 1L, Long::sum));
+                        use.selections,
+                        references.merge(rootOf(catalog.get(), reference.table).id(), 1L, Long::sum));
             }
             for (int ordinal = 0; ordinal < reference.table.columns().size(); ordinal++) {
                 if (reference.reads(ordinal)) {
                     columnsOf(reference.table, ordinal).forEach(column -> lastReaders.put(column, use));
                     storedIn(reference.table, ordinal).forEach(source -> source.isCompared |= source.dependsOnRows);
                 }
-                if (reference.compares(ordinal)) {
+                if (isUuid(reference.table, ordinal) ? reference.orders(ordinal) : reference.compares(ordinal)) {
                     onCompared(reference.table, ordinal);
                 }
             }
@@ -370,10 +414,11 @@ final class TimeUses implements StoredTimes {
                 TableDef table = input.reference().table;
                 int read = ((ColumnRef) input.expr()).index();
                 for (Use source : read < table.columns().size() ? storedIn(table, read) : Set.<Use>of()) {
-                    source.isCompared |= value.readsTime()
-                            || value.inputs().size() > 1
-                            || !hasOwnRow
-                            || input.reference() != links.references().get(0);
+                    source.isCompared |= !(isUuid(table, read) && isUuid(plan.table(), ordinal))
+                            && (value.readsTime()
+                                    || value.inputs().size() > 1
+                                    || !hasOwnRow
+                                    || input.reference() != links.references().get(0));
                     found.add(source);
                 }
             }
@@ -411,9 +456,21 @@ final class TimeUses implements StoredTimes {
         return uses.stream().anyMatch(use -> use.time != null);
     }
 
+    /** Returns whether a key has several times, which would have collided if they were one. */
+    private boolean isMixedKey(ObjectAddress column, Set<Use> sources, @Nullable Instant now) {
+        TableDef table = catalog.get().table(column.id());
+        int ordinal = table == null ? -1 : table.ordinalOfNumber(column.part());
+        return table != null
+                && ordinal >= 0
+                && sources.stream().anyMatch(use -> isStale(use, now) && (use.hasSeveralTimes || sources.size() > 1))
+                && table.columns().get(ordinal).type().kind().isDateTime()
+                && isInKey(table, ordinal);
+    }
+
     /** Returns whether the result may differ from one with a single time. */
     boolean areMixed(@Nullable Instant now) {
         return Lists.anyMatch(uses, use -> use.isCompared && isStale(use, now))
+                || stored.entrySet().stream().anyMatch(column -> isMixedKey(column.getKey(), column.getValue(), now))
                 || (Lists.anyMatch(uses, use -> use.selections > 0 && isStale(use, now))
                         && uses.stream()
                                         .filter(use -> use.time != null)

@@ -35,6 +35,7 @@ import org.tarndb.planner.exec.statement.LockingPlan;
 import org.tarndb.planner.exec.statement.QueryPlan;
 import org.tarndb.planner.function.StatementStatistics;
 import org.tarndb.planner.migration.HostStatement;
+import org.tarndb.planner.migration.StatementTraits;
 import org.tarndb.planner.prepare.ParameterTyping;
 import org.tarndb.planner.prepare.ParsedStatement;
 import org.tarndb.planner.prepare.PlannedStatement;
@@ -90,6 +91,7 @@ final class DefaultPreparedSql implements PreparedSql, HostStatement {
     private @Nullable DefaultPreparedSql cursorTemplate;
 
     private @Nullable RowTracker tracker;
+    private @Nullable StatementTraits traits;
 
     /** The counters of the latest execution, if {@link StatisticsRecorder} has found any. */
     StatementStatistics.@Nullable Entry statistics;
@@ -508,6 +510,12 @@ final class DefaultPreparedSql implements PreparedSql, HostStatement {
 
     StatementPreparer preparer() {
         return preparer;
+    }
+
+    @Override
+    public StatementTraits traits() {
+        traits = StatementTraits.of(this, traits);
+        return traits;
     }
 
     @Override

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.Notice;
 import org.tarndb.planner.function.ClientConnection;
@@ -26,6 +27,7 @@ import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.UserDef;
+import org.tarndb.storage.env.Entropy;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -225,6 +227,12 @@ class FunctionServices implements SessionServices {
             session.transaction().onUnloggedRead(now);
         }
         return now;
+    }
+
+    @Override
+    public UUID randomUuid(Entropy entropy) {
+        SessionMigration migration = session.transaction().migration();
+        return migration == null ? entropy.nextUuid() : migration.drawUuid(entropy::nextUuid);
     }
 
     @Override

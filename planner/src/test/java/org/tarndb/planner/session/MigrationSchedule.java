@@ -324,6 +324,7 @@ final class MigrationSchedule {
      * another result, or an error, at some point during its last statement (invariant M4).
      */
     void replaySerially(UnaryOperator<String> connection) {
+        dropMissesOfOldSnapshots();
         windows.keySet()
                 .removeIf(attempt ->
                         prepared.contains(attempt) || (attempt.failure.startsWith("40") && !hasConflicted(attempt)));
@@ -365,6 +366,28 @@ final class MigrationSchedule {
         assertEquals(serial.keySet(), actual.keySet());
         serial.forEach((name, value) -> assertTrue(
                 actual.getOrDefault(name, 0L) >= value, () -> "sequences " + actual + " are behind " + serial));
+    }
+
+    /** A writer at REPEATABLE READ does not find the rows that a migration has committed after its snapshot. */
+    private void dropMissesOfOldSnapshots() {
+        List<Attempt> migrations = workload.programs().get(0).attempts;
+        for (Program writer : workload.programs().subList(1, workload.programs().size())) {
+            for (Attempt attempt : writer.attempts) {
+                int end = prepared.indexOf(attempt);
+                if (writer.isolation.equals("REPEATABLE READ")
+                        && end >= 0
+                        && prepared.subList(Math.min(windows.get(attempt)[0], end), end).stream()
+                                .anyMatch(migrations::contains)) {
+                    for (int i = attempt.outcomes.size() - 1; i >= 0; i--) {
+                        if (attempt.outcomes.get(i).equals("0")
+                                && attempt.statements.get(i).matches("(UPDATE|DELETE) .*")) {
+                            attempt.outcomes.remove(i);
+                            attempt.statements.remove(i);
+                        }
+                    }
+                }
+            }
+        }
     }
 
     /** Checks the rows that a migration has received before it rolled back to a savepoint. */

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.Objects;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ObjectAddress;
@@ -131,10 +132,20 @@ public final class Migration implements MigrationHooks {
         return time;
     }
 
-    /** Takes a new time if a version has newer rows of a table, so that no row is newer than {@code now()}. */
+    /**
+     * Takes a new time if a version has newer rows of a table, so that no row is newer than {@code now()}. That includes
+     * the rows that reference it, whose writers its lock would have stopped.
+     */
     void follow(DatabaseVersion version, long tableId) {
-        if (version.table(tableId) != null
-                && version.rowsCsn(tableId) > Math.max(timeCsn, session().startCsn())) {
+        TableDef table = version.catalog().table(tableId);
+        long seenCsn = Math.max(timeCsn, session().startCsn());
+        if (table != null
+                && Stream.concat(
+                                Stream.of(table),
+                                version.catalog().referencesToRowsOf(table).stream()
+                                        .map(reference -> reference.table()))
+                        .anyMatch(
+                                found -> version.table(found.id()) != null && version.rowsCsn(found.id()) > seenCsn)) {
             timeCsn = version.csn();
             time = transaction.context().env.clock().now();
         }
@@ -143,6 +154,11 @@ public final class Migration implements MigrationHooks {
     /** Returns whether an error may be due to times or sequence values that a serial execution would not have. */
     public boolean mayCauseErrors() {
         return session().hasStaleTime() || draws.hasUnusedValues();
+    }
+
+    /** Returns whether the values that stages have drawn may be in another order than in a serial execution. */
+    public boolean hasDrawsOutOfOrder() {
+        return draws.areOutOfOrder();
     }
 
     // Locks

@@ -269,12 +269,12 @@ final class Numbering implements SandboxListener {
             if (range == null || !used.contains(range)) {
                 range = draws.openInStage(sequence, earlierClaims);
                 range.isRepaired |= hasResult;
-                ranges.put(sequence.counterId(), range);
+                range.stages += ranges.put(sequence.counterId(), range) == null ? 1 : 0;
                 used.add(range);
             }
             Deque<Value> earlier = reusable.get(range);
             Value value = earlier == null || earlier.isEmpty()
-                    ? new Value(range, range.rank(range.take(next)))
+                    ? new Value(range, range.rank(range.take(next, hasResult)))
                     : earlier.remove();
             if (pending.size() == OnlineDraws.MAX_REUSABLE) {
                 settlePending(NO_UNIT);

@@ -50,6 +50,15 @@ final class OnlineDraws {
         /** Whether a repair has changed the values since the last cut-over. */
         boolean isRepaired;
 
+        /** The number of stages that have drawn. */
+        int stages;
+        /** The number of new values that they have drawn, and the rank of the last one. */
+        private long stageDraws;
+
+        private long lastRank;
+        /** Whether a repair has drawn a value that may be higher than those of a later stage. */
+        private boolean hasLateDraws;
+
         private Range(SequenceDef sequence) {
             this.sequence = sequence;
             isDense = needsDenseValues(sequence);
@@ -57,6 +66,7 @@ final class OnlineDraws {
             startCount = counters().changeCount(sequence);
             rewinds = counters().rewindCount(sequence);
             endBeforeMove = start;
+            lastRank = rank(start.value()) - (start.called() ? 0 : 1);
         }
 
         /** Converts a value to a number that grows with each draw, or back. */
@@ -65,9 +75,15 @@ final class OnlineDraws {
         }
 
         /** Returns the first free value, or else a new one. */
-        long take(LongSupplier next) {
+        long take(LongSupplier next, boolean isRepair) {
             Long rank = free.pollFirst();
-            return rank == null ? next.getAsLong() : rank(rank);
+            long value = rank == null ? next.getAsLong() : rank(rank);
+            hasLateDraws |= isRepair && stages > 1;
+            if (rank(value) > lastRank) {
+                lastRank = rank(value);
+                stageDraws++;
+            }
+            return value;
         }
 
         /** Receives a value that no row holds any more. */
@@ -223,6 +239,15 @@ final class OnlineDraws {
         return ranges.values().stream().anyMatch(Range::lacksDensity);
     }
 
+    /** Returns whether a stage's values may precede those of a writer, or follow those of a later stage. */
+    boolean areOutOfOrder() {
+        return ranges.values().stream()
+                .anyMatch(range -> range.hasLateDraws
+                        || (range.isUsedByStage
+                                && !range.isDense
+                                && counters().changeCount(range.sequence) - range.startCount > range.stageDraws));
+    }
+
     /** Throws if a counter of the migration's own has gaps that no repair can close. */
     void requireDense() {
         for (Range range : ranges.values()) {
@@ -294,6 +319,8 @@ final class OnlineDraws {
         for (Range range : ranges.values()) {
             range.hasGaps = true;
             range.isUsedByStage = false;
+            range.hasLateDraws = false;
+            range.stages = 0;
             range.rewinds = counters().rewindCount(range.sequence);
         }
         restarts.clear();

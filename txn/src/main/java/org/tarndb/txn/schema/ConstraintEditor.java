@@ -379,8 +379,12 @@ public final class ConstraintEditor {
     }
 
     private void scan(TableDef table, CheckDef check) {
-        RowCheck condition = transaction.evaluator().checkOf(table.retainChecks(check::equals));
+        TableDef checked = table.retainChecks(check::equals);
         scanTip(tip -> {
+            if (transaction.evaluator().readsTime(checked)) {
+                transaction.migration().afterLock(table.id(), false); // No row of the scan is newer than now().
+            }
+            RowCheck condition = transaction.evaluator().checkOf(checked);
             checkRows(tip, table, condition::reads, (key, row) -> condition.checkStored(table, key, row));
             if (check.notNull() && statement.isStale(table, tip)) {
                 // The transaction's later queries assume that the read snapshot has no nulls either.

@@ -79,6 +79,8 @@ public final class TableLinks {
         private final BitSet reads;
         /** The columns that decide about other rows or values than their own. */
         private final BitSet compares;
+        /** Those of them that do so by more than their equality. */
+        private final BitSet orders;
         /** The conditions that every relevant row satisfies. */
         public final List<Expr> filters = new ArrayList<>();
         /** Whether this is a second view of a reference, which only leads from a row to the others of its group. */
@@ -91,6 +93,7 @@ public final class TableLinks {
             this.table = table;
             this.reads = original == null ? new BitSet() : original.reads;
             this.compares = original == null ? new BitSet() : original.compares;
+            this.orders = original == null ? new BitSet() : original.orders;
             this.isOptional = isOptional;
         }
 
@@ -101,6 +104,10 @@ public final class TableLinks {
 
         public boolean compares(int ordinal) {
             return compares.get(ordinal);
+        }
+
+        public boolean orders(int ordinal) {
+            return orders.get(ordinal);
         }
     }
 
@@ -496,7 +503,7 @@ public final class TableLinks {
         if (value.terms.size() == 1 && isNullTest(value.terms.get(0).expr)) {
             markInputs(value);
         } else {
-            consume(value);
+            consumeEqual(value);
         }
         if (value.terms.size() == 1 && !value.isOuter && isRestricted(condition, first)) {
             value.terms.get(0).reference.filters.add(value.terms.get(0).expr);
@@ -589,14 +596,18 @@ public final class TableLinks {
                 .map(input::get)
                 .map(Column::asGroupKey)
                 .toList();
-        keys.forEach(this::consume);
+        keys.forEach(this::consumeEqual);
         return keys;
     }
 
     private List<Column> aggregate(Aggregate groups, List<Column> input) {
         List<Column> keys = distinct(groups, input);
         List<Column> columns = new ArrayList<>(keys);
-        input.forEach(this::consume); // The analyzer projects only the keys and the arguments.
+        for (int i = 0; i < input.size(); i++) { // The analyzer projects only the keys and the arguments.
+            if (!groups.getGroupSet().get(i)) {
+                consume(input.get(i));
+            }
+        }
         for (AggregateCall call : AggregateRel.calls(groups)) {
             boolean picksValue = isUnfiltered(call, AggregateFunction.MIN) || isUnfiltered(call, AggregateFunction.MAX);
             // Each call picks its own row of the group.
@@ -643,6 +654,16 @@ public final class TableLinks {
 
     /** Records that a value decides about other rows or values than its own. */
     private void consume(Column column) {
+        consumeEqual(column);
+        markOrdered(column);
+    }
+
+    private static void markOrdered(Column column) {
+        column.inputs.forEach(input -> input.reference.orders.set(((ColumnRef) input.expr).index()));
+    }
+
+    /** Records that a value does so by its equality, or in an expression that marks what it orders. */
+    private void consumeEqual(Column column) {
         markInputs(column);
         column.inputs.forEach(input -> input.reference.compares.set(((ColumnRef) input.expr).index()));
         selectsByTime |= column.readsTime;
@@ -661,7 +682,7 @@ public final class TableLinks {
             return columnOf(expr, row);
         }
         List<Column> used = new ArrayList<>();
-        collect(expr, row, used);
+        collect(expr, row, used, false);
         boolean isVolatile = Exprs.isVolatile(expr) || used.stream().anyMatch(Column::isVolatile);
         boolean isOuter = used.stream().anyMatch(Column::isOuter);
         List<Reference> origins = used.isEmpty() ? List.of() : originsOf(used.get(0));
@@ -713,13 +734,17 @@ public final class TableLinks {
                 : expr instanceof ColumnRef && columnOf(expr, row).isUnique;
     }
 
-    private void collect(Expr expr, List<Column> row, List<Column> used) {
+    /** @param isOrdered whether the expression is part of a condition that tests more than equality */
+    private void collect(Expr expr, List<Column> row, List<Column> used, boolean isOrdered) {
         if (expr instanceof ColumnRef || expr instanceof CorrelationRef) {
             used.add(columnOf(expr, row));
+            if (isOrdered) {
+                markOrdered(columnOf(expr, row));
+            }
         } else if (expr instanceof Subquery subquery) {
-            visit(subquery, row);
+            visit(subquery, row, isOrdered);
         } else {
-
+            boolean orders = isOrdered || (expr instanceof Call && testsOrder(expr));
             if (expr instanceof Call call && !call.function().isRandom()) {
                 hasOrderDependentCall |= call.function().input() == Function.Input.LEADER;
                 callsChangingFunction |= !call.function().isReproducible()
@@ -729,8 +754,12 @@ public final class TableLinks {
                     blockingReason = "Function " + call.function().sqlName() + " has side effects.";
                 }
             }
-            Exprs.children(expr).forEach(child -> collect(child, row, used));
+            Exprs.children(expr).forEach(child -> collect(child, row, used, orders));
         }
+    }
+
+    private static boolean testsOrder(Expr expr) {
+        return expr.type().equals(SqlType.BOOLEAN) && !Exprs.onlyTestsEquality(expr);
     }
 
     /** Returns the references from which the values of a column come. */
@@ -750,21 +779,24 @@ public final class TableLinks {
                 : Exprs.mapChildren(expr, child -> substitute(child, row, branch));
     }
 
-    private void visit(Subquery subquery, List<Column> row) {
+    private void visit(Subquery subquery, List<Column> row, boolean isOrdered) {
         SubqueryRunner runner = (SubqueryRunner) subquery.body();
         List<Column> values =
                 subquery.children().stream().map(child -> column(child, row)).toList();
-        values.forEach(this::consume);
+        values.forEach(this::consumeEqual);
         outerRows.put(runner.correlationId(), values);
         Input rows = visitInput(compilation.subqueries().relOf(subquery));
         if (rows.onlyReference != null && runner.kind() == SubqueryRunner.Kind.EXISTS) {
             rows.onlyReference.extent = Extent.ANY_ROW;
         }
         List<Column> result = rows.columns;
-        result.forEach(this::consume);
+        result.forEach(this::consumeEqual);
         // The value of IN depends only on the equal rows, unless a null makes it unknown.
         List<Column> operands = values.subList(runner.outerValues(), values.size());
         List<Column> both = Stream.concat(operands.stream(), result.stream()).toList();
+        if (isOrdered || testsOrder(compilation.subqueries().testOf(subquery))) {
+            both.forEach(TableLinks::markOrdered);
+        }
         if (both.stream().noneMatch(column -> column.isOuter || column.terms.isEmpty() || isNullable(column))) {
             Exprs.conjuncts(compilation.subqueries().testOf(subquery)).stream()
                     .filter(test -> test instanceof Call call

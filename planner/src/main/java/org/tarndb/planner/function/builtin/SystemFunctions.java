@@ -132,7 +132,7 @@ final class SystemFunctions implements FunctionLibrary {
         d.scalar(
                         "gen_random_uuid uuidv4 random_uuid() -> uuid",
                         "Random UUID.",
-                        a -> a.context().entropy().nextUuid())
+                        a -> a.context().randomUuid())
                 .volatileResult(Input.LEADER);
         d.scalar("uuidv7([shift interval]) -> uuid", "Time-ordered UUID.", SystemFunctions::timeOrderedUuid)
                 .volatileResult(Input.LEADER);
@@ -273,6 +273,7 @@ final class SystemFunctions implements FunctionLibrary {
 
     /** Creates a version 7 UUID with 12 bits of sub-millisecond time (RFC 9562, section 6.2, method 3). */
     private static UUID timeOrderedUuid(Arguments a) {
+        long unused = now(a); // See clockTime.
         long time = services(a).ascendingMicros();
         long micros = a.count() == 0 ? time : a.interval(0).addTo(time, a.zone());
         long high = (Math.floorDiv(micros, 1000) << 16) | 0x7000 | (Math.floorMod(micros, 1000L) * 4096 / 1000);

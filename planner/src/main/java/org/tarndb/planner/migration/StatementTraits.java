@@ -1,0 +1,104 @@
+package org.tarndb.planner.migration;
+
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.query.Query;
+import org.tarndb.parser.ast.statement.CallProcedure;
+import org.tarndb.parser.ast.statement.Commit;
+import org.tarndb.parser.ast.statement.Copy;
+import org.tarndb.parser.ast.statement.DoBlock;
+import org.tarndb.parser.ast.statement.Explain;
+import org.tarndb.parser.ast.statement.ReleaseSavepoint;
+import org.tarndb.parser.ast.statement.Rollback;
+import org.tarndb.parser.ast.statement.Savepoint;
+import org.tarndb.parser.ast.statement.SessionStatement;
+import org.tarndb.parser.ast.statement.SetSchema;
+import org.tarndb.parser.ast.statement.SetTransaction;
+import org.tarndb.parser.ast.statement.SetVariable;
+import org.tarndb.parser.ast.statement.StartTransaction;
+import org.tarndb.parser.ast.statement.Statement;
+import org.tarndb.planner.collect.Lists;
+import org.tarndb.planner.exec.modify.TableModify;
+import org.tarndb.planner.exec.statement.CommandPlan;
+import org.tarndb.planner.exec.statement.QueryPlan;
+import org.tarndb.planner.prepare.PlannedStatement;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.type.SqlType;
+
+/** What a migration must know about a planned statement. A prepared statement keeps it between executions. Immutable. */
+public final class StatementTraits {
+    private final PlannedStatement planned;
+
+    final boolean isQuery;
+    final boolean isCommand;
+    final boolean readsTable;
+
+    /** Whether it may put a value anywhere, unlike a query, or a DO block apart from its statements. */
+    final boolean mayStore;
+
+    /** Whether it has no effect on the transaction, or one that the session reports itself. */
+    final boolean isOutsideLog;
+
+    /** Whether it uses a stream, or an object of the session that a rollback does not restore. */
+    final boolean cannotRepeat;
+
+    /** Whether it is a command that matters to a replay even if it has used no table. */
+    final boolean runsCode;
+
+    /** Whether it is a query or a write that runs no other statement, and so cannot contain DDL. */
+    final boolean isPlain;
+
+    final ResultValues values;
+
+    private StatementTraits(Statement node, PlannedStatement planned) {
+        this.planned = planned;
+        boolean onlyReads =
+                planned.plan() instanceof QueryPlan && planned.targets().isEmpty();
+        isQuery = node instanceof Query;
+        isCommand = planned.plan() instanceof CommandPlan;
+        readsTable = !planned.sizes().isEmpty() || Lists.anyMatch(planned.sources(), TableDef.class::isInstance);
+        mayStore = !onlyReads && !(node instanceof DoBlock);
+        isOutsideLog = node instanceof StartTransaction
+                || node instanceof Commit
+                || node instanceof Rollback
+                || node instanceof Savepoint
+                || node instanceof ReleaseSavepoint
+                || node instanceof SetTransaction
+                || (node instanceof Explain explain && !explain.analyze());
+        cannotRepeat = node instanceof Copy
+                || node instanceof SessionStatement.Declare
+                || node instanceof SessionStatement.Fetch
+                || node instanceof SessionStatement.Deallocate
+                || node instanceof SessionStatement.Discard;
+        runsCode = node instanceof DoBlock
+                || node instanceof CallProcedure
+                || node instanceof SetVariable
+                || node instanceof SetSchema
+                || node instanceof SessionStatement.Execute;
+        isPlain = !planned.privileges().callsRoutines()
+                && (planned.plan() instanceof TableModify plan ? firesNoTriggers(plan) : onlyReads);
+        // A replay does not compare the result of a query that uses no table.
+        boolean isVoid =
+                Lists.allMatch(planned.plan().columns(), column -> column.type().equals(SqlType.VOID));
+        values = isVoid || node instanceof Explain
+                ? ResultValues.COUNTS
+                : isQuery && !readsTable ? ResultValues.ANY : ResultValues.of(planned.plan());
+    }
+
+    private static boolean firesNoTriggers(TableModify plan) {
+        boolean onlyInserts = plan.operation() == TableModify.Operation.INSERT
+                && plan.onConflict() == null
+                && !plan.table().isPartitioned();
+        return plan.table().triggers().isEmpty() && (onlyInserts || !plan.mayChangeKeys());
+    }
+
+    /** Returns the traits of a statement, which are the earlier ones unless its plan has changed. */
+    public static StatementTraits of(HostStatement statement, @Nullable StatementTraits earlier) {
+        return earlier != null && earlier.planned == statement.planned()
+                ? earlier
+                : new StatementTraits(statement.parsed().statement(), statement.planned());
+    }
+
+    PlannedStatement planned() {
+        return planned;
+    }
+}
