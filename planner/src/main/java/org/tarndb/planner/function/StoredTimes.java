@@ -21,8 +21,15 @@ public interface StoredTimes {
     /** Reports that DDL has filled a column, which is the only use of the reads after the given number of them. */
     default void onFilled(TableDef table, int ordinal, long earlierReads) {}
 
-    /** Reports that a statement writes to a table, and the columns whose values may derive from the clock. */
-    default void onWrite(TableDef table, IntPredicate mayHoldTime) {}
+    /** A data statement. */
+    @FunctionalInterface
+    interface Write {
+        /** Returns whether a column's value may derive from the clock, given whether the statement's inputs may. */
+        boolean mayStoreTime(int ordinal, boolean inputsMayHoldTime);
+    }
+
+    /** Reports that a statement writes to a table. */
+    default void onWrite(TableDef table, Write write) {}
 
     /** Reports that a value or a row's existence depends on a column in another way than by copying it. */
     default void onCompared(TableDef table, int ordinal) {}

@@ -1,6 +1,7 @@
 package org.tarndb.planner.migration;
 
 import java.util.Comparator;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -12,6 +13,7 @@ import org.tarndb.planner.exec.Project;
 import org.tarndb.planner.exec.aggregate.Aggregate;
 import org.tarndb.planner.exec.join.HashJoin;
 import org.tarndb.planner.exec.join.NestedLoopJoin;
+import org.tarndb.planner.exec.modify.LockRows;
 import org.tarndb.planner.exec.modify.TableModify;
 import org.tarndb.planner.exec.scan.AdaptiveScan;
 import org.tarndb.planner.exec.scan.CountRows;
@@ -19,6 +21,7 @@ import org.tarndb.planner.exec.scan.FetchValues;
 import org.tarndb.planner.exec.scan.KeyLookup;
 import org.tarndb.planner.exec.scan.PartitionScan;
 import org.tarndb.planner.exec.scan.TableScan;
+import org.tarndb.planner.exec.scan.ValuesScan;
 import org.tarndb.planner.exec.sort.Limit;
 import org.tarndb.planner.exec.sort.Sort;
 import org.tarndb.planner.exec.sort.TopN;
@@ -50,6 +53,7 @@ enum ResultValues {
             AdaptiveScan.class,
             PartitionScan.class,
             FetchValues.class,
+            LockRows.class,
             Filter.class,
             OneTimeFilter.class,
             Sort.class,
@@ -74,7 +78,7 @@ enum ResultValues {
         return of(plan.operators());
     }
 
-    private static ResultValues of(@Nullable Plan node) {
+    static ResultValues of(@Nullable Plan node) {
         if (node instanceof CountRows || (node instanceof Aggregate groups && onlyCounts(groups))) {
             return COUNTS;
         }
@@ -82,6 +86,11 @@ enum ResultValues {
             return Lists.anyMatch(project.expressions(), value -> mayComputeTime(value.source()))
                     ? ANY
                     : of(project.input());
+        }
+        if (node instanceof ValuesScan values) {
+            return values.rows().stream().flatMap(List::stream).anyMatch(value -> mayComputeTime(value.source()))
+                    ? ANY
+                    : COLUMNS;
         }
         if (node == null || !(node instanceof Aggregate || COPYING.contains(node.getClass()))) {
             return ANY;

@@ -47,6 +47,9 @@ public final class StatementTraits {
     /** Whether it is a query or a write that runs no other statement, and so cannot contain DDL. */
     final boolean isPlain;
 
+    /** Whether it is a data statement whose source rows cannot contain a time that it reads. */
+    final boolean hasTimelessInputs;
+
     final ResultValues values;
 
     private StatementTraits(Statement node, PlannedStatement planned) {
@@ -76,6 +79,8 @@ public final class StatementTraits {
                 || node instanceof SessionStatement.Execute;
         isPlain = !planned.privileges().callsRoutines()
                 && (planned.plan() instanceof TableModify plan ? firesNoTriggers(plan) : onlyReads);
+        hasTimelessInputs = planned.plan() instanceof TableModify plan
+                && (plan.operators() == null || ResultValues.of(plan.operators()) != ResultValues.ANY);
         // A replay does not compare the result of a query that uses no table.
         boolean isVoid =
                 Lists.allMatch(planned.plan().columns(), column -> column.type().equals(SqlType.VOID));

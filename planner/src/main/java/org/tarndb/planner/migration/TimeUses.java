@@ -285,10 +285,11 @@ final class TimeUses implements StoredTimes {
     }
 
     @Override
-    public void onWrite(TableDef table, IntPredicate mayStoreTime) {
+    public void onWrite(TableDef table, Write write) {
         if (hasRead && stage == null) {
+            boolean viaInputs = firstPlan == null || !laterPlans.isEmpty() || !firstPlan.hasTimelessInputs;
             IntStream.range(0, table.columns().size())
-                    .filter(mayStoreTime)
+                    .filter(ordinal -> write.mayStoreTime(ordinal, viaInputs))
                     .forEach(ordinal -> onStored(table, ordinal));
         }
     }
@@ -401,7 +402,7 @@ final class TimeUses implements StoredTimes {
                             .forEach(ordinal -> onCompared(reference.table, ordinal)));
             updated.stream()
                     .map(ColumnValue::ordinal)
-                    .filter(plan::mayStoreTime)
+                    .filter(ordinal -> plan.mayStoreTime(ordinal, true))
                     .forEach(ordinal -> store(plan.table(), ordinal, use));
         }
         // A copy follows the time of its own row, which a repair keeps current. That of another row may be older.

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.expr.Call;
+import org.tarndb.planner.expr.CastExpr;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.CompiledExpr;
 import org.tarndb.planner.expr.DomainCheck;
@@ -83,11 +84,16 @@ public final class RowExpr {
         return compiled.value(row, context);
     }
 
-    /** Returns whether the value may derive from the clock, also through a column or a variable. */
-    boolean mayHoldTime() {
+    /** See {@link TableModify#mayStoreTime}. */
+    boolean mayHoldTime(boolean inputsMayHoldTime) {
         return Exprs.mayReadTime(source)
                 || Exprs.contains(
                         source,
-                        node -> node instanceof ColumnRef || node instanceof ParameterRef || node instanceof Subquery);
+                        node -> node instanceof Subquery
+                                || (node instanceof ColumnRef || node instanceof ParameterRef
+                                        ? inputsMayHoldTime
+                                        : node instanceof CastExpr cast
+                                                && cast.operand().type().kind().isCharacter()
+                                                && cast.type().kind().isDateTime())); // The text may be 'now'.
     }
 }

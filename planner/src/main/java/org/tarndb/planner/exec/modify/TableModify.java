@@ -141,14 +141,18 @@ public record TableModify(
             Action action,
             @Nullable LockMode updateMode) {}
 
-    /** Returns whether the value for a column may derive from the clock. */
-    public boolean mayStoreTime(int ordinal) {
+    /**
+     * Returns whether the value for a column may derive from the clock.
+     *
+     * @param inputsMayHoldTime whether the parameters or the source rows may do so
+     */
+    public boolean mayStoreTime(int ordinal, boolean inputsMayHoldTime) {
         return actions.isEmpty() // The caller supplies the rows.
                 || table().columns().get(ordinal).isGenerated()
                 || Stream.concat(actions.stream(), Stream.ofNullable(onConflict).map(OnConflict::action))
                         .flatMap(action -> action.values().stream())
                         .anyMatch(value ->
-                                value.ordinal() == ordinal && value.value().mayHoldTime());
+                                value.ordinal() == ordinal && value.value().mayHoldTime(inputsMayHoldTime));
     }
 
     /** Returns the kinds of change that the statement can make, each with the columns that it assigns. */
