@@ -3,24 +3,20 @@ package org.tarndb.planner.migration;
 import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.ForwardingRows;
 import org.tarndb.planner.api.ListRows;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.storage.error.TarnException;
-import org.tarndb.storage.type.Representation;
-import org.tarndb.storage.type.SqlType;
 
 /** A result that keeps a digest of the rows that the client has fetched. Not thread-safe. */
 final class DigestedRows extends ForwardingRows {
     private static final long MULTIPLIER = 0x9e3779b97f4a7c15L;
-    private static final int CHARACTERS_PER_WORD = Long.SIZE / Character.SIZE;
 
     private final List<ResultColumn> columns;
 
-    /** The objects of the current row, so that each value is decoded once. */
+    /** The current row, so that each value is decoded once. */
     private final @Nullable Object[] row;
 
     private long digest;
@@ -55,7 +51,8 @@ final class DigestedRows extends ForwardingRows {
             mix(found ? 1 : 0);
         }
         for (int i = 0; found && i < row.length; i++) {
-            add(i, columns.get(i).type());
+            row[i] = source.get(i);
+            add(i, row[i]);
         }
         return found;
     }
@@ -66,30 +63,39 @@ final class DigestedRows extends ForwardingRows {
         return value != null ? value : source.getObject(column);
     }
 
-    private void add(int column, SqlType type) {
-        row[column] = null;
-        if (source.isNull(column)) {
+    @Override
+    public boolean isNull(int column) {
+        return row[column] == null && source.isNull(column);
+    }
+
+    @Override
+    public long getLong(int column) {
+        return row[column] instanceof Long value ? value : source.getLong(column);
+    }
+
+    private void add(int column, @Nullable Object value) {
+        if (value == null) {
             mix(-1);
-        } else if (type.representation() == Representation.LONG) {
+        } else if (value instanceof Long number) {
             mix(-2);
-            mix(source.getLong(column));
+            mix(number);
         } else {
-            Object value = Objects.requireNonNull(source.get(column));
-            row[column] = value;
-            add(value instanceof String text ? text : type.format(value, ZoneOffset.UTC));
+            add(value instanceof String text ? text : columns.get(column).type().format(value, ZoneOffset.UTC));
         }
     }
 
     private void add(String text) {
-        long word = 0;
         mix(text.length());
-        for (int i = 0; i < text.length(); i++) {
-            word = word << Character.SIZE | text.charAt(i);
-            if (i % CHARACTERS_PER_WORD == CHARACTERS_PER_WORD - 1) {
-                mix(word);
-            }
+        int i = 0;
+        for (; i + 4 <= text.length(); i += 4) {
+            mix((long) text.charAt(i) << 48
+                    | (long) text.charAt(i + 1) << 32
+                    | (long) text.charAt(i + 2) << 16
+                    | text.charAt(i + 3));
         }
-        mix(word);
+        for (; i < text.length(); i++) {
+            mix(text.charAt(i));
+        }
     }
 
     private void mix(long value) {
