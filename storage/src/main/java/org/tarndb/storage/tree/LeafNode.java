@@ -132,12 +132,6 @@ final class LeafNode extends Node {
         }
     }
 
-    @Nullable
-    Object get(byte[] key) {
-        int found = find(key);
-        return found < 0 ? null : value(found);
-    }
-
     @Override
     LeafNode copy(Owner owner) {
         return new LeafNode(owner, this, keyCount);

@@ -169,6 +169,24 @@ abstract class SortedKeys {
         return ~low;
     }
 
+    /** Returns a key minus the one at an index, if all keys are numbers of up to eight bytes. Otherwise returns -1. */
+    final long distanceFrom(int index, byte[] key) {
+        return index >= 0 && isWholePrefix(key)
+                ? (KeyPrefix.of(key, 0) - prefixes[index]) >>> (Long.SIZE - Byte.SIZE * key.length)
+                : -1;
+    }
+
+    /** Behaves like {@link #find(byte[])}, but is faster if the key is at the guessed index. */
+    final int find(byte[] key, long guess) {
+        return guess >= 0 && guess < keyCount && isWholePrefix(key) && prefixes[(int) guess] == KeyPrefix.of(key, 0)
+                ? (int) guess
+                : find(key);
+    }
+
+    private boolean isWholePrefix(byte[] key) {
+        return skip == 0 && key.length == uniformLength && key.length <= Long.BYTES;
+    }
+
     /** Returns the number of keys less than the key, or less than or equal if {@code orEqual} is set. */
     final int countBelow(byte[] key, boolean orEqual) {
         int found = find(key);

@@ -61,10 +61,16 @@ public final class Tree<V> {
 
     static @Nullable Object get(Node root, byte[] key) {
         Node node = root;
+        long guess = -1;
         while (node instanceof InnerNode inner) {
-            node = inner.children[inner.childIndex(key)];
+            int child = inner.childIndex(key);
+            // A separator is usually the first key of its leaf, so the position of a serial key follows from it. That
+            // saves the cache misses of a search in the leaf.
+            guess = inner.level() == 1 ? inner.distanceFrom(child - 1, key) : -1;
+            node = inner.children[child];
         }
-        return ((LeafNode) node).get(key);
+        int found = node.find(key, guess);
+        return found < 0 ? null : ((LeafNode) node).value(found);
     }
 
     /** Returns a tree that maps the key to the value, or this tree if the key already maps to the same object. */
