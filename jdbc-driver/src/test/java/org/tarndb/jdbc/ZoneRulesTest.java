@@ -71,6 +71,9 @@ public class ZoneRulesTest {
                     "CREATE INDEX by_own_zone ON t (date_trunc('day', at, zone))",
                     "CREATE INDEX early ON t (at) WHERE at < (timestamp '2020-01-01 12:00' AT TIME ZONE 'Asia/Tokyo')",
                     "CREATE INDEX late ON t (at) WHERE at > '2020-01-02 12:00 Japan'",
+                    "CREATE TABLE quoted (id int, \"it's\" timestamptz)",
+                    "INSERT INTO quoted SELECT id, at FROM t WHERE id < 50",
+                    "CREATE INDEX ON quoted (id) WHERE \"it's\" > '2020-01-02 12:00 Japan'",
                     "CREATE FUNCTION seoul(at timestamptz) RETURNS timestamp IMMUTABLE LANGUAGE plpgsql AS $$BEGIN "
                             + " RETURN at AT TIME ZONE 'Asia/Seoul'; END$$",
                     "CREATE UNIQUE INDEX by_function ON t (seoul(at))",
@@ -128,7 +131,7 @@ public class ZoneRulesTest {
             Sql.run(db, "INSERT INTO t VALUES (-1, '2010-01-01Z')");
             Sql.run(db, "DELETE FROM t WHERE id < 20");
             assertEquals(List.of(980L), Sql.column(db, "SELECT count(*) FROM t"));
-            for (String table : List.of("t", "twins", "p1", "p2")) {
+            for (String table : List.of("t", "twins", "quoted", "p1", "p2")) {
                 assertEquals(List.of("OK"), distinct(db, "CHECK TABLE " + table));
             }
         }

@@ -9,6 +9,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
+import org.tarndb.parser.StoredText;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.error.Suggestions;
@@ -48,8 +49,11 @@ public record NameResolver(Catalog catalog, SearchPath path) {
      * Returns a resolver that knows only the types of some columns, for expressions that are bound without a catalog.
      */
     public static NameResolver ofTypes(List<ColumnDef> columns, TableDef table, String sql) {
-        List<SchemaObject> types =
-                new ArrayList<>(StoredSql.collations(sql, name -> parse(name).texts()));
+        List<SchemaObject> types = new ArrayList<>();
+        for (StoredText.MarkedCollation marked : StoredText.collations(sql)) {
+            types.add(StoredSql.collationOf(
+                    marked.definition(), parse(marked.name()).texts()));
+        }
         for (ColumnDef column : columns) {
             if (column.type().baseType().kind() != TypeKind.ROW
                     && column.embeddedTypeIds().isEmpty()

@@ -9,6 +9,7 @@ import java.util.Random;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
+import org.tarndb.parser.StoredText;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.NameResolver;
@@ -68,6 +69,16 @@ public final class RowExpressionService implements RowExpressionCompiler {
     @Override
     public String quote(String name) {
         return Identifiers.quote(name);
+    }
+
+    @Override
+    public String withoutMarks(String sql) {
+        return StoredText.withoutMarks(sql);
+    }
+
+    @Override
+    public List<String> strings(String sql) {
+        return StoredText.strings(sql);
     }
 
     @Override

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.UnaryOperator;
-import java.util.regex.MatchResult;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -46,15 +45,15 @@ public record IndexShape(
     public static final String OVERLAPS = "&&";
     public static final String DIFFERS = "<>";
 
-    /** A quoted or unquoted name before a parenthesis. */
+    /** A quoted or unquoted name before a parenthesis, also in a string, for the reason of {@link StoredSql#hasWord}. */
     private static final LazyPattern CALL =
             new LazyPattern("(?:\"([^\"\\n]++)\"|(?<![\\w\\P{ASCII}])([\\w\\P{ASCII}]++))\\s*+\\(");
 
     /** The start of any call that takes a time zone. */
-    private static final LazyPattern ZONED_CALL =
-            new LazyPattern("(?i)at time zone|timezone|date_(trunc|add|subtract)");
+    private static final List<String> ZONED_CALLS =
+            List.of("at time zone", "timezone", "date_trunc", "date_add", "date_subtract");
 
-    private static final LazyPattern LITERAL = new LazyPattern("'[^']*'");
+    /** In a string, a word that may name a region. */
     private static final LazyPattern WORD = new LazyPattern("[A-Za-z][\\w/+-]{2,}");
 
     /** In the body of a routine, a conversion to another zone than UTC, or else a word that may name a region. */
@@ -285,15 +284,16 @@ public record IndexShape(
         return fill == null
                 && isComputed()
                 && (expressions().stream()
-                                .anyMatch(sql -> ZONED_CALL.matcher(sql).find())
+                                .map(sql -> sql.toLowerCase(Locale.ROOT))
+                                .anyMatch(sql -> ZONED_CALLS.stream().anyMatch(sql::contains))
                         || hasZonedLiteral());
     }
 
     /** Returns whether an expression seems to have a literal such as {@code '2030-06-01 12:00 Europe/Berlin'}. */
     boolean hasZonedLiteral() {
         return expressions().stream()
-                .flatMap(sql -> LITERAL.matcher(sql).results())
-                .map(MatchResult::group)
+                .filter(sql -> sql.contains("'"))
+                .flatMap(sql -> ComputedKey.compiler().strings(sql).stream())
                 .filter(literal -> literal.chars().anyMatch(c -> c >= '0' && c <= '9'))
                 .flatMap(literal -> WORD.matcher(literal).results())
                 .anyMatch(word -> TimeZones.isRegion(word.group()));

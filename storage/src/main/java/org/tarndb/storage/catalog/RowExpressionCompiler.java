@@ -1,5 +1,6 @@
 package org.tarndb.storage.catalog;
 
+import java.util.List;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.env.Env;
@@ -59,5 +60,15 @@ public interface RowExpressionCompiler {
     /** Returns the SQL text of an identifier. Only the parser knows the keywords that need quotes. */
     default String quote(String name) {
         return name;
+    }
+
+    /** Returns stored SQL without the comments that identify its routines, collations and added fields. */
+    default String withoutMarks(String sql) {
+        return sql;
+    }
+
+    /** Returns the string literals of SQL, or any longer parts of it that contain them. */
+    default List<String> strings(String sql) {
+        return List.of(sql);
     }
 }

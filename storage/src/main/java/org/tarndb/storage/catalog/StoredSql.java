@@ -6,17 +6,14 @@ import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.format.Stored;
 import org.tarndb.storage.format.StoredAs;
-import org.tarndb.storage.pattern.LazyPattern;
 import org.tarndb.storage.type.Collation;
 
 /**
@@ -27,14 +24,6 @@ import org.tarndb.storage.type.Collation;
 public final class StoredSql {
     /** The character that stands for the next reference in a template. DDL rejects it in the SQL itself. */
     public static final String PLACEHOLDER = "\0";
-
-    /** Matches quoted text, or else a comment that users do not see. Captures the ID in a {@link SqlReference.Name#mark}. */
-    private static final LazyPattern CALL =
-            new LazyPattern("'[^']*'|\"[^\"]*\"|/\\* tarn:(?:added|id (\\d+)|collation [\\w:]+) \\*/ ");
-
-    /** Matches quoted text, or else captures the fields of a {@link #mark} and the qualified name after it. */
-    private static final LazyPattern COLLATION = new LazyPattern(
-            "'[^']*'|\"[^\"]*\"|/\\* tarn:collation ([\\w:]+) \\*/ ((?:\"[^\"]*\"|[\\w$.\\P{ASCII}])++)");
 
     record Template(
             @Stored(1) String text,
@@ -78,20 +67,12 @@ public final class StoredSql {
 
     /** Returns stored text as it is shown to users. Its calls may then denote other overloads. */
     public static String withoutIds(String text) {
-        return CALL.matcher(text).replaceAll(match -> match.group().startsWith("/") ? "" : "$0");
+        return ComputedKey.compiler().withoutMarks(text);
     }
 
     /** Behaves like {@link #withoutIds} for optional text. */
     public static @Nullable String display(@Nullable String text) {
         return text == null ? null : withoutIds(text);
-    }
-
-    /** Returns the IDs of the routines that stored text calls. */
-    public static Stream<Long> calledIds(String text) {
-        return CALL.matcher(text)
-                .results()
-                .flatMap(match -> Stream.ofNullable(match.group(1)))
-                .map(Long::valueOf);
     }
 
     /**
@@ -103,21 +84,9 @@ public final class StoredSql {
                 + ":" + toHex(collation.locale()) + ":" + toHex(collation.rules()) + " */ ";
     }
 
-    /** Returns the collations that stored text {@linkplain #mark defines}, given a parser of qualified names. */
-    public static List<CollationDef> collations(String text, Function<String, List<String>> parseName) {
-        if (!text.contains("tarn:collation")) {
-            return List.of();
-        }
-        return COLLATION
-                .matcher(text)
-                .results()
-                .filter(match -> match.group(1) != null)
-                .map(match -> collationOf(match.group(1).split(":", -1), parseName.apply(match.group(2))))
-                .distinct()
-                .toList();
-    }
-
-    private static CollationDef collationOf(String[] mark, List<String> name) {
+    /** Returns the collation that a {@link #mark} defines, given the fields in the mark, its schema and its name. */
+    public static CollationDef collationOf(String fields, List<String> name) {
+        String[] mark = fields.split(":", -1);
         return new CollationDef(new Collation(
                 Long.parseLong(mark[0]),
                 name.get(0),
@@ -229,7 +198,10 @@ public final class StoredSql {
                         .anyMatch(reference -> reference instanceof SqlReference.Alias alias && alias.hasLabel(name));
     }
 
-    /** Returns whether a word occurs in SQL, including its strings, which a routine may execute. */
+    /**
+     * Returns whether a word occurs anywhere in SQL. A lexer would miss some, because a routine may assemble a
+     * statement from strings that end in the middle of a token.
+     */
     public static boolean hasWord(String text, String word, boolean ignoresCase) {
         return Pattern.compile("(?<!\\w)" + Pattern.quote(word) + "(?!\\w)", ignoresCase ? Pattern.CASE_INSENSITIVE : 0)
                 .matcher(text)

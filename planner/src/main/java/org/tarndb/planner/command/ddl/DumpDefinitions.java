@@ -3,6 +3,7 @@ package org.tarndb.planner.command.ddl;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.StoredText;
 import org.tarndb.planner.catalog.Definitions;
 import org.tarndb.planner.catalog.PgNames;
 import org.tarndb.planner.deparse.Deparser;
@@ -63,7 +64,7 @@ record DumpDefinitions(Catalog catalog, SessionCatalog session, List<String> hid
     }
 
     private String print(String stored, Supplier<String> deparsed) {
-        return StoredSql.calledIds(stored)
+        return StoredText.calledIds(stored).stream()
                                 .anyMatch(id ->
                                         catalog.object(id) instanceof RoutineDef called && isOverloaded(called.name()))
                         || hidden.stream()
