@@ -34,7 +34,7 @@ import org.tarndb.txn.job.ManualBuild;
 
 /**
  * Tests recovery after crashes, shutdowns, disk failures and file corruption. Numbers in test names are the Tarantool
- * issues listed in {@code docs/internals/online-jobs.md}.
+ * issues listed in {@link TarantoolScenariosTest}.
  */
 class RecoveryTest {
     private static final JobOptions ONE_ROW_STEPS = JobOptions.DEFAULT.withStepRows(1);

@@ -20,7 +20,30 @@ import org.tarndb.txn.job.JobPhase;
 
 /**
  * Replays the schedules that broke online index builds in Tarantool, as collected for its RFC "Index Build 4.x". The
- * numbers in test names are Tarantool issue numbers; {@code docs/internals/online-jobs.md} lists them.
+ * numbers in test names are Tarantool issue numbers. The tests of recovery, dumps and clusters have the last seven items.
+ *
+ * <ul>
+ *   <li>10930, 10931: build scans prepared rows that then roll back. Required: old rows indexed.
+ *   <li>10929: build starts while a commit waits for its quorum. Required: row indexed only if confirmed.
+ *   <li>11119: build starts behind several queued commits. Required: all rows indexed.
+ *   <li>12261: other DDL runs, then a prepared insert rolls back. Required: row absent; dependent writers fail.
+ *   <li>12284: build finds a prepared duplicate. Required: build waits for the outcome.
+ *   <li>12319: update beyond the cursor rolls back. Required: old row indexed.
+ *   <li>10170: small commit at any cursor position. Required: both succeed.
+ *   <li>5958: writer rolls back fully or to a savepoint. Required: old rows indexed.
+ *   <li>10620: writer rolls back after the build ends. Required: old rows indexed.
+ *   <li>3458: writer starts before the registration. Required: its rows indexed.
+ *   <li>3578: row updated repeatedly with the same key. Required: no duplicate.
+ *   <li>6045: row deleted and reinserted. Required: one entry.
+ *   <li>11660: key reused after a delete that then rolls back. Required: second writer fails.
+ *   <li>6872: index empty at a checkpoint. Required: clean restart.
+ *   <li>4066, 8530: crash or checkpoint during the build. Required: build resumes.
+ *   <li>10233: build ends during a checkpoint. Required: both finish.
+ *   <li>4810: dump during a step. Required: index matches the table.
+ *   <li>10766: follower applies a finished build. Required: log is applied at once; copy is built in the background.
+ *   <li>10932: leader steps down during the build. Required: no activation by that node.
+ *   <li>12517: new leader is asked to build the same index. Required: the one build is adopted.
+ * </ul>
  */
 @OnBothEngines
 class TarantoolScenariosTest {
