@@ -23,7 +23,6 @@ public class JdbcState {
     @Param({"tarn", "h2"})
     public String engine = "tarn";
 
-    final AtomicLong nextId = new AtomicLong(ROWS);
     private Connection keepAlive;
     private String url = "";
 
