@@ -181,12 +181,6 @@ class TarnPreparedStatement extends TarnStatement implements PreparedStatement {
     }
 
     @Override
-    public void clearBatch() throws SQLException {
-        requireOpen();
-        batch.clear();
-    }
-
-    @Override
     public long[] executeLargeBatch() throws SQLException {
         requireOpen();
         List<Parameters> entries = List.copyOf(batch);

@@ -398,7 +398,8 @@ final class OverloadResolver {
             Coercions.commonType(name.toUpperCase(Locale.ROOT), types);
         }
         if (types.stream().anyMatch(type -> type.kind() == TypeKind.POINT)
-                && name.matches("[-+*/]|<>|<<\\|?|\\|?>>|[<>]\\^|\\?[-|]|point")) {
+                && Set.of("-", "+", "*", "/", "<>", "<<", "<<|", ">>", "|>>", "<^", ">^", "?-", "?|", "point")
+                        .contains(name)) {
             return error(ErrorCode.FEATURE_NOT_SUPPORTED, "is not supported");
         }
         return error(ErrorCode.UNDEFINED_FUNCTION, "does not exist")

@@ -150,12 +150,7 @@ final class ArrayType extends NestedType {
             SqlType type = typeAt(position++);
             out.write(element == null ? NULL : VALUE);
             if (element != null) {
-                byte[] bytes = asKey ? type.encodeKey(element) : type.encode(element);
-                if (type.width() > 0) {
-                    out.writeBytes(bytes);
-                } else {
-                    Encodings.writeDelimited(out, bytes);
-                }
+                Encodings.writeElement(out, type, element, asKey);
             }
         }
         ArrayShape shape = ArrayShape.of(value);
@@ -194,20 +189,9 @@ final class ArrayType extends NestedType {
             if (marker == SHAPE) {
                 return in.get() == PLAIN ? elements : readShape(in).apply(elements);
             }
-            elements.add(marker == NULL ? null : readElement(in, typeAt(elements.size()), asKey));
+            elements.add(marker == NULL ? null : Encodings.readElement(in, typeAt(elements.size()), asKey));
         }
         return elements;
-    }
-
-    private static Object readElement(ByteBuffer in, SqlType type, boolean asKey) {
-        byte[] bytes;
-        if (type.width() > 0) {
-            bytes = new byte[asKey ? type.keyWidth() : type.width()];
-            in.get(bytes);
-        } else {
-            bytes = Encodings.readDelimited(in);
-        }
-        return asKey ? type.decodeKey(bytes) : type.decode(bytes, 0, bytes.length);
     }
 
     @Override

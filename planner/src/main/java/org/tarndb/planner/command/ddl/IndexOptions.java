@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.statement.Option;
 import org.tarndb.planner.analyzer.SettingValues;
 import org.tarndb.planner.collect.Lists;
@@ -33,22 +34,22 @@ final class IndexOptions {
      * @param owners a pattern for the methods and operator classes that have the parameter
      * @param name a pattern for the name
      * @param type the type of the value, or null if it is one of the words
-     * @param words a pattern for the valid words
+     * @param words the valid words
      */
     private record Parameter(
-            String owners, String name, @Nullable SqlType type, double min, double max, String words) {
+            String owners, String name, @Nullable SqlType type, double min, double max, List<String> words) {
 
         Parameter(String owners, String name, SqlType type, double min, double max) {
-            this(owners, name, type, min, max, "");
+            this(owners, name, type, min, max, List.of());
         }
 
-        Parameter(String owners, String name, String words) {
-            this(owners, name, null, 0, 0, words);
+        Parameter(String owners, String name, String... words) {
+            this(owners, name, null, 0, 0, List.of(words));
         }
 
         boolean accepts(String text) {
             if (type == null) {
-                return text.matches("(?i)" + words);
+                return words.contains(Identifier.fold(text));
             }
             try {
                 return !(type.parse(text, ZoneOffset.UTC) instanceof Number number)
@@ -62,7 +63,7 @@ final class IndexOptions {
     private static final List<Parameter> PARAMETERS = List.of(
             new Parameter("btree|hash|gist|spgist|table", "fillfactor", SqlType.DOUBLE, 10, 100),
             new Parameter("table", "autovacuum_enabled|vacuum_truncate|user_catalog_table", SqlType.BOOLEAN, 0, 0),
-            new Parameter("table", "vacuum_index_cleanup", "on|off|auto|true|false"),
+            new Parameter("table", "vacuum_index_cleanup", "on", "off", "auto", "true", "false"),
             new Parameter("table", "toast_tuple_target", SqlType.DOUBLE, 128, 8160),
             new Parameter("table", "parallel_workers", SqlType.DOUBLE, 0, 1024),
             new Parameter("table", "autovacuum_(vacuum|analyze)_threshold", SqlType.DOUBLE, 0, Integer.MAX_VALUE),
@@ -85,10 +86,10 @@ final class IndexOptions {
             new Parameter("table", "autovacuum_multixact_freeze_max_age", SqlType.DOUBLE, 1e4, 2e9),
             new Parameter("table", "vacuum_max_eager_freeze_failure_rate", SqlType.DOUBLE, 0, 1),
             new Parameter("view", "security_(barrier|invoker)", SqlType.BOOLEAN, 0, 0),
-            new Parameter("view", "check_option", "local|cascaded"),
+            new Parameter("view", "check_option", "local", "cascaded"),
             new Parameter("column", "n_distinct(_inherited)?", SqlType.DOUBLE, -1, Double.MAX_VALUE),
             new Parameter("btree", "deduplicate_items", SqlType.BOOLEAN, 0, 0),
-            new Parameter("gist", "buffering", "on|off|auto|true|false"),
+            new Parameter("gist", "buffering", "on", "off", "auto", "true", "false"),
             new Parameter("gin", "fastupdate", SqlType.BOOLEAN, 0, 0),
             new Parameter("gin", "gin_pending_list_limit", SqlType.DOUBLE, 64, Integer.MAX_VALUE),
             new Parameter("brin", "pages_per_range", SqlType.DOUBLE, 1, 131_072),

@@ -227,7 +227,8 @@ public final class TriggerCommands {
 
     private TriggerDef.@Nullable BuiltIn builtIn() {
         return Stream.of(TriggerDef.BuiltIn.values())
-                .filter(function -> node.function().toString().matches("(pg_catalog\\.)?" + function))
+                .filter(function -> List.of(function.toString(), "pg_catalog." + function)
+                        .contains(node.function().toString()))
                 .findFirst()
                 .orElse(null);
     }

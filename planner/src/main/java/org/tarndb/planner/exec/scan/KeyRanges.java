@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.function.ConstantContext;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.codec.KeyPart;
 import org.tarndb.storage.codec.KeyWriter;
@@ -185,7 +186,8 @@ public final class KeyRanges {
                 if (value != null || part.nullable()) {
                     byte[] encoded = encode(part, value);
                     for (int i = 0; i < prefixes.size(); i++) {
-                        extended.add(prefixes.get(i).length == 0 ? encoded : concat(prefixes.get(i), encoded));
+                        extended.add(
+                                prefixes.get(i).length == 0 ? encoded : IndexEntries.join(prefixes.get(i), encoded));
                     }
                 }
             }
@@ -231,7 +233,7 @@ public final class KeyRanges {
         if (bound.value() == null) {
             return part.nullable() ? append(prefix, FIRST_VALUE) : prefix;
         }
-        byte[] key = concat(prefix, encode(part, bound.value()));
+        byte[] key = IndexEntries.join(prefix, encode(part, bound.value()));
         return bound.inclusive() ? key : KeyRange.successorOfPrefix(key);
     }
 
@@ -240,7 +242,7 @@ public final class KeyRanges {
         if (bound.value() == null) {
             return part.nullable() ? append(prefix, AFTER_VALUES) : KeyRange.successorOfPrefix(prefix);
         }
-        byte[] key = concat(prefix, encode(part, bound.value()));
+        byte[] key = IndexEntries.join(prefix, encode(part, bound.value()));
         return bound.inclusive() ? KeyRange.successorOfPrefix(key) : key;
     }
 
@@ -254,12 +256,6 @@ public final class KeyRanges {
         byte[] longer = Arrays.copyOf(prefix, prefix.length + 1);
         longer[prefix.length] = last;
         return longer;
-    }
-
-    private static byte[] concat(byte[] prefix, byte[] rest) {
-        byte[] both = Arrays.copyOf(prefix, prefix.length + rest.length);
-        System.arraycopy(rest, 0, both, prefix.length, rest.length);
-        return both;
     }
 
     /** Sorts half-open ranges and merges those that overlap or touch. */

@@ -102,8 +102,6 @@ public final class StatementContext implements PooledContext, VersionResolver {
     private short maxRows;
     private boolean inReadOnlyCall;
     private @Nullable StatementContext caller;
-    /** Whether there is no caller. It is a field so that the build inlines its accessor. */
-    private boolean outermost = true;
 
     private Tables tables = id -> false;
     private @Nullable ReadView view;
@@ -190,7 +188,6 @@ public final class StatementContext implements PooledContext, VersionResolver {
     public void enter(@Nullable StatementContext caller, boolean readOnly) {
         this.caller = caller;
         if (caller != null) {
-            outermost = false;
             depth = caller.depth + 1;
             statementTime = caller.statementTime();
             inReadOnlyCall = readOnly || caller.inReadOnlyCall;
@@ -200,7 +197,7 @@ public final class StatementContext implements PooledContext, VersionResolver {
     }
 
     public boolean isOutermost() {
-        return outermost;
+        return caller == null;
     }
 
     /** Returns the committed catalog at the start of the outermost statement, or null if it is unknown. */
