@@ -22,9 +22,8 @@ public interface StoredTimes {
     default void onFilled(TableDef table, int ordinal, long earlierReads) {}
 
     /** A data statement. */
-    @FunctionalInterface
     interface Write {
-        /** Returns whether a column's value may derive from the clock, given whether the statement's inputs may. */
+        /** Returns whether a column's value may derive from the clock, given whether parameters or source rows may. */
         boolean mayStoreTime(int ordinal, boolean inputsMayHoldTime);
     }
 

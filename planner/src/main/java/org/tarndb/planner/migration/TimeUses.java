@@ -76,6 +76,8 @@ final class TimeUses implements StoredTimes {
     // The client's running statement, apart from its stages
     private @Nullable StatementTraits firstPlan;
     private final Set<StatementTraits> laterPlans = new HashSet<>();
+    /** The latest of these that {@linkplain StatementTraits#hasTimelessInputs has timeless inputs}, or null. */
+    private @Nullable StatementTraits timelessWrite;
     /** Whether it has read the time outside a trigger. */
     private boolean hasRead;
 
@@ -129,6 +131,7 @@ final class TimeUses implements StoredTimes {
 
     private void forgetStatement() {
         firstPlan = null;
+        timelessWrite = null;
         laterPlans.clear();
         hasRead = false;
         hasReadInWrite = false;
@@ -287,7 +290,11 @@ final class TimeUses implements StoredTimes {
     @Override
     public void onWrite(TableDef table, Write write) {
         if (hasRead && stage == null) {
-            boolean viaInputs = firstPlan == null || !laterPlans.isEmpty() || !firstPlan.hasTimelessInputs;
+            // The client's own parameters cannot hold a time that is still open, but those of a routine can.
+            boolean viaInputs = timelessWrite == null
+                    || timelessWrite.planned().plan() != write
+                    || (timelessWrite != firstPlan
+                            && !timelessWrite.planned().plan().parameterTypes().isEmpty());
             IntStream.range(0, table.columns().size())
                     .filter(ordinal -> write.mayStoreTime(ordinal, viaInputs))
                     .forEach(ordinal -> onStored(table, ordinal));
@@ -313,6 +320,7 @@ final class TimeUses implements StoredTimes {
     /** Reports a statement that is not a stage. */
     void beforeOrdinary(StatementTraits statement) {
         mayStore |= statement.mayStore;
+        timelessWrite = statement.hasTimelessInputs ? statement : timelessWrite;
         if (firstPlan == null) {
             firstPlan = statement;
         } else if (statement != firstPlan) {

@@ -19,6 +19,7 @@ import org.tarndb.planner.exec.scan.TableScan;
 import org.tarndb.planner.exec.statement.DmlPlan;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.exec.subquery.WithSubPlans;
+import org.tarndb.planner.function.StoredTimes;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.TableDef;
@@ -59,7 +60,7 @@ public record TableModify(
         boolean isVolatile,
         boolean readsOneRow,
         boolean mayChangeKeys)
-        implements DmlPlan {
+        implements DmlPlan, StoredTimes.Write {
     static final Object[] NO_COLUMNS = {};
 
     public TableModify(
@@ -141,11 +142,7 @@ public record TableModify(
             Action action,
             @Nullable LockMode updateMode) {}
 
-    /**
-     * Returns whether the value for a column may derive from the clock.
-     *
-     * @param inputsMayHoldTime whether the parameters or the source rows may do so
-     */
+    @Override
     public boolean mayStoreTime(int ordinal, boolean inputsMayHoldTime) {
         return actions.isEmpty() // The caller supplies the rows.
                 || table().columns().get(ordinal).isGenerated()

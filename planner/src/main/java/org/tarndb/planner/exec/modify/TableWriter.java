@@ -183,7 +183,7 @@ public final class TableWriter {
     private StoredTimes reportWrite() {
         StoredTimes times = context.session().services().storedTimes();
         if (times.reads() > 0) {
-            times.onWrite(table, plan::mayStoreTime);
+            times.onWrite(table, plan);
         }
         return times;
     }
