@@ -6,7 +6,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -17,10 +16,8 @@ public final class StatementStatistics {
     static final int MAX_ENTRIES = 5000;
     static final long MAX_CHARS = Math.min(4 << 20, Runtime.getRuntime().maxMemory() / 128);
 
-    /** A query becomes {@linkplain Entry#isFast fast} after this many calls, if their mean time is below the limit. */
-    private static final int MIN_TIMED_CALLS = 100;
-
-    private static final double FAST_NANOS = 10_000;
+    /** The number of {@link Counters} among which the sessions that run a statement are spread. */
+    private static final int STRIPES = Math.min(16, 2 * Runtime.getRuntime().availableProcessors());
 
     public record Key(long userId, long databaseOid, long queryId) {}
 
@@ -30,33 +27,69 @@ public final class StatementStatistics {
             String text,
             long calls,
             long rows,
+            double total,
             double min,
             double max,
-            double mean,
             double deviation,
             Instant since,
             Instant extremesSince) {}
 
-    /** The counters of one statement. */
+    /** The executions of one statement by some of the sessions. Sessions rarely share one, so its monitor is free. */
+    public static final class Counters {
+        private final Entry entry;
+
+        // Guarded by this object.
+        private long calls;
+        private long rows;
+        private long nanos;
+        private double squaredNanos;
+        private long minNanos = Long.MAX_VALUE;
+        private long maxNanos;
+
+        private Counters(Entry entry) {
+            this.entry = entry;
+        }
+
+        /** Returns whether these counters belong to a user, and have been neither evicted nor reset. */
+        public boolean isCurrent(long userId) {
+            return !entry.isRemoved && entry.key.userId == userId;
+        }
+
+        /** Adds one call, or the calls of a batch, which share its time equally. */
+        public synchronized void add(int newCalls, long newRows, long newNanos) {
+            long each = newCalls > 1 ? newNanos / newCalls : newNanos;
+            calls += newCalls;
+            rows += newRows;
+            nanos += newNanos;
+            squaredNanos += (double) each * newNanos;
+            minNanos = Math.min(minNanos, each);
+            maxNanos = Math.max(maxNanos, each);
+        }
+
+        private synchronized void addTo(Counters sum) {
+            sum.calls += calls;
+            sum.rows += rows;
+            sum.nanos += nanos;
+            sum.squaredNanos += squaredNanos;
+            sum.minNanos = Math.min(sum.minNanos, minNanos);
+            sum.maxNanos = Math.max(sum.maxNanos, maxNanos);
+        }
+
+        private synchronized void resetExtremes() {
+            minNanos = Long.MAX_VALUE;
+            maxNanos = 0;
+        }
+    }
+
+    /** One statement of one user. */
     public static final class Entry {
-        public final Key key;
+        private final Key key;
         private final String text;
         private final Instant since;
-
-        // Most lookups return one row, and then need a single atomic update.
-        private final LongAdder singleRowCalls = new LongAdder();
-        private final LongAdder otherCalls = new LongAdder();
-        private final LongAdder otherRows = new LongAdder();
-
         private volatile boolean isRemoved;
-        private volatile boolean isFast;
 
         // Guarded by this entry.
-        private double weight;
-        private double meanNanos;
-        private double squaredDeviations;
-        private double minNanos = Double.POSITIVE_INFINITY;
-        private double maxNanos;
+        private final @Nullable Counters[] stripes = new Counters[STRIPES];
         private Instant extremesSince;
 
         // Guarded by the statistics. The usage counts calls, and decays at each eviction.
@@ -70,63 +103,43 @@ public final class StatementStatistics {
             this.extremesSince = since;
         }
 
-        /** Returns whether the entry has been evicted or reset, so that the next call needs a new one. */
-        public boolean isRemoved() {
-            return isRemoved;
-        }
-
-        /** Returns whether reading the clock for each call would noticeably slow the statement down. */
-        public boolean isFast() {
-            return isFast;
-        }
-
-        public void count(int calls, long rows) {
-            if (calls == 1 && rows == 1) {
-                singleRowCalls.increment();
-            } else {
-                otherCalls.add(calls);
-                if (rows != 0) {
-                    otherRows.add(rows);
-                }
+        public synchronized Counters countersOf(long sessionId) {
+            int stripe = Math.floorMod(sessionId, STRIPES);
+            Counters counters = stripes[stripe];
+            if (counters == null) {
+                counters = new Counters(this);
+                stripes[stripe] = counters;
             }
-        }
-
-        /** Adds a time that stands for a number of calls, with West's weighted form of Welford's algorithm. */
-        public synchronized void time(double nanos, int calls) {
-            weight += calls;
-            double difference = nanos - meanNanos;
-            meanNanos += difference * calls / weight;
-            squaredDeviations += calls * difference * (nanos - meanNanos);
-            minNanos = Math.min(minNanos, nanos);
-            maxNanos = Math.max(maxNanos, nanos);
-            boolean fast = weight >= MIN_TIMED_CALLS && meanNanos < FAST_NANOS;
-            if (fast != isFast) {
-                isFast = fast;
-            }
-        }
-
-        private long calls() {
-            return singleRowCalls.sum() + otherCalls.sum();
+            return counters;
         }
 
         private synchronized Row read() {
-            long single = singleRowCalls.sum();
+            Counters sum = new Counters(this);
+            for (Counters stripe : stripes) {
+                if (stripe != null) {
+                    stripe.addTo(sum);
+                }
+            }
+            double mean = (double) sum.nanos / sum.calls;
             return new Row(
                     key,
                     text,
-                    single + otherCalls.sum(),
-                    single + otherRows.sum(),
-                    Math.min(minNanos, maxNanos) / 1e6,
-                    maxNanos / 1e6,
-                    meanNanos / 1e6,
-                    weight == 0 ? 0 : Math.sqrt(Math.max(0, squaredDeviations) / weight) / 1e6,
+                    sum.calls,
+                    sum.rows,
+                    sum.nanos / 1e6,
+                    Math.min(sum.minNanos, sum.maxNanos) / 1e6,
+                    sum.maxNanos / 1e6,
+                    Math.sqrt(Math.max(0, sum.squaredNanos / sum.calls - mean * mean)) / 1e6,
                     since,
                     extremesSince);
         }
 
         private synchronized void resetExtremes(Instant now) {
-            minNanos = Double.POSITIVE_INFINITY;
-            maxNanos = 0;
+            for (Counters stripe : stripes) {
+                if (stripe != null) {
+                    stripe.resetExtremes();
+                }
+            }
             extremesSince = now;
         }
     }
@@ -164,7 +177,7 @@ public final class StatementStatistics {
     private void evict(int neededChars) {
         List<Entry> sorted = new ArrayList<>(entries.values());
         for (Entry entry : sorted) {
-            long calls = entry.calls();
+            long calls = entry.read().calls;
             entry.usage = entry.usage * 0.99 + (calls - entry.callsInUsage);
             entry.callsInUsage = calls;
         }

@@ -92,7 +92,7 @@ final class DefaultPreparedSql implements PreparedSql, HostStatement {
     private @Nullable RowTracker tracker;
 
     /** The counters of the latest execution, if {@link StatisticsRecorder} has found any. */
-    StatementStatistics.@Nullable Entry statistics;
+    StatementStatistics.@Nullable Counters statistics;
 
     /** Whether this is a part of another statement, and has no statistics of its own. */
     boolean isInternal;

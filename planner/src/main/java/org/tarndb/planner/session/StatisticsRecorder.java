@@ -1,6 +1,6 @@
 package org.tarndb.planner.session;
 
-import java.util.SplittableRandom;
+import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.NormalizedStatement;
@@ -11,9 +11,8 @@ import org.tarndb.planner.api.Result;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.PlanRows;
-import org.tarndb.planner.exec.statement.EagerQueryPlan;
-import org.tarndb.planner.exec.statement.QueryPlan;
 import org.tarndb.planner.function.StatementStatistics;
+import org.tarndb.planner.function.StatementStatistics.Counters;
 import org.tarndb.planner.function.StatementStatistics.Entry;
 import org.tarndb.planner.prepare.ParsedStatement;
 import org.tarndb.planner.settings.SessionIdentity;
@@ -22,37 +21,30 @@ import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.env.Clock;
 import org.tarndb.txn.Database;
 
-/**
- * The part of a session that reports its client's statements to {@link StatementStatistics}. Calls and rows are exact.
- * A fast query is timed in a random sample of its calls, because two readings of the clock would add a tenth to a lookup
- * by key. Not thread-safe.
- */
+/** The part of a session that reports its client's statements to {@link StatementStatistics}. Not thread-safe. */
 final class StatisticsRecorder {
     /** The result of {@link #start} for an execution that does not count. */
     static final long UNTRACKED = Long.MIN_VALUE;
-
-    private static final long UNTIMED = Long.MIN_VALUE + 1;
-    private static final int SAMPLE_INTERVAL = 128;
 
     private final StatementStatistics statistics;
     private final SessionIdentity identity;
     private final BooleanSupplier isJob;
     private final Database database;
     private final Clock clock;
-    private final SplittableRandom random;
+    private final long sessionId;
 
     /** The catalog for which {@link #isEnabled} was computed. */
     private @Nullable Catalog catalog;
 
     private boolean isEnabled;
 
-    StatisticsRecorder(SqlEngine engine, SessionIdentity identity, long seed, BooleanSupplier isJob) {
+    StatisticsRecorder(SqlEngine engine, SessionIdentity identity, long sessionId, BooleanSupplier isJob) {
         this.statistics = engine.server().statementStatistics;
         this.identity = identity;
         this.isJob = isJob;
         this.database = engine.database();
         this.clock = database.env().clock();
-        this.random = new SplittableRandom(seed);
+        this.sessionId = sessionId;
     }
 
     /** Returns the value to pass to {@link #finish} if the execution succeeds. */
@@ -67,23 +59,16 @@ final class StatisticsRecorder {
     }
 
     private long startTracking(DefaultPreparedSql statement) {
-        Entry entry = statement.statistics;
+        Counters counters = statement.statistics;
         long user = identity.current().id();
-        if (entry == null || entry.isRemoved() || entry.key.userId() != user) {
-            entry = entryOf(statement.parsed(), user);
-            statement.statistics = entry;
+        if (counters == null || !counters.isCurrent(user)) {
+            Entry entry = entryOf(statement.parsed(), user);
             if (entry == null) {
                 return UNTRACKED;
             }
+            statement.statistics = entry.countersOf(sessionId);
         }
-        return isSampled(statement, entry) && random.nextInt(SAMPLE_INTERVAL) != 0 ? UNTIMED : clock.nanoTime();
-    }
-
-    /** A statement that writes or locks is always timed, because its occasional waits matter. */
-    private static boolean isSampled(DefaultPreparedSql statement, Entry entry) {
-        return entry.isFast()
-                && statement.planned().plan() instanceof QueryPlan plan
-                && !(plan instanceof EagerQueryPlan);
+        return clock.nanoTime();
     }
 
     /** Returns null for a statement whose work counts for the statement that it names. */
@@ -109,52 +94,39 @@ final class StatisticsRecorder {
 
     /** Counts an execution, now or when its remaining rows have been computed. */
     void finish(DefaultPreparedSql statement, Parameters parameters, Result result, long start) {
-        Entry entry = statement.statistics;
-        if (entry == null) {
-            return;
-        }
+        long nanos = clock.nanoTime() - start;
+        Counters counters = Objects.requireNonNull(statement.statistics);
         Rows rows = result.rows();
-        int weight = start == UNTIMED ? 0 : isSampled(statement, entry) ? SAMPLE_INTERVAL : 1;
-        long nanos = weight == 0 ? 0 : clock.nanoTime() - start;
         if (rows instanceof PlanRows streaming) {
-            streaming.wrap(operator -> new Measured(operator, entry, weight, nanos));
+            streaming.wrap(operator -> new Measured(operator, counters, nanos));
         } else if (rows != null) {
-            record(entry, 1, rows.bufferedCount(), weight, nanos);
+            counters.add(1, rows.bufferedCount(), nanos);
         } else {
-            record(entry, parameters.entryCount(), result.updateCount(), weight, nanos);
+            counters.add(parameters.entryCount(), result.updateCount(), nanos);
         }
-    }
-
-    private static void record(Entry entry, int calls, long rows, int weight, long nanos) {
-        if (weight != 0) {
-            entry.time((double) nanos / calls, weight * calls);
-        }
-        entry.count(calls, rows);
     }
 
     /** The root operator of a query. Its time excludes the client's work between batches. */
     private final class Measured implements Operator {
         private final Operator input;
-        private final Entry entry;
-        private final int weight;
+        private final Counters counters;
         private long nanos;
         private long rows;
         private boolean hasFailed;
 
-        Measured(Operator input, Entry entry, int weight, long nanos) {
+        Measured(Operator input, Counters counters, long nanos) {
             this.input = input;
-            this.entry = entry;
-            this.weight = weight;
+            this.counters = counters;
             this.nanos = nanos;
         }
 
         @Override
         public @Nullable Batch next() {
-            long start = weight == 0 ? 0 : clock.nanoTime();
+            long start = clock.nanoTime();
             hasFailed = true;
             Batch batch = input.next();
             hasFailed = false;
-            nanos += weight == 0 ? 0 : clock.nanoTime() - start;
+            nanos += clock.nanoTime() - start;
             rows += batch == null ? 0 : batch.size();
             return batch;
         }
@@ -163,7 +135,7 @@ final class StatisticsRecorder {
         public void close() {
             input.close();
             if (!hasFailed) {
-                record(entry, 1, rows, weight, nanos);
+                counters.add(1, rows, nanos);
             }
         }
     }
