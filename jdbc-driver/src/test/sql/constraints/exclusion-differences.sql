@@ -95,3 +95,31 @@ INSERT INTO built VALUES (4, 1, 2) ON CONFLICT DO NOTHING;
 COMMIT;
 SELECT * FROM built;
 --> 2|1|5
+
+-- With both <> and &&, the ranges of one guest may overlap, so a conflict need not be with a neighbor.
+CREATE TABLE stay (guest text, during int4range, room int);
+INSERT INTO stay VALUES ('ada', '[1,100)', 1), ('ada', '[2,3)', 1), (NULL, '[4,5)', 1), ('bob', '[50,60)', 1);
+--> COUNT 4
+ALTER TABLE stay ADD EXCLUDE USING gist (guest WITH <>, during WITH &&, room WITH =);
+--> ERROR 23P01
+UPDATE stay SET room = 2 WHERE guest = 'bob';
+--> COUNT 1
+ALTER TABLE stay ADD EXCLUDE USING gist (guest WITH <>, during WITH &&, room WITH =);
+-- @reopen
+INSERT INTO stay VALUES ('bob', '[50,60)', 1);
+--> ERROR 23P01
+INSERT INTO stay VALUES ('bob', '[0,2)', 1);
+--> ERROR 23P01
+INSERT INTO stay VALUES ('ada', '[0,50)', 1), ('bob', '[100,)', 1), ('cy', 'empty', 1), ('ada', '[1,100)', 1);
+--> COUNT 4
+INSERT INTO stay VALUES ('ada', '[90,101)', 1), ('ada', '[90,100)', 1) ON CONFLICT DO NOTHING;
+--> COUNT 1
+UPDATE stay SET guest = 'cy' WHERE during = '[2,3)';
+--> ERROR 23P01
+SELECT pg_get_constraintdef(oid) FROM pg_constraint WHERE conrelid = 'stay'::regclass;
+--> EXCLUDE USING gist (guest WITH <>, during WITH &&, room WITH =)
+CREATE TABLE parts (room int, guest int, during int4range,
+    EXCLUDE USING gist (guest WITH <>, room WITH =, during WITH &&)) PARTITION BY LIST (room);
+CREATE TABLE bad (room int, guest int, during int4range,
+    EXCLUDE USING gist (room WITH =, guest WITH <>, during WITH &&)) PARTITION BY RANGE (during);
+--> ERROR 0A000

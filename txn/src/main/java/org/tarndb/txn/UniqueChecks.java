@@ -349,15 +349,15 @@ final class UniqueChecks {
         int[] skipped = {0};
         Predicate<byte[]> skips =
                 entry -> own.get(added.index.rowKey(entry)) != null && skipped[0]++ < MAX_SKIPPED_RANGES;
-        return firstHolder(added.index.conflicting(store, added.key, skips), added, own);
+        return firstHolder(added.index.candidates(store, added.key, skips), added, own);
     }
 
     private static byte @Nullable [] findIn(SortedStore store, AddedKey added, TableWrites own) {
-        return firstHolder(added.index.conflicting(store, added.key), added, own);
+        return firstHolder(added.index.candidates(store, added.key), added, own);
     }
 
     private static byte @Nullable [] firstHolder(Cursor<byte[]> entries, AddedKey added, TableWrites own) {
-        while (entries.next()) {
+        while (added.index.nextConflict(entries, added.key)) {
             byte[] holder = added.index.rowKey(entries);
             if (!Arrays.equals(holder, added.rowKey) && own.get(holder) == null) {
                 return holder;

@@ -7,11 +7,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.StringJoiner;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.planner.session.MigrationWorkload.Program;
 import org.tarndb.planner.session.MigrationWorkload.Unit;
 import org.tarndb.storage.env.SimulatedFileSystem;
@@ -23,10 +26,12 @@ import org.tarndb.txn.TestStorage;
 
 /** Tests of exclusion constraints against a model that has no index, and compares all pairs of rows instead. */
 @Tag("both-tiers")
+@ParameterizedClass
+@ValueSource(booleans = {false, true})
 class ExclusionModelTest {
     private static final String TABLE = "CREATE TABLE t (id int PRIMARY KEY, room text, a int, z int)";
-    private static final String ADD =
-            "ALTER TABLE t ADD CONSTRAINT c EXCLUDE USING gist (int8range(a, z) WITH &&, room WITH =)";
+    private static final String ADD = "ALTER TABLE t ADD CONSTRAINT c EXCLUDE USING gist ";
+    private static final String GUEST = "nullif(%s %% 7, 6) / 4";
     private static final String OVERLAPS = """
         SELECT count(*) FROM t x, t y WHERE x.id < y.id AND x.room = y.room
         AND greatest(x.a, y.a) < least(coalesce(x.z, 9999), coalesce(y.z, 9999))""";
@@ -34,8 +39,23 @@ class ExclusionModelTest {
     private static final String EXISTS = "SELECT count(*) FROM pg_constraint WHERE contype = 'x'";
     private static final List<String> ISOLATION = List.of("READ COMMITTED", "REPEATABLE READ", "SERIALIZABLE");
 
+    /** Whether the constraint lets the ranges of one guest overlap. The guest is derived from the ID. */
+    private final boolean hasGuests;
+
+    ExclusionModelTest(boolean hasGuests) {
+        this.hasGuests = hasGuests;
+    }
+
+    private String add() {
+        return ADD + "(" + (hasGuests ? "(" + GUEST.formatted("id") + ") WITH <>, " : "") + "int8range(a, z) WITH &&, room WITH =)";
+    }
+
+    private String conflicts() {
+        return OVERLAPS + (hasGuests ? " AND " + GUEST.formatted("x.id") + " <> " + GUEST.formatted("y.id") : "");
+    }
+
     /** A connection to a table without the constraint. A statement that leaves an overlap is undone. */
-    private static final class Model implements UnaryOperator<String>, AutoCloseable {
+    private final class Model implements UnaryOperator<String>, AutoCloseable {
         private final InMemoryDatabase db = new InMemoryDatabase();
         private final Client client = db.connect();
 
@@ -59,7 +79,7 @@ class ExclusionModelTest {
             client.run("SAVEPOINT model");
             String outcome = client.outcome(sql.startsWith(ADD) ? "INSERT INTO enforced SELECT" : sql);
             if (outcome.startsWith(Client.ERROR)
-                    || client.text(OVERLAPS + " AND EXISTS (SELECT FROM enforced)")
+                    || client.text(conflicts() + " AND EXISTS (SELECT FROM enforced)")
                             .equals("[[0]]")) {
                 return sql.startsWith(ADD) ? "0" : outcome;
             }
@@ -92,24 +112,24 @@ class ExclusionModelTest {
         };
     }
 
-    private static List<String> setup(boolean enforced) {
+    private List<String> setup(boolean enforced) {
         return Stream.concat(
                         Stream.of(
                                 "CREATE EXTENSION btree_gist",
                                 TABLE,
                                 "INSERT INTO t SELECT 1000 * (g % 3 + 1) + g, 'east', 20 * g, 20 * g + 4 FROM generate_series(0, 5) g"),
-                        enforced ? Stream.of(ADD) : Stream.empty())
+                        enforced ? Stream.of(add()) : Stream.empty())
                 .toList();
     }
 
     /** Three writers beside a connection that adds the constraint, rewrites the table or backfills it. */
-    private record Bookings(List<String> setup, List<Program> programs, boolean startsJobs)
+    private record Bookings(List<String> setup, List<Program> programs, boolean startsJobs, String conflicts)
             implements MigrationSchedule.Workload {
-        static Bookings of(Random random) {
+        static Bookings of(Random random, ExclusionModelTest test) {
             int kind = random.nextInt(6);
             List<String> migration = switch (kind) {
-                case 0 -> List.of(ADD + MigrationWorkload.ONLINE);
-                case 1, 2 -> List.of(ADD);
+                case 0 -> List.of(test.add() + MigrationWorkload.ONLINE);
+                case 1, 2 -> List.of(test.add());
                 case 3 -> List.of("ALTER TABLE t ALTER id TYPE bigint, ALTER z TYPE bigint");
                 case 4 -> List.of("ALTER TABLE t ALTER a TYPE bigint", "UPDATE t SET z = z + 2");
                 default -> List.of("REINDEX TABLE t");
@@ -133,13 +153,13 @@ class ExclusionModelTest {
                 }
                 programs.add(new Program(ISOLATION.get(kind == 4 ? 0 : random.nextInt(3)), units));
             }
-            return new Bookings(ExclusionModelTest.setup(kind > 2), programs, kind == 0);
+            return new Bookings(test.setup(kind > 2), programs, kind == 0, test.conflicts());
         }
 
         @Override
         public List<String> contents(UnaryOperator<String> connection) {
             assertTrue(connection.apply(EXISTS).equals("[[0]]")
-                    || connection.apply(OVERLAPS).equals("[[0]]"));
+                    || connection.apply(conflicts).equals("[[0]]"));
             return List.of(connection.apply(ROWS));
         }
 
@@ -154,7 +174,7 @@ class ExclusionModelTest {
         long first = Long.getLong("seed", 0);
         for (long seed = first; seed < first + Integer.getInteger("schedules", Sweep.count(12, 120)); seed++) {
             Random random = new Random(new Random(seed).nextLong());
-            Bookings bookings = Bookings.of(random);
+            Bookings bookings = Bookings.of(random, this);
             MigrationSchedule schedule =
                     new MigrationSchedule(seed, random, TestStorage.forSeed(seed), seed % 4 != 0, "prefer", bookings);
             try (Model model = new Model(bookings.setup)) {
@@ -176,6 +196,30 @@ class ExclusionModelTest {
         }
     }
 
+    /** Small tables of long ranges have conflicts between entries that are not neighbors. */
+    @Test
+    void findsConflictsOfNestedRanges() {
+        for (int seed = 0; seed < Sweep.count(30, 300); seed++) {
+            Random random = new Random(new Random(seed).nextLong());
+            List<String> setup = List.of("CREATE EXTENSION btree_gist", TABLE);
+            try (Model model = new Model(setup);
+                    InMemoryDatabase db = new InMemoryDatabase();
+                    Client client = db.connect()) {
+                setup.forEach(client::run);
+                for (int i = 0, added = random.nextInt(5); i < 12; i++) {
+                    StringJoiner rows = new StringJoiner(", ", "INSERT INTO t VALUES ", "");
+                    for (int row = random.nextInt(3); row >= 0; row--) {
+                        int start = random.nextInt(100);
+                        int end = start + random.nextInt(random.nextInt(4) == 0 ? 60 : 4);
+                        rows.add("(%d, 'east', %d, %d)".formatted(21 * i + 7 * row + random.nextInt(7), start, end));
+                    }
+                    String sql = i == added ? add() : rows.toString();
+                    assertEquals(model.alone(sql), client.outcome(sql), "seed " + seed + ": " + sql);
+                }
+            }
+        }
+    }
+
     @Test
     void holdsAfterPowerLossDuringBuild() {
         for (int seed = 0; seed < Sweep.count(3, 30); seed++) {
@@ -184,7 +228,7 @@ class ExclusionModelTest {
             SimulatedFileSystem[] image = new SimulatedFileSystem[1];
             run(files, seed, client -> {
                 setup(false).forEach(client::run);
-                client.run(ADD + " ONLINE NOWAIT");
+                client.run(add() + " ONLINE NOWAIT");
                 long cut = files.changes() + random.nextInt(150);
                 files.cutPowerAt(cut);
                 for (int i = 0; i < 100 && files.changes() < cut; i++) {
@@ -198,7 +242,7 @@ class ExclusionModelTest {
                 client.rows("SELECT format('INSERT INTO t VALUES (%s, %L, %s, %L)', id, room, a, z) FROM t")
                         .forEach(row -> recovered.add((String) row.get(0)));
                 if (client.text(EXISTS).equals("[[1]]")) {
-                    recovered.add(ADD);
+                    recovered.add(add());
                 }
                 try (Model model = new Model(recovered)) {
                     for (int i = 0; i < 40; i++) {

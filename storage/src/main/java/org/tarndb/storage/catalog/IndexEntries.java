@@ -571,16 +571,19 @@ public sealed class IndexEntries permits TaskEntries {
         return excludesOverlaps || excludesDifferences;
     }
 
-    /**
-     * Returns whether two keys or entries cannot belong to different rows. If any keys of a sorted sequence conflict,
-     * two adjacent ones do.
-     */
+    /** Returns whether accepted ranges can overlap, because they conflict only if the last key parts differ. */
+    public boolean admitsOverlaps() {
+        return excludesOverlaps && excludesDifferences;
+    }
+
+    /** Returns whether two keys or entries cannot belong to different rows. */
     public boolean conflict(byte[] a, byte[] b) {
         if (excludesOverlaps) {
             return mustBeUnique(a)
                     && mustBeUnique(b)
                     && Keys.compare(a, span(b).to()) < 0
-                    && Keys.compare(b, span(a).to()) < 0;
+                    && Keys.compare(b, span(a).to()) < 0
+                    && !(excludesDifferences && haveSameLastPart(a, b));
         }
         int mismatch = Arrays.mismatch(a, b);
         if (excludesDifferences) {
@@ -589,13 +592,32 @@ public sealed class IndexEntries permits TaskEntries {
         return (mismatch < 0 || mismatch >= keyLength(a)) && mustBeUnique(a);
     }
 
+    private boolean haveSameLastPart(byte[] a, byte[] b) {
+        int last = codec().parts() - 1;
+        return Arrays.equals(
+                a, codec().prefix(a, last).length, keyLength(a), b, codec().prefix(b, last).length, keyLength(b));
+    }
+
     /**
-     * Returns the entries that conflict with a key that {@link #mustBeUnique}. Accepted ranges are disjoint, so only
-     * the nearest of those that start earlier can overlap it. A store that has conflicts may thus hide some, but each
-     * conflict of adjacent entries is found from both sides.
+     * Returns the entry with which a scan in index order must compare the next one, in order to find a conflict if there
+     * is any. That is the current entry, unless the range of the earlier result reaches further.
      */
-    public Cursor<byte[]> conflicting(SortedStore entries, byte[] key) {
-        return conflicting(entries, key, entry -> false);
+    public byte[] representative(byte @Nullable [] earlier, byte[] current) {
+        return admitsOverlaps()
+                        && earlier != null
+                        && mustBeUnique(earlier)
+                        && (!mustBeUnique(current) || Keys.compare(span(current).to, span(earlier).to) < 0)
+                ? earlier
+                : current;
+    }
+
+    /**
+     * Returns a cursor for {@link #nextConflict}, given a key that {@link #mustBeUnique}. The search assumes that the
+     * earlier entries do not conflict with each other. A store that has conflicts may thus hide some, but the first
+     * conflict in index order is found from both sides.
+     */
+    public Cursor<byte[]> candidates(SortedStore entries, byte[] key) {
+        return candidates(entries, key, entry -> false);
     }
 
     /**
@@ -604,18 +626,32 @@ public sealed class IndexEntries permits TaskEntries {
      *
      * @param isIgnored whether to continue past a neighbor of the key
      */
-    public Cursor<byte[]> conflicting(SortedStore entries, byte[] key, Predicate<byte[]> isIgnored) {
-        if (excludesDifferences) {
-            return differing(entries, key, isIgnored);
-        }
+    public Cursor<byte[]> candidates(SortedStore entries, byte[] key, Predicate<byte[]> isIgnored) {
         if (!excludesOverlaps) {
-            return entries.lookup(key);
+            return excludesDifferences ? differing(entries, key, isIgnored) : entries.lookup(key);
         }
         Span span = span(key);
-        byte[] earlier =
-                first(entries.cursor(new KeyRange(leadingParts(key), true, span.from, false), true), isIgnored);
-        byte[] from = earlier != null && conflict(earlier, key) ? earlier : span.from;
+        Cursor<byte[]> earlier = entries.cursor(new KeyRange(leadingParts(key), true, span.from, false), true);
+        Predicate<byte[]> skips = excludesDifferences ? isIgnored.or(entry -> !mustBeUnique(entry)) : isIgnored;
+        byte[] nearest = first(earlier, skips);
+        byte[] from = nearest != null && conflict(nearest, key) ? nearest : span.from;
+        if (excludesDifferences && nearest != null && !haveSameLastPart(nearest, key)) {
+            // A range that reaches the key overlaps all that start in between, so they agree in the last part.
+            for (byte[] entry; (entry = first(earlier, skips)) != null && haveSameLastPart(entry, nearest); ) {
+                from = conflict(entry, key) ? entry : from;
+            }
+        }
         return entries.cursor(new KeyRange(from, true, span.to, false));
+    }
+
+    /** Advances the {@link #candidates} of a key to the next entry that conflicts with it. */
+    public boolean nextConflict(Cursor<byte[]> candidates, byte[] key) {
+        while (candidates.next()) {
+            if (!admitsOverlaps() || conflict(candidates.key(), key)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Returns the entries with the key of a conflicting neighbor. Accepted entries have only one key for each prefix. */
@@ -641,8 +677,13 @@ public sealed class IndexEntries permits TaskEntries {
         return null;
     }
 
+    /** Returns the number of key parts that are compared for equality. Any range follows them. */
+    private int equalParts() {
+        return codec().parts() - (admitsOverlaps() ? 2 : 1);
+    }
+
     private byte[] leadingParts(byte[] key) {
-        return codec().prefix(key, codec().parts() - 1);
+        return codec().prefix(key, equalParts());
     }
 
     /** The positions in index order at which a range starts and ends. Ranges overlap if and only if their spans do. */
@@ -651,7 +692,7 @@ public sealed class IndexEntries permits TaskEntries {
 
     /** Returns the span of a key that must be unique, in an index that {@link #hasUnequalConflicts}. */
     public Span span(byte[] key) {
-        if (excludesDifferences) { // All keys with the same leading parts share one span.
+        if (!excludesOverlaps) { // All keys with the same leading parts share one span.
             byte[] prefix = leadingParts(key);
             return new Span(prefix, Arrays.copyOf(prefix, prefix.length + 1));
         }
@@ -661,15 +702,14 @@ public sealed class IndexEntries permits TaskEntries {
 
     /** Encodes a lone bound, which sorts just before all ranges that start there. */
     private byte[] position(byte[] key, Multirange range, Multirange.Cut bound) {
-        int last = codec().parts() - 1;
         KeyWriter writer = new KeyWriter();
         writer.putRaw(leadingParts(key));
-        writer.putValue(codec().part(last), new Multirange(range.subtype(), List.of(bound)));
+        writer.putValue(codec().part(equalParts()), new Multirange(range.subtype(), List.of(bound)));
         return writer.toBytes();
     }
 
     private Multirange range(byte[] key) {
-        return (Multirange) Objects.requireNonNull(codec().decodePart(key, codec().parts() - 1));
+        return (Multirange) Objects.requireNonNull(codec().decodePart(key, equalParts()));
     }
 
     /** Returns the length of the index key in an entry, which is also the offset of the row key. */

@@ -67,10 +67,11 @@ public record IndexShape(
      * @param inverted whether the index has an entry for each key that its operator classes derive from a row.
      *     Otherwise it is ordered by its columns, whatever the method.
      * @param parameters the storage parameters as {@code name=value}, which have no effect
-     * @param operators the operators of an exclusion constraint as declared, or none. The operand of an operator other
-     *     than equality is always the last key part.
+     * @param operators the operators of an exclusion constraint as declared, or none. See {@link #partAt(List, int)}
+     *     for the order of the key parts.
      * @param centroids a result of {@link DistanceClass#train}, or empty. Only a REINDEX changes it.
      * @param excludesDifferences derived; it keeps a release without {@link #DIFFERS} from opening the database
+     * @param admitsOverlaps derived; it does the same for a release that cannot combine that with {@link #OVERLAPS}
      */
     public record Using(
             @Stored(1) IndexMethod method,
@@ -78,13 +79,15 @@ public record IndexShape(
             @Stored(3) List<String> parameters,
             @Stored(40) List<String> operators,
             @Stored(41) String centroids,
-            @Stored(42) boolean excludesDifferences) {
+            @Stored(42) boolean excludesDifferences,
+            @Stored(43) boolean admitsOverlaps) {
         Using(IndexMethod method, boolean inverted, List<String> parameters, List<String> operators, String centroids) {
-            this(method, inverted, parameters, operators, centroids, false);
+            this(method, inverted, parameters, operators, centroids, false, false);
         }
 
         public Using {
             excludesDifferences = operators.contains(DIFFERS);
+            admitsOverlaps = excludesDifferences && operators.contains(OVERLAPS);
             parameters = List.copyOf(parameters);
             operators = List.copyOf(operators);
         }
@@ -190,7 +193,7 @@ public record IndexShape(
         return isExclusion() && operators().contains(OVERLAPS);
     }
 
-    /** Returns whether keys conflict if they differ only in the last key part. */
+    /** Returns whether keys conflict only if they differ in the last key part. */
     public boolean excludesDifferences() {
         return isExclusion() && operators().contains(DIFFERS);
     }
@@ -200,15 +203,19 @@ public record IndexShape(
         return excludesOverlaps() || excludesDifferences();
     }
 
-    /** Returns the position of the operator whose operand becomes the last key part, or -1 if there is none. */
-    public static int inequalityIn(List<String> operators) {
-        return Math.max(operators.indexOf(OVERLAPS), operators.indexOf(DIFFERS));
-    }
-
     /** Returns the key part that was declared at a zero-based position. */
     public int partAt(int position) {
-        int moved = inequalityIn(operators());
-        return moved < 0 || position < moved ? position : position == moved ? columns.size() - 1 : position - 1;
+        return partAt(operators(), position);
+    }
+
+    /** Returns the key part of an operator. The operands of equality come first, then that of overlap, then the other. */
+    public static int partAt(List<String> operators, int position) {
+        int range = operators.indexOf(OVERLAPS);
+        int differing = operators.indexOf(DIFFERS);
+        if (position == differing || position == range) {
+            return operators.size() - (position == range && differing >= 0 ? 2 : 1);
+        }
+        return position - (range >= 0 && range < position ? 1 : 0) - (differing >= 0 && differing < position ? 1 : 0);
     }
 
     /** Returns the key parts in the order of their declaration. */

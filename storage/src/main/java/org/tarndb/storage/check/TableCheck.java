@@ -347,7 +347,7 @@ public final class TableCheck {
                                 : index.hasUnequalConflicts() ? "conflicting key " : "duplicate key ")
                         + index.describe(key));
             }
-            last = key;
+            last = index.representative(last, key);
         }
     }
 

@@ -370,6 +370,7 @@ final class SpilledRows {
         private final SortedStore existing;
         private final LargeValues values;
         private byte @Nullable [] previous;
+        private byte @Nullable [] representative;
 
         /** An overlapping range that starts before the previous entry would have conflicted with that one. */
         private final Predicate<byte[]> skips =
@@ -386,16 +387,17 @@ final class SpilledRows {
             if (index.mustBeUnique(entry)) {
                 byte[] key = Arrays.copyOf(entry, index.keyLength(entry));
                 byte[] holder =
-                        previous != null && index.conflict(previous, entry) ? previous : findRemainingEntry(key);
+                        representative != null && index.conflict(representative, entry) ? representative : findRemainingEntry(key);
                 if (holder != null) {
                     throw DuplicateKeys.violation(index, key, holder);
                 }
                 previous = entry;
+                representative = index.representative(representative, entry);
             }
         }
 
         private byte @Nullable [] findRemainingEntry(byte[] key) {
-            for (Cursor<byte[]> entries = index.conflicting(existing, key, skips); entries.next(); ) {
+            for (Cursor<byte[]> entries = index.candidates(existing, key, skips); index.nextConflict(entries, key); ) {
                 if (remains(entries.key())) {
                     return entries.key();
                 }

@@ -16,8 +16,8 @@ public final class DuplicateKeys {
 
     /** Returns an entry that conflicts with the index key and belongs to another row than {@code rowKey}, or null. */
     public static byte @Nullable [] findDuplicate(SortedStore entries, IndexEntries index, byte[] key, byte[] rowKey) {
-        Cursor<byte[]> cursor = index.conflicting(entries, key);
-        while (cursor.next()) {
+        Cursor<byte[]> cursor = index.candidates(entries, key);
+        while (index.nextConflict(cursor, key)) {
             if (!Arrays.equals(index.rowKey(cursor), rowKey)) {
                 return cursor.key();
             }

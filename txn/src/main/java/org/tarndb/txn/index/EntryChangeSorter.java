@@ -106,7 +106,7 @@ public final class EntryChangeSorter implements AutoCloseable {
             if (previous != null && index.conflict(previous, entry)) {
                 return true;
             }
-            previous = entry;
+            previous = index.representative(previous, entry);
         }
         return false;
     }

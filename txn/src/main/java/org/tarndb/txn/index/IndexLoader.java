@@ -361,7 +361,7 @@ public final class IndexLoader implements AutoCloseable {
         boolean hasOld = old.next();
         boolean hasNew = sorted.next();
         long gap = 0;
-        while (sequence.duplicate == null && (hasNew || (hasOld && (copy || gap == 0)))) {
+        while (sequence.duplicate == null && (hasNew || (hasOld && (copy || gap == 0 || index.admitsOverlaps())))) {
             if (hasOld && (!hasNew || compare(old, sorted) < 0)) {
                 sequence.add(old.keyBytes(), old.keyStart(), old.keyEnd(), 0);
                 if (copy) {
@@ -431,7 +431,7 @@ public final class IndexLoader implements AutoCloseable {
         }
     }
 
-    /** An observer of sorted entries that polls for cancellation and detects adjacent duplicates. */
+    /** An observer of sorted entries that polls for cancellation and detects duplicates. */
     private static final class EntrySequence {
         private final IndexEntries index;
         private final Runnable cancellationCheck;
@@ -455,7 +455,12 @@ public final class IndexLoader implements AutoCloseable {
                     duplicate = new Duplicate(Arrays.copyOf(last, lastLength), Arrays.copyOfRange(bytes, start, end));
                     return;
                 }
-                keepLast(bytes, start, end);
+                if (lastLength >= 0 && index.admitsOverlaps()) {
+                    byte[] kept = index.representative(Arrays.copyOf(last, lastLength), Arrays.copyOfRange(bytes, start, end));
+                    keepLast(kept, 0, kept.length);
+                } else {
+                    keepLast(bytes, start, end);
+                }
             }
             if (count++ % RowGate.CHECK_ROWS == 0) {
                 cancellationCheck.run();

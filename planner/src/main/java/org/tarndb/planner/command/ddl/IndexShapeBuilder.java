@@ -130,9 +130,8 @@ final class IndexShapeBuilder {
     IndexShape shape(TableConstraint.Exclusion node) {
         restrictsRows = true;
         List<CreateIndex.Key> keys = new ArrayList<>(node.keys());
-        int inequality = IndexShape.inequalityIn(node.operators());
-        if (inequality >= 0) {
-            keys.add(keys.remove(inequality));
+        for (int i = 0; i < keys.size(); i++) {
+            keys.set(IndexShape.partAt(node.operators(), i), node.keys().get(i));
         }
         CreateIndex index = node.indexOn(Identifiers.of(table.name().name()), keys);
         if (node.method() != null) {
@@ -149,8 +148,10 @@ final class IndexShapeBuilder {
         for (int i = 0; i < types.size(); i++) {
             requireOperator(shape, node.operators().get(i), types.get(shape.partAt(i)));
         }
-        if (Collections.frequency(node.operators(), "=") < keys.size() - 1) {
-            throw StatementErrors.unsupported("an exclusion constraint with several operators other than =", node);
+        for (String operator : List.of(IndexShape.OVERLAPS, IndexShape.DIFFERS)) {
+            if (Collections.frequency(node.operators(), operator) > 1) {
+                throw StatementErrors.unsupported("an exclusion constraint with several " + operator + " operators", node);
+            }
         }
         return shape.withDeferral(ConstraintSpecs.deferral(node.deferrability()), false);
     }

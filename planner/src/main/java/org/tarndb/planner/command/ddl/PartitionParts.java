@@ -5,6 +5,7 @@ import static org.tarndb.planner.analyzer.StatementErrors.require;
 
 import java.util.Arrays;
 import java.util.HashSet;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -83,7 +84,7 @@ final class PartitionParts {
         IndexShape shape = index.shape();
         String kind = shape.isExclusion() ? "EXCLUDE" : isPrimary(index) ? "PRIMARY KEY" : "UNIQUE";
         List<IndexColumn> compared =
-                shape.columns().subList(0, shape.columns().size() - (shape.hasUnequalConflicts() ? 1 : 0));
+                shape.columns().subList(0, shape.isExclusion() ? Collections.frequency(shape.operators(), "=") : shape.columns().size());
         for (IndexColumn part :
                 Objects.requireNonNull(table.partitionKey()).shape().columns()) {
             if (part.isExpression()) {
