@@ -15,13 +15,35 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
 
 /** The translation of H2's names, types and expressions. Anything unknown is left for Tarn to reject. */
 final class H2Dialect {
-    /** How to read the values of a type, and the ways to store them. */
-    record Type(Column.Reader reader, List<Mapping> mappings) {
+    /**
+     * How to read the values of a type, and the ways to store them.
+     *
+     * @param checks the conditions on {@code %s} that enforce the limits which the new type lacks
+     * @param losses the limits and conversions that are not carried over
+     */
+    record Type(Column.Reader reader, List<Mapping> mappings, List<String> checks, List<String> losses) {
+        Type(Column.Reader reader, List<Mapping> mappings) {
+            this(reader, mappings, List.of(), List.of());
+        }
+
+        Type checkedIf(boolean applies, String condition) {
+            return applies ? new Type(reader, mappings, append(checks, condition), losses) : this;
+        }
+
+        Type losingIf(boolean applies, String loss) {
+            return applies ? new Type(reader, mappings, checks, append(losses, loss)) : this;
+        }
+
+        private static List<String> append(List<String> list, String last) {
+            return Stream.concat(list.stream(), Stream.of(last)).toList();
+        }
+
         static Type of(Mapping mapping) {
             return of(List.of(mapping));
         }
@@ -35,7 +57,17 @@ final class H2Dialect {
     /** The lowest precision that a version of H2 gives to a computed column. */
     private static final int UNLIMITED_PRECISION = 65535;
 
+    private static final String UNLIMITED_SCALE = "32767";
+    private static final String ANY_INTERVAL = "interval has no limit on its fields and their precision";
+
     final Names names = new Names(H2Dialect::fold);
+
+    /** Whether this is H2 1.x, which does not pad BINARY, and does not round a NUMERIC without a scale. */
+    private final boolean isVersion1;
+
+    H2Dialect(String version) {
+        isVersion1 = version.startsWith("1.");
+    }
 
     /** Converts a name in upper case to lower case, so that it still needs no quotes. */
     private static String fold(String name) {
@@ -55,21 +87,30 @@ final class H2Dialect {
     }
 
     /** Returns a built-in type. H2 1.4 keeps the alias with which a column was declared. */
-    static Type type(Tokens type) {
+    Type type(Tokens type) {
         int array = type.list().lastIndexOf("ARRAY");
         if (array > 0 && array == type.find("ARRAY") && !type.is(0, "ENUM")) {
             Type element = type(type.slice(0, array));
+            String cardinality = type.from(array + 1).toString().replaceAll("\\D", "");
             return new Type(
-                    (rows, index) -> readArray(rows.getArray(index), element.reader),
-                    element.mappings.stream().map(Mapping::array).toList());
+                            (rows, index) -> readArray(rows.getArray(index), element.reader),
+                            element.mappings.stream().map(Mapping::array).toList(),
+                            List.of(),
+                            element.losses)
+                    .losingIf(!element.checks.isEmpty(), "the elements are not limited to " + type.slice(0, array))
+                    .checkedIf(cardinality.matches("\\d+"), "cardinality(%s) <= " + cardinality);
         }
         String name = type.toString().toUpperCase(Locale.ROOT).replaceAll(" \\(.*?\\)", "");
         Tokens arguments = type.inside(type.firstGroup());
         String size = arguments.get(0).matches("\\d{1,9}") ? "(" + arguments.get(0) + ")" : "";
         String digits = size.matches("\\([0-5]\\)") ? size : "";
+        String timeDigits = size.isEmpty() && !isVersion1 ? "(0)" : digits;
+        String length = size.replaceAll("[()]", "");
+        boolean isPadded = name.equals("BINARY") && !isVersion1;
         return switch (name) {
             case "BOOLEAN", "BOOL", "BIT" -> Type.of(Mapping.BOOLEAN);
-            case "TINYINT", "SMALLINT", "INT2", "YEAR" -> Type.of(Mapping.BIGINT.as("smallint"));
+            case "TINYINT" -> Type.of(Mapping.BIGINT.as("smallint")).checkedIf(true, "%s BETWEEN -128 AND 127");
+            case "SMALLINT", "INT2", "YEAR" -> Type.of(Mapping.BIGINT.as("smallint"));
             case "INTEGER", "INT", "INT4", "MEDIUMINT", "SIGNED", "SERIAL" -> Type.of(Mapping.BIGINT.as("integer"));
             case "BIGINT", "INT8", "LONG", "IDENTITY", "BIGSERIAL" -> Type.of(Mapping.BIGINT);
             case "REAL", "FLOAT4" -> Type.of(Mapping.exact("real", Float.class));
@@ -79,6 +120,11 @@ final class H2Dialect {
             case "NUMERIC", "DECIMAL", "DEC", "NUMBER" ->
                 size.isEmpty() || Integer.parseInt(arguments.get(0)) >= UNLIMITED_PRECISION
                         ? Type.of(Mapping.SCALED_NUMERIC)
+                                .losingIf(
+                                        !isVersion1
+                                                || arguments.size() > 2
+                                                        && !arguments.get(2).equals(UNLIMITED_SCALE),
+                                        "new values are not rounded to its scale")
                         : Type.of(List.of(
                                 Mapping.decimal(
                                         Integer.parseInt(arguments.get(0)),
@@ -89,7 +135,9 @@ final class H2Dialect {
                                                         .replace(" ", ""))
                                                 : 0),
                                 Mapping.SCALED_NUMERIC.reported()));
-            case "DECFLOAT" -> new Type(H2Dialect::readDecimalFloat, List.of(Mapping.NUMERIC));
+            case "DECFLOAT" ->
+                new Type(H2Dialect::readDecimalFloat, List.of(Mapping.NUMERIC))
+                        .losingIf(!size.isEmpty(), "new values are not rounded to " + length + " digits");
             case "CHARACTER VARYING", "VARCHAR", "VARCHAR2", "NVARCHAR", "NVARCHAR2", "VARCHAR_CASESENSITIVE" ->
                 Type.of(List.of(Mapping.TEXT.as("varchar" + size), Mapping.TEXT.reported()));
             case "VARCHAR_IGNORECASE" -> Type.of(Mapping.ignoringCase(Mapping.TEXT.as("varchar" + size)));
@@ -106,7 +154,7 @@ final class H2Dialect {
                     "TINYTEXT",
                     "MEDIUMTEXT",
                     "LONGTEXT",
-                    "LONGVARCHAR" -> Type.of(Mapping.TEXT);
+                    "LONGVARCHAR" -> Type.of(Mapping.TEXT).checkedIf(!size.isEmpty(), "char_length(%s) <= " + length);
             case "BINARY",
                     "BINARY VARYING",
                     "BINARY LARGE OBJECT",
@@ -119,22 +167,32 @@ final class H2Dialect {
                     "MEDIUMBLOB",
                     "LONGBLOB",
                     "IMAGE",
-                    "OID" -> Type.of(Mapping.BYTEA);
-            case "JAVA_OBJECT", "OTHER", "OBJECT" -> Type.of(Mapping.BYTEA); // The bytes are never deserialized.
+                    "OID",
+                    // The bytes of objects are never deserialized.
+                    "JAVA_OBJECT",
+                    "OTHER",
+                    "OBJECT" ->
+                Type.of(Mapping.BYTEA)
+                        .checkedIf(
+                                isPadded || !size.isEmpty(),
+                                "octet_length(%s) " + (isPadded ? "= " : "<= ") + (size.isEmpty() ? "1" : length))
+                        .losingIf(isPadded, "shorter values are rejected instead of padded");
             case "UUID" -> Type.of(Mapping.exact("uuid", UUID.class));
-            case "JSON" -> Type.of(Mapping.TEXT.as("json"));
+            case "JSON" ->
+                Type.of(Mapping.TEXT.as("json")).checkedIf(!size.isEmpty(), "octet_length(%s::text) <= " + length);
             case "DATE" -> Type.of(Mapping.exact("date", LocalDate.class));
-            case "TIME", "TIME WITHOUT TIME ZONE" -> Type.of(Mapping.time("time" + digits, LocalTime.class));
-            case "TIME WITH TIME ZONE" -> Type.of(Mapping.time("timetz" + digits, OffsetTime.class));
+            case "TIME", "TIME WITHOUT TIME ZONE" -> Type.of(Mapping.time("time" + timeDigits, LocalTime.class));
+            case "TIME WITH TIME ZONE" -> Type.of(Mapping.time("timetz" + timeDigits, OffsetTime.class));
             case "TIMESTAMP", "TIMESTAMP WITHOUT TIME ZONE", "DATETIME", "DATETIME2", "SMALLDATETIME" ->
                 Type.of(Mapping.time("timestamp" + digits, LocalDateTime.class));
             case "TIMESTAMP WITH TIME ZONE" -> Type.of(Mapping.time("timestamptz" + digits, OffsetDateTime.class));
             case "INTERVAL YEAR", "INTERVAL MONTH", "INTERVAL YEAR TO MONTH" ->
-                Type.of(Mapping.of("interval", Period.class, value -> ((Period) value).normalized()));
+                Type.of(Mapping.of("interval", Period.class, value -> ((Period) value).normalized()))
+                        .losingIf(true, ANY_INTERVAL);
             // Tarn rejects the name of any other type, which reports it and selects the fallback.
             default ->
                 name.startsWith("INTERVAL ")
-                        ? Type.of(Mapping.exact("interval", Duration.class))
+                        ? Type.of(Mapping.exact("interval", Duration.class)).losingIf(true, ANY_INTERVAL)
                         : Type.of(Mapping.TEXT.as(Identifiers.alwaysQuote(name)));
         };
     }

@@ -56,7 +56,7 @@ final class H2Source extends Source {
         }
     }
 
-    private final H2Dialect dialect = new H2Dialect();
+    private final H2Dialect dialect;
     private final List<Step> before = new ArrayList<>();
     private final List<Step> after = new ArrayList<>();
     private final List<Step> foreignKeys = new ArrayList<>();
@@ -69,8 +69,10 @@ final class H2Source extends Source {
     H2Source(Connection connection) throws SQLException {
         super(connection);
         user = connection.getMetaData().getUserName();
+        String version = connection.getMetaData().getDatabaseProductVersion();
+        dialect = new H2Dialect(version);
         // Before 1.4.200, the isolation level is a setting of the whole database.
-        if (!connection.getMetaData().getDatabaseProductVersion().matches("1\\.([0-3]|4\\.1).*")) {
+        if (!version.matches("1\\.([0-3]|4\\.1).*")) {
             connection.setTransactionIsolation(Connection.TRANSACTION_SERIALIZABLE);
         } else if (!connection.isReadOnly()) {
             throw new SQLException(
@@ -92,7 +94,7 @@ final class H2Source extends Source {
                 last.add(Step.unsupported("synonym " + dialect.names.get(synonyms.getString("TABLE_NAME"))));
             }
         }
-        if (!connection.getMetaData().getDatabaseProductVersion().matches("1\\.([0-3]|4\\.1([0-8]|9[0-4])).*")) {
+        if (!version.matches("1\\.([0-3]|4\\.1([0-8]|9[0-4])).*")) {
             execute("SET LAZY_QUERY_EXECUTION 1");
         }
     }
@@ -218,7 +220,7 @@ final class H2Source extends Source {
         if (type.is(0, "VARCHAR_IGNORECASE") && !before.contains(collation)) {
             before.add(collation);
         }
-        return H2Dialect.type(type);
+        return dialect.type(type);
     }
 
     private void addDomain(Tokens sourceName, Tokens definition) {
@@ -228,8 +230,9 @@ final class H2Source extends Source {
         Mapping first = base.mappings().get(0);
         before.add(new Step("domain " + name, "CREATE DOMAIN " + name + " AS " + first.type()));
         List<Mapping> mappings = new ArrayList<>(List.of(first.as(qualified)));
-        base.mappings().forEach(mapping -> mappings.add(mapping.change() == null ? mapping.reported() : mapping));
+        base.mappings().forEach(mapping -> mappings.add(mapping.reported()));
         domains.put(name, new Type(base.reader(), mappings));
+        addLimits(base, "domain " + name, "ALTER DOMAIN " + qualified, "VALUE");
         addClauses(definition, "domain " + name, "ALTER DOMAIN " + qualified, "");
     }
 
@@ -263,9 +266,18 @@ final class H2Source extends Source {
                 column.generation = "GENERATED ALWAYS AS ("
                         + dialect.translate(definition.from(as + 1).until(CLAUSES)) + ") STORED";
             }
+            addLimits(type, table.describe(column), "ALTER TABLE " + table.name, column.name);
             addClauses(definition, table.describe(column), "ALTER TABLE " + table.name, " ALTER " + column.name);
             addComment("COLUMN " + table.name + "." + column.name, definition);
         }
+    }
+
+    /** Carries over or reports the limits of a type. The checks come last, so that they take no name of the source. */
+    private void addLimits(Type type, String object, String alter, String value) {
+        for (String check : type.checks()) {
+            last.add(new Step("limit of " + object, alter + " ADD CHECK (" + check.formatted(value) + ")"));
+        }
+        type.losses().forEach(loss -> changes.add(new Difference(object, "type changed: " + loss)));
     }
 
     /** Adds the default and the check of a column or domain. */

@@ -87,8 +87,9 @@ record Mapping(
         return new Mapping(type, javaClass, converter, description);
     }
 
+    /** Returns this mapping as a fallback, which is always reported. */
     Mapping reported() {
-        return reporting("stored as " + type);
+        return change == null ? reporting("stored as " + type) : this;
     }
 
     /** Appends the mappings for values that fit none of the given ones. The last accepts every value. */

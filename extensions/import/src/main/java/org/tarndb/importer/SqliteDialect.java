@@ -55,15 +55,16 @@ final class SqliteDialect {
             mappings.add(DOUBLE);
         } else if (decimal.matches()) {
             int scale = decimal.group(2) == null ? 0 : Integer.parseInt(decimal.group(2));
-            mappings.addAll(List.of(Mapping.decimal(Integer.parseInt(decimal.group(1)), scale), NUMERIC));
+            mappings.addAll(List.of(Mapping.decimal(Integer.parseInt(decimal.group(1)), scale), NUMERIC.reported()));
         } else if (type.matches("(NUMERIC|DECIMAL|NUMBER|MONEY).*")) {
             mappings.add(NUMERIC);
         } else if (type.matches("DATE|(DATETIME|TIMESTAMP).*")) {
-            if (type.equals("DATE")) {
-                mappings.add(Mapping.DATE);
-            }
             mappings.addAll(Mapping.time("timestamp", LocalDateTime.class));
             mappings.addAll(Mapping.time("timestamptz", OffsetDateTime.class));
+            if (type.equals("DATE")) {
+                mappings.replaceAll(Mapping::reported);
+                mappings.add(0, Mapping.DATE);
+            }
         } else if (type.equals("TIME")) {
             mappings.addAll(Mapping.time("time", LocalTime.class));
         } else {

@@ -121,7 +121,8 @@ class H2ImportTest extends ImportFixture {
 
     @Test
     void copiesEveryType() throws Exception {
-        assertImports(create("""
+        assertImports(
+                create("""
                 CREATE TABLE t (a BOOLEAN, b TINYINT, c REAL, d DOUBLE, e DECFLOAT, f CHAR(3), g CLOB, h BLOB,
                     i BINARY(2),
                     j DATE, k TIME(3), l TIME WITH TIME ZONE, m TIMESTAMP WITH TIME ZONE, n INTERVAL DAY TO SECOND,
@@ -131,11 +132,45 @@ class H2ImportTest extends ImportFixture {
                 INSERT INTO t VALUES (TRUE, -128, 0.1, CAST('NaN' AS DOUBLE), 1e20, 'a', 'x', X'01', X'02',
                     '1500-01-01',
                     '01:02:03.4', '01:00:00+02', '2024-01-01 01:00:00+01', INTERVAL '1 02:00:00' DAY TO SECOND,
-                    INTERVAL '1-2' YEAR TO MONTH, JSON '{"a":1}', ARRAY[1, NULL], ARRAY['a,b'], X'03', 0.5);"""), "column t.m: converted to UTC", "column t.u: stored as numeric");
+                    INTERVAL '1-2' YEAR TO MONTH, JSON '{"a":1}', ARRAY[1, NULL], ARRAY['a,b'], X'03', 0.5);"""),
+                "column t.i: type changed",
+                "column t.m: converted to UTC",
+                "column t.n: type changed",
+                "column t.o: type changed",
+                "column t.u: stored as numeric");
         assertEquals(
                 "t|-128|0.1|NaN|100000000000000000000|a  |x|\\x01|\\x0200|1500-01-01|01:02:03.4|01:00:00+02"
                         + "|2024-01-01 00:00:00+00|26:00:00|1 year 2 mons|{\"a\":1}|{1,NULL}|{\"a,b\"}|\\x03|0.5",
                 query("SELECT * FROM t WHERE a"));
+    }
+
+    @Test
+    void carriesOverOrListsLimitsOfTypes() throws Exception {
+        assertImports(
+                create("""
+                CREATE DOMAIN tiny AS TINYINT;
+                CREATE TABLE t (a TINYINT, b VARBINARY(2), c BLOB(1K), d CLOB(3), e INT ARRAY[2], f tiny, g BINARY(2),
+                    h JSON(3), i TINYINT ARRAY, j DECFLOAT(3), k NUMERIC, l TIME, CONSTRAINT t_a_check CHECK (a <> 0));
+                INSERT INTO t (a) VALUES (-128);"""),
+                "column t.g: type changed",
+                "column t.i: type changed",
+                "column t.j: type changed",
+                "column t.k: type changed");
+        assertEquals("12:00:01", query("""
+                UPDATE t SET a = 127, b = 'ab', c = repeat('x', 1024)::bytea, d = 'äöü', e = '{1,2}', f = -128, g = 'ab',
+                    h = '[1]', l = '12:00:00.6' RETURNING l"""));
+        for (String change : List.of(
+                "a = 128",
+                "a = 0",
+                "b = 'abc'",
+                "c = c || 'x'::bytea",
+                "d = 'abcd'",
+                "e = '{1,2,3}'",
+                "f = -129",
+                "g = 'a'",
+                "h = '[12]'")) {
+            assertRejects("23514", "UPDATE t SET " + change);
+        }
     }
 
     @Test

@@ -148,6 +148,7 @@ class SqliteImportTest extends ImportFixture {
                 "column t.nanos: truncated to microseconds",
                 "column t.latin: stored as bytea",
                 "column t.nul: stored as bytea",
+                "column t.n: stored as numeric",
                 "column t.mixed: stored as text");
         assertEquals(
                 "007x|1.5|2|2023-02-30|1700000000|2024-01-01 00:00:00.123456|\\xe9|\\x6100|1.25|one",
