@@ -2,6 +2,8 @@ package org.tarndb.server;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.tarndb.server.TestServer.assertState;
 import static org.tarndb.server.TestServer.run;
 
@@ -11,6 +13,7 @@ import jakarta.persistence.Lob;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -62,6 +65,37 @@ class LargeObjectTest {
 
     private static LargeObjectManager manager(Connection connection) throws SQLException {
         return connection.unwrap(PGConnection.class).getLargeObjectAPI();
+    }
+
+    @Test
+    void errorsDoNotNameHiddenTables() throws SQLException {
+        server.run("CREATE USER u; SELECT lo_create(1), lo_create(2)");
+        try (Connection first = begin();
+                Connection second = begin()) {
+            String serializable = "SET TRANSACTION ISOLATION LEVEL SERIALIZABLE; ";
+            assertFailure(first, "SET ROLE u; TABLE pg_largeobject", "permission denied for table pg_largeobject");
+            execute(first, "SELECT lo_put(1, 0, 'a')");
+            assertFailure(second, "SET lock_timeout = 1; SELECT lo_unlink(1)", "on large object 1, blocked by");
+            execute(second, serializable + "SELECT lo_get(1)");
+            first.commit();
+            assertFailure(second, "SELECT lo_unlink(1)", "Large object 1 was changed");
+            execute(second, serializable + "SELECT lo_get(1), lo_put(2, 0, 'b')");
+            execute(first, serializable + "SELECT lo_get(2), lo_put(1, 0, 'c'); COMMIT");
+            assertFailure(second, "COMMIT", "changed large object 1, which");
+        }
+    }
+
+    private static void execute(Connection connection, String sql) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            statement.execute(sql);
+        }
+    }
+
+    private static void assertFailure(Connection connection, String sql, String text) throws SQLException {
+        String message =
+                assertThrows(SQLException.class, () -> execute(connection, sql)).getMessage();
+        assertTrue(message.contains(text) && !message.contains("large_object"), message);
+        connection.rollback();
     }
 
     @Test

@@ -25,11 +25,8 @@ import org.tarndb.txn.schema.SchemaEditor;
  * not list them. Their names and columns are stored data, and must not change.
  */
 public final class LargeObjectTables {
-    /** A schema that PostgreSQL's clients know to skip. */
-    public static final String SCHEMA = "pg_toast";
-
-    public static final ObjectName OBJECTS = new ObjectName(SCHEMA, "large_object");
-    public static final ObjectName OIDS = new ObjectName(SCHEMA, "large_object_oid");
+    public static final ObjectName OBJECTS = new ObjectName(Catalog.PG_TOAST, "large_object");
+    public static final ObjectName OIDS = new ObjectName(Catalog.PG_TOAST, "large_object_oid");
 
     /** The OID of {@code pg_largeobject}. */
     public static final long CLASS_OID = 2613;
@@ -53,16 +50,16 @@ public final class LargeObjectTables {
     private LargeObjectTables() {}
 
     public static boolean existIn(Catalog catalog) {
-        return catalog.hasSchema(SCHEMA);
+        return catalog.hasSchema(Catalog.PG_TOAST);
     }
 
     public static boolean includes(SchemaObject object) {
-        return object.name().schema().equals(SCHEMA);
+        return object.name().schema().equals(Catalog.PG_TOAST);
     }
 
     /** Creates the tables unless they exist. No default privileges apply to them. */
     public static void create(SchemaEditor schema) {
-        if (!schema.tryCreateSchema(SCHEMA, schema.nextId())) {
+        if (!schema.tryCreateSchema(Catalog.PG_TOAST, schema.nextId())) {
             return;
         }
         ColumnDef oid = required("oid", SqlType.OID);
@@ -93,8 +90,8 @@ public final class LargeObjectTables {
     }
 
     private static void createTable(SchemaEditor schema, String name, List<Integer> key, ColumnDef... columns) {
-        schema.createTable(
-                new TableSpec(new ObjectName(SCHEMA, name), List.of(columns), key, name + "_pkey", List.of()));
+        schema.createTable(new TableSpec(
+                new ObjectName(Catalog.PG_TOAST, name), List.of(columns), key, name + "_pkey", List.of()));
     }
 
     public static void requireOwner(Authorizer user, long oid, Acl acl) {

@@ -228,7 +228,10 @@ public record Authorizer(Catalog catalog, long userId) {
     }
 
     public static TarnException denied(SchemaObject object) {
-        return denied(object.kind().label() + " " + object.name().name());
+        return denied(
+                object.name().schema().equals(Catalog.PG_TOAST)
+                        ? "table pg_largeobject"
+                        : object.kind().label() + " " + object.name().name());
     }
 
     private static TarnException denied(String object) {

@@ -42,6 +42,8 @@ public final class Catalog implements NameSource {
     public static final String INFORMATION_SCHEMA = "information_schema";
     /** The schema of the built-in functions and types. */
     public static final String PG_CATALOG = "pg_catalog";
+    /** The schema of the tables that hold large objects, which PostgreSQL's clients know to skip. Errors hide it. */
+    public static final String PG_TOAST = "pg_toast";
 
     private final NavigableMap<String, Long> schemas;
     private final ObjectGraph graph;

@@ -19,6 +19,13 @@ public final class RowText {
                 : "number " + table.keyCodec().decode(rowKey)[0];
     }
 
+    /** Names a row for messages: {@code row (id)=(7) of table "t"}, or the large object that it is a part of. */
+    public static String row(TableDef table, byte[] rowKey) {
+        return table.name().schema().equals(Catalog.PG_TOAST)
+                ? "large object " + table.keyCodec().decode(rowKey)[0]
+                : "row " + key(table, rowKey) + " of table \"" + table.name() + "\"";
+    }
+
     /** Returns the detail of an error for a row that violates a constraint. Long values are abbreviated. */
     public static String failingRow(TableDef table, @Nullable Object[] values) {
         StringJoiner texts = new StringJoiner(", ", "Failing row contains (", ").");

@@ -95,10 +95,7 @@ public final class CatalogLocks {
         TableDef table = catalog.table(key.objectId());
         return switch (key.kind()) {
             case TABLE -> object == null ? key.toString() : object.describe();
-            case ROW ->
-                table == null
-                        ? key.toString()
-                        : "row " + RowText.key(table, key.key()) + " of table \"" + table.name() + "\"";
+            case ROW -> table == null ? key.toString() : RowText.row(table, key.key());
             case ADVISORY -> key.toString();
             case UNIQUE_KEY -> describeUniqueKey(catalog, key);
             case NAME -> describeName(catalog, key);

@@ -197,22 +197,22 @@ final class TableValidation {
                             + "\" changed after this transaction read it.")
                     .withHint("Retry the transaction.");
         }
-        return conflict("row " + RowText.key(table, key));
+        return conflict(RowText.row(table, key));
     }
 
     private TarnException conflict(IndexEntries index, byte[] entry) {
         String object = index.isInverted()
                 ? "row " + RowText.key(table, index.rowKey(entry))
                 : "key " + index.describe(Arrays.copyOf(entry, index.keyLength(entry)));
-        return conflict(object + " in index \"" + index + "\"");
+        return conflict(object + " in index \"" + index + "\" of table \"" + table.name() + "\"");
     }
 
-    private TarnException conflict(String object) {
+    private static TarnException conflict(String object) {
         return new TarnException(
                         ErrorCode.SERIALIZATION_FAILURE,
                         "could not serialize access due to read/write dependencies among transactions")
-                .withDetail("Another transaction changed " + object + " of table \"" + table.name()
-                        + "\", which this transaction has read or searched for.")
+                .withDetail(
+                        "Another transaction changed " + object + ", which this transaction has read or searched for.")
                 .withHint("Retry the transaction.");
     }
 }

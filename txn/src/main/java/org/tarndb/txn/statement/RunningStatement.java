@@ -4,6 +4,7 @@ import java.io.Reader;
 import java.lang.ref.SoftReference;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
@@ -451,8 +452,9 @@ public final class RunningStatement {
 
     /** Returns the error for a row that has changed since the read snapshot. */
     public static TarnException concurrentUpdate(TableDef table, byte[] key) {
-        return serializationFailure("Row " + RowText.key(table, key) + " of table \"" + table.name()
-                        + "\" was changed by another transaction.")
+        String row = RowText.row(table, key);
+        return serializationFailure(row.substring(0, 1).toUpperCase(Locale.ROOT) + row.substring(1)
+                        + " was changed by another transaction.")
                 .withHint("Retry the transaction.");
     }
 

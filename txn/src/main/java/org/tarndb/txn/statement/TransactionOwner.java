@@ -4,6 +4,7 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.txn.commit.PendingCommit;
 import org.tarndb.txn.lock.LockKey;
@@ -170,6 +171,7 @@ public final class TransactionOwner extends LockOwner {
 
     @Override
     public String describe() {
-        return "transaction " + name() + (statement.isEmpty() ? "" : " running " + statement);
+        boolean isHidden = statement.isEmpty() || statement.contains(Catalog.PG_TOAST + ".");
+        return "transaction " + name() + (isHidden ? "" : " running " + statement);
     }
 }

@@ -186,7 +186,7 @@ public final class DdlScript {
         for (String schema : catalog.schemas()) {
             if (!schema.equals(Catalog.DEFAULT_SCHEMA)
                     && !SearchPath.isTemporary(schema)
-                    && !schema.equals(LargeObjectTables.SCHEMA)) {
+                    && !schema.equals(Catalog.PG_TOAST)) {
                 script.statements.add("CREATE SCHEMA " + quote(schema));
             }
         }

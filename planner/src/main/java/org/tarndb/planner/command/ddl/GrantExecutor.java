@@ -188,9 +188,7 @@ public record GrantExecutor(DdlContext ddl, ChangePrivileges node) {
 
     private String schema(QualifiedName name) {
         String schema = name.last().text();
-        if (Catalog.isSystemSchema(schema)
-                || SearchPath.isTemporary(schema)
-                || schema.equals(LargeObjectTables.SCHEMA)) {
+        if (Catalog.isSystemSchema(schema) || SearchPath.isTemporary(schema) || schema.equals(Catalog.PG_TOAST)) {
             throw StatementErrors.unsupported("changing the privileges on a system schema", name);
         }
         ddl.names().requireSchema(schema);

@@ -150,7 +150,8 @@ final class IndexShapeBuilder {
         }
         for (String operator : List.of(IndexShape.OVERLAPS, IndexShape.DIFFERS)) {
             if (Collections.frequency(node.operators(), operator) > 1) {
-                throw StatementErrors.unsupported("an exclusion constraint with several " + operator + " operators", node);
+                throw StatementErrors.unsupported(
+                        "an exclusion constraint with several " + operator + " operators", node);
             }
         }
         return shape.withDeferral(ConstraintSpecs.deferral(node.deferrability()), false);

@@ -19,7 +19,6 @@ import org.tarndb.parser.ast.statement.DropBehavior;
 import org.tarndb.parser.ast.statement.ObjectType;
 import org.tarndb.parser.ast.statement.Rename;
 import org.tarndb.planner.analyzer.NameResolver;
-import org.tarndb.planner.catalog.LargeObjectTables;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.CompositeTypeDef;
@@ -152,9 +151,7 @@ public final class ObjectCommands {
         if (!name.isSimple()) {
             throw errorAt(name, ErrorCode.SYNTAX_ERROR, "schema name cannot be qualified");
         }
-        if (Catalog.isSystemSchema(schema)
-                || SearchPath.isTemporary(schema)
-                || schema.equals(LargeObjectTables.SCHEMA)) {
+        if (Catalog.isSystemSchema(schema) || SearchPath.isTemporary(schema) || schema.equals(Catalog.PG_TOAST)) {
             throw errorAt(
                     name, ErrorCode.DEPENDENT_OBJECTS, "schema \"" + schema + "\" is required by the database system");
         }

@@ -4,8 +4,8 @@ import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 import static org.tarndb.planner.analyzer.StatementErrors.require;
 
 import java.util.Arrays;
-import java.util.HashSet;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -83,8 +83,12 @@ final class PartitionParts {
     private static void requireKeyColumns(TableDef table, IndexDef index) {
         IndexShape shape = index.shape();
         String kind = shape.isExclusion() ? "EXCLUDE" : isPrimary(index) ? "PRIMARY KEY" : "UNIQUE";
-        List<IndexColumn> compared =
-                shape.columns().subList(0, shape.isExclusion() ? Collections.frequency(shape.operators(), "=") : shape.columns().size());
+        List<IndexColumn> compared = shape.columns()
+                .subList(
+                        0,
+                        shape.isExclusion()
+                                ? Collections.frequency(shape.operators(), "=")
+                                : shape.columns().size());
         for (IndexColumn part :
                 Objects.requireNonNull(table.partitionKey()).shape().columns()) {
             if (part.isExpression()) {
