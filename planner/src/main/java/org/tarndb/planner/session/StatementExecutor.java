@@ -129,6 +129,7 @@ final class StatementExecutor {
             long start = routine == null && !stack.isReplaying()
                     ? statistics.start(statement)
                     : StatisticsRecorder.UNTRACKED;
+            transaction.activity().shareClockReading(start);
 
             // 2. Push the statement.
             StatementContext context = stack.newContext(prepared.planArguments(parameters), cancellation);

@@ -20,11 +20,12 @@ import org.tarndb.planner.vector.Batch;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.env.Clock;
 import org.tarndb.txn.Database;
+import org.tarndb.txn.activity.SessionActivity;
 
 /** The part of a session that reports its client's statements to {@link StatementStatistics}. Not thread-safe. */
 final class StatisticsRecorder {
     /** The result of {@link #start} for an execution that does not count. */
-    static final long UNTRACKED = Long.MIN_VALUE;
+    static final long UNTRACKED = SessionActivity.NO_READING;
 
     private final StatementStatistics statistics;
     private final SessionIdentity identity;

@@ -47,7 +47,8 @@ class ExclusionModelTest {
     }
 
     private String add() {
-        return ADD + "(" + (hasGuests ? "(" + GUEST.formatted("id") + ") WITH <>, " : "") + "int8range(a, z) WITH &&, room WITH =)";
+        return ADD + "(" + (hasGuests ? "(" + GUEST.formatted("id") + ") WITH <>, " : "")
+                + "int8range(a, z) WITH &&, room WITH =)";
     }
 
     private String conflicts() {

@@ -11,6 +11,9 @@ public final class SessionActivity {
     /** Records nothing. Thread-safe as long as no statement begins. */
     public static final SessionActivity NONE = new SessionActivity(null);
 
+    /** The argument of {@link #shareClockReading} if the clock has not been read. */
+    public static final long NO_READING = Long.MIN_VALUE;
+
     private static final long MAX_TIME_AGE_NANOS = 1_000_000;
     private static final int MAX_REUSED_TABLES = 12;
     private static final long[] ZEROS = new long[Counter.PER_RELATION];
@@ -21,6 +24,7 @@ public final class SessionActivity {
     private @Nullable Instant time;
 
     private long timeNanos;
+    private long sharedNanos = NO_READING;
     /** Whether {@link #own} is maintained, which is unnecessary in auto-commit mode. */
     private boolean countsOwn;
     /** The counts of a table, which later transactions reuse. */
@@ -43,6 +47,11 @@ public final class SessionActivity {
     public void beginStatement(boolean autoCommits) {
         inTransaction = true;
         countsOwn |= !autoCommits;
+    }
+
+    /** Lets the first scan of a statement use the monotonic time of its start, instead of reading the clock again. */
+    public void shareClockReading(long nanos) {
+        sharedNanos = nanos;
     }
 
     /** Counts the outcome, unless no statement has begun since the last call. */
@@ -103,7 +112,8 @@ public final class SessionActivity {
     private Counters scanned(DatabaseActivity shared, long key, TableDef table, long scans) {
         Counters counters = shared.counters(key, table.id());
         if (scans > 0) {
-            long nanos = shared.clock.nanoTime();
+            long nanos = sharedNanos == NO_READING ? shared.clock.nanoTime() : sharedNanos;
+            sharedNanos = NO_READING;
             if (time == null || nanos - timeNanos > MAX_TIME_AGE_NANOS) {
                 time = shared.clock.now();
                 timeNanos = nanos;

@@ -386,8 +386,9 @@ final class SpilledRows {
         public void accept(byte[] entry) {
             if (index.mustBeUnique(entry)) {
                 byte[] key = Arrays.copyOf(entry, index.keyLength(entry));
-                byte[] holder =
-                        representative != null && index.conflict(representative, entry) ? representative : findRemainingEntry(key);
+                byte[] holder = representative != null && index.conflict(representative, entry)
+                        ? representative
+                        : findRemainingEntry(key);
                 if (holder != null) {
                     throw DuplicateKeys.violation(index, key, holder);
                 }

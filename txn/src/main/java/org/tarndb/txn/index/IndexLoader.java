@@ -456,7 +456,8 @@ public final class IndexLoader implements AutoCloseable {
                     return;
                 }
                 if (lastLength >= 0 && index.admitsOverlaps()) {
-                    byte[] kept = index.representative(Arrays.copyOf(last, lastLength), Arrays.copyOfRange(bytes, start, end));
+                    byte[] kept = index.representative(
+                            Arrays.copyOf(last, lastLength), Arrays.copyOfRange(bytes, start, end));
                     keepLast(kept, 0, kept.length);
                 } else {
                     keepLast(bytes, start, end);

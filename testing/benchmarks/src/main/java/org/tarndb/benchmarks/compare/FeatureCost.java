@@ -2,7 +2,10 @@ package org.tarndb.benchmarks.compare;
 
 import java.lang.management.CompilationMXBean;
 import java.lang.management.ManagementFactory;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -65,13 +68,24 @@ final class FeatureCost {
     static void ofStatStatements(Trial trial, Connection connection) throws SQLException {
         int rows = Math.max(1_000, trial.rows / 20);
         Items.load(trial.target, rows);
+        ofStatStatements(trial, connection, rows, "");
+        String database = trial.target.url().substring("jdbc:tarn:".length());
+        try (Connection remote = DriverManager.getConnection("jdbc:postgresql://localhost/tarn?user=tarn"
+                + "&socketFactory=org.tarndb.server.InProcessSocketFactory&socketFactoryArg="
+                + URLEncoder.encode(database, StandardCharsets.UTF_8))) {
+            ofStatStatements(trial, remote, rows, ", pgjdbc in process");
+        }
+    }
+
+    private static void ofStatStatements(Trial trial, Connection connection, int rows, String route)
+            throws SQLException {
         List<FeatureCost> clients = List.of(
                 new FeatureCost(Engine.TARN_STAT_STATEMENTS, connection, rows),
                 new FeatureCost(Engine.TARN, connection, rows));
         clients.get(0).beforeTurn = "CREATE EXTENSION IF NOT EXISTS pg_stat_statements";
         clients.get(1).beforeTurn = "DROP EXTENSION IF EXISTS pg_stat_statements";
-        measure(trial, clients, "Read by key", FeatureCost::read);
-        measure(trial, clients, "Update by key", FeatureCost::update);
+        measure(trial, clients, "Read by key" + route, FeatureCost::read);
+        measure(trial, clients, "Update by key" + route, FeatureCost::update);
     }
 
     static void ofOnlineDdl(Trial trial, Connection plain) throws SQLException {
