@@ -7,6 +7,7 @@ import static org.tarndb.cli.ShellRun.csv;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -63,6 +64,9 @@ class SavedFilesTest {
             a;price~x;1'234.50~y;1,23,456.00               | a text, price numeric | a,price~x,1234.50~y,123456.00
             a,qty~x,3.0~y,                                 | a text, qty int  | a,qty~x,3~y,
             Q,2024~x,3                                     | q text, "2024" int | q,2024~x,3
+            item, qty, ok~Tea, 3, true~" a", ,             |                  | item,qty,ok~Tea,3,t~ a,,
+            item,qty~ Tea, 3                               |                  | item,qty~ Tea, 3
+            item→qty~----→---~Tea→3~----→---               |                  | item,qty~Tea,3~----,---
             """)
     void loadsWithoutOptions(String content, @Nullable String columns, String rows) throws IOException {
         assertLoads(script("in.csv", content, columns, null), rows);
@@ -92,6 +96,10 @@ class SavedFilesTest {
             a;qty;price~x;1.200;3,50~y;950;0,80             |                   | decimal=comma | a,qty,price~x,1200,3.50~y,950,0.80
             a,qty~x,1.200~y,950                             |                   | decimal=point | a,qty~x,1.200~y,950
             a;qty~x;1.200                                   | a text, qty numeric | decimal=comma | a,qty~x,1200
+            a,n~x,1~End of report~~Page 1                   |                   | footer=2      | a,n~x,1
+            a,b,c~x,1~y,2,z                                 |                   | fill=true     | a,b,c~x,1,~y,2,z
+            'a','b'~'x','1'                                 |                   | quote=single  | a,b~x,1
+            price~3,50~4,20                                 |                   | delimiter=tab | price~"3,50"~"4,20"
             a,qty~x,"1,200"                                 | a text, qty int   | decimal=point | a,qty~x,1200
             """)
     void namesOptionThatLoadsFile(String content, @Nullable String columns, String option, String rows)
@@ -110,7 +118,13 @@ class SavedFilesTest {
             T~a,n~~"x~y",1~z,NA                | a text, n int     | skip=1        | line 6
             a,n~z,NA                           | a text, n int     |               | null=TEXT
             a,b~x,y,z~v,w                      |                   |               | extra data
-            a,n~x,1~End of report              |                   |               | footer=N
+            a,b~v,w~x,y,z~v,w                  |                   |               | Quote the fields that contain the delimiter. (
+            a,b~x,y                            | a text            |               | Add the column to the table
+            a,d~x,45365                        | a text, d date    |               | day number
+            {"a":1}~{"a":2}                    |                   |               | format=json
+            <?xml version="1.0"?>~<a>1</a>     |                   |               | XML or HTML
+            "a,b"~"1,x"~"2,y"                  |                   |               | several values in one field
+            id   name~1    x                   |                   |               | several values in one field
             a,n~x,1                            |                   | skip=5        | line
             a,n~x,1                            |                   | key=a         | does not apply
             a,n~x,1                            |                   | dates=iso     | dmy, mdy, ymd
@@ -134,6 +148,32 @@ class SavedFilesTest {
     }
 
     @Test
+    void loadsTablesPrintedAsText() throws IOException {
+        for (String text : List.of("| id | name |~|:---|------|~| 1  | a b  |~", " id | name~----+------~  1 | a b~")) {
+            assertLoads(script("in.txt", text, null, null), "id,name~1,a b");
+        }
+        assertLoads(script("in.csv", "a, b~x, y", null, "trim=false"), "a,b~x, y");
+    }
+
+    @Test
+    void failedImportReleasesItsSavepoint() throws IOException {
+        String failing = script("in.json", "{\"a\":\"\\u0000\"}", null, null).replace("TABLE t;", "");
+        ShellRun run = ShellRun.of(
+                "BEGIN; CREATE TABLE kept AS SELECT 1 n; SAVEPOINT tarn_import; DELETE FROM kept;\n" + failing
+                        + "ROLLBACK TO tarn_import; TABLE kept;",
+                "--continue-on-error",
+                "--format=csv");
+        assertTrue(run.err().contains("22021"), run.err());
+        assertEquals("n\n1\n", run.out());
+    }
+
+    @Test
+    void copyExplainsNullCharacter() throws IOException {
+        Path file = Files.writeString(directory.resolve("in.csv"), "a\0b\n");
+        assertRejects("CREATE TABLE t (a text); COPY t FROM '" + file + "';", "Text cannot contain U+0000");
+    }
+
+    @Test
     void checksBaseTypeOfDomain() throws IOException {
         assertRejects("CREATE DOMAIN day AS date;" + script("in.csv", "d~04.03.2024", "d day", null), "dates=dmy");
     }
@@ -146,6 +186,7 @@ class SavedFilesTest {
             a.json   | {"n":1,"data":{"rows":[{"a":1}]}}   |                 | key=data/rows | a~1
             a.txt    | {"a":[{"b":1}]}                     |                 | format=jsonl | a~"[{""b"": 1}]"
             a.json   | {"a":[1,null],"b":"x","c":1.200}    | a int[], b jsonb, c numeric | | a,b,c~"{1,NULL}",""\"x""\",1.200
+            a.json   | // Export~[{"a":1}]                 |                 |          | a~1
             a.json   | []                                  | a int           |          | a
             """)
     void loadsJson(String name, String content, @Nullable String columns, @Nullable String options, String rows)
@@ -166,6 +207,9 @@ class SavedFilesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             {"data":[{"a":1}]}        |          | key=data
+            {"d":{"rows":[{"a":1}]}}  |          | key=d/rows
+            {"a":[1,2],"b":[3,4]}     |          | only nested values
+            {"a":"\\u0000"}           |          | Hint: Correct the line.
             [{"a":1},~2]              |          | not a JSON object (line 2)
             [{"a":1},~{"a":2}         |          | invalid JSON
             {"a":1,"a":2}             |          | Duplicate

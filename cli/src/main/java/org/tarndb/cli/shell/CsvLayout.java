@@ -13,8 +13,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.tarndb.cli.shell.CsvRows.Row;
 
-/** The delimiter of a CSV file, and the number of lines before its first row. */
-record CsvLayout(char delimiter, int skippedLines) {
+/** The delimiter of a CSV file, the number of lines before its first row, and whether spaces pad its fields. */
+record CsvLayout(char delimiter, int skippedLines, boolean trims) {
     private static final String DELIMITERS = ",;\t|";
     private static final int SAMPLE_ROWS = 1000;
     private static final int SAMPLE_SIZE = 1 << 20;
@@ -35,23 +35,60 @@ record CsvLayout(char delimiter, int skippedLines) {
      */
     static CsvLayout of(FileChannel file, ImportOptions options, Predicate<String> isColumn) throws IOException {
         char[] start = new char[256];
-        Matcher named =
-                SEPARATOR_LINE.matcher(new String(start, 0, Math.max(0, new FileText(file, options).read(start))));
+        String text = new String(start, 0, Math.max(0, new FileText(file, options).read(start)));
+        if (options.header == null && options.skip == null) {
+            rejectOtherFormat(text);
+        }
+        Matcher named = SEPARATOR_LINE.matcher(text);
         boolean isNamed = named.lookingAt();
         int skip = Math.max(Objects.requireNonNullElse(options.skip, 0), isNamed ? 1 : 0);
         char delimiter = options.delimiter != null
                 ? options.delimiter
                 : isNamed ? named.group(1).charAt(0) : detectDelimiter(file, options, skip);
         List<Row> rows = sample(file, options, delimiter, skip);
-        if (options.header == null
-                && !rows.isEmpty()
-                && !rows.get(0).texts().stream().allMatch(isColumn)) {
+        List<String> first = rows.isEmpty() ? List.of() : rows.get(0).texts();
+        if (options.header == null && !first.isEmpty()) {
+            rejectUnsplitRows(rows, options);
+        }
+        if (options.header == null && !first.stream().allMatch(isColumn)) {
             if (options.skip == null) {
                 rejectTitle(rows);
             }
             rejectMissingHeadings(rows);
         }
-        return new CsvLayout(delimiter, skip);
+        boolean padsHeadings = !Objects.equals(options.header, false)
+                && first.size() > 1
+                && first.stream().skip(1).allMatch(heading -> heading.startsWith(" "));
+        return new CsvLayout(delimiter, skip, Objects.requireNonNullElse(options.trim, padsHeadings));
+    }
+
+    private static void rejectOtherFormat(String start) {
+        if (start.matches("(?s)\\s*(\\[\\s*)?\\{\\s*\".*")) {
+            throw Records.error("file seems to be JSON", 1, "Add format=json, or header=false to load it as CSV.");
+        }
+        if (start.matches("(?is)\\s*<(\\?xml|!doctype|html|table)\\b.*")) {
+            throw Records.error("file seems to be XML or HTML", 1, "Save it as CSV, or add header=false if it is.");
+        }
+    }
+
+    /** Fails if every row has quotes or separators that would become part of its values. */
+    private static void rejectUnsplitRows(List<Row> rows, ImportOptions options) {
+        Row first = rows.get(0);
+        if (options.quote == '"' && first.texts().stream().allMatch(text -> text.matches(" *'.+' *"))) {
+            throw Records.error(
+                    "headings are in single quotes",
+                    first.line(),
+                    "Add quote=single, or header=true to keep the quotes.");
+        }
+        if (options.delimiter == null
+                && rows.size() > 1
+                && rows.stream()
+                        .allMatch(row -> row.width() == 1 && row.text(0).matches("(?s).*\\S([,;\\t|]| {2,})\\S.*"))) {
+            throw Records.error(
+                    "each line seems to have several values in one field",
+                    first.line(),
+                    "Save the file with a delimiter and without quotes around whole lines, or add header=true to load one column.");
+        }
     }
 
     /** Returns the first rows that are not blank, up to any that cannot be parsed. */
@@ -59,7 +96,7 @@ record CsvLayout(char delimiter, int skippedLines) {
             throws IOException {
         List<Row> sample = new ArrayList<>();
         try {
-            CsvRows rows = new CsvRows(file, options, delimiter, skip);
+            CsvRows rows = new CsvRows(file, options, new CsvLayout(delimiter, skip, false));
             long size = 0;
             for (Row row; sample.size() <= SAMPLE_ROWS && size < SAMPLE_SIZE && (row = rows.next()) != null; ) {
                 if (row.width() > 0) {

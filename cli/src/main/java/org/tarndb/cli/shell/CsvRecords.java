@@ -18,6 +18,11 @@ final class CsvRecords implements Records {
             "(?iu) *(grand total|totals?|sum|summe|gesamt(summe|ergebnis)?|totale|totaal|total général|somme|suma"
                     + "|subtotal|(closing |ending )?balance|(end)?saldo|kontostand):? *");
 
+    /** The line below the headings in Markdown and in the output of SQL shells. */
+    private static final Pattern RULE = Pattern.compile("[ :]*-{3}[-+: ]*");
+
+    private static final int MAX_FOOTER_ROWS = 10;
+
     private final CsvRows rows;
     private final ImportOptions options;
     private final char delimiter;
@@ -34,7 +39,7 @@ final class CsvRecords implements Records {
     CsvRecords(FileChannel file, ImportOptions options, CsvLayout layout) throws IOException {
         this.options = options;
         this.delimiter = layout.delimiter();
-        rows = new CsvRows(file, options, delimiter, layout.skippedLines());
+        rows = new CsvRows(file, options, layout);
         Row first;
         do {
             first = rows.next();
@@ -81,7 +86,9 @@ final class CsvRecords implements Records {
                 return null;
             }
             // In a file of one column, a blank line is a null value.
-            if (headings.size() == 1 || (!row.isBlank() && !repeatsHeader(row))) {
+            if (isRule(row)) {
+                omittedRows++;
+            } else if (headings.size() == 1 || (!row.isBlank() && !repeatsHeader(row))) {
                 pending.add(row);
             } else if (row.cells().size() > 1) {
                 omittedRows++;
@@ -93,14 +100,24 @@ final class CsvRecords implements Records {
         if (last.width() > headings.size()) {
             throw wrongWidth("extra data after last expected column");
         }
-        if (cells.size() < requiredFields && headings.size() > 1) {
+        if (cells.size() < requiredFields && headings.size() > 1 && !options.fill) {
             throw wrongWidth("missing data for column \""
-                    + (header == null ? "column" + (cells.size() + 1) : headings.get(cells.size())) + "\"");
+                    + (header == null
+                            ? "column" + (cells.size() + 1)
+                            : headings.get(cells.size()).strip()) + "\"");
         }
         if (options.nullText != null) {
             cells.replaceAll(cell -> cell == null || cell.text().equals(options.nullText) ? null : cell);
         }
         return cells;
+    }
+
+    private boolean isRule(Row row) {
+        return header != null
+                && row.line() == header.line() + 1
+                && headings.size() > 1
+                && RULE.matcher(String.join("", row.texts())).matches()
+                && row.texts().stream().allMatch(text -> text.isEmpty() || text.contains("--"));
     }
 
     /** Reports repeat their headings on each page, and so do files that were joined. */
@@ -124,11 +141,31 @@ final class CsvRecords implements Records {
         }
     }
 
-    private IllegalArgumentException wrongWidth(String problem) {
-        return Records.error(
-                problem,
-                last.line(),
-                "Add skip=N or footer=N to omit titles or closing lines, replace " + CsvLayout.describe(delimiter)
-                        + ", or quote the fields that contain it.");
+    private IllegalArgumentException wrongWidth(String problem) throws IOException {
+        String hint = last.width() <= headings.size()
+                ? "Add fill=true if the missing fields are NULL"
+                : "Quote the fields that contain the delimiter";
+        int closingRows = count > 1 ? countClosingRows() : 0;
+        if (headings.size() == 1) {
+            hint += ", or add " + CsvLayout.describe(delimiter == '\t' ? ',' : '\t') + " if the file has one column";
+        }
+        if (closingRows > 0) {
+            hint += ", or add footer=" + closingRows + " to omit the end of the file";
+        } else if (count == 1) {
+            hint += ". If no row fits the headings, correct them, add skip=N to omit titles, or replace "
+                    + CsvLayout.describe(delimiter);
+        }
+        return Records.error(problem, last.line(), hint + ".");
+    }
+
+    /** Counts the rows from the last one to the end of the file. Returns 0 if they do not look like a footer. */
+    private int countClosingRows() throws IOException {
+        int closing = 1 + pending.size();
+        for (Row row; (row = rows.next()) != null; closing += row.isBlank() ? 0 : 1) {
+            if (closing > MAX_FOOTER_ROWS || row.width() == requiredFields) {
+                return 0;
+            }
+        }
+        return closing;
     }
 }

@@ -52,7 +52,8 @@ final class CsvRows {
     private final FileText text;
     private final Iterator<Row> rows;
 
-    CsvRows(FileChannel file, ImportOptions options, char delimiter, int skippedLines) throws IOException {
+    CsvRows(FileChannel file, ImportOptions options, CsvLayout layout) throws IOException {
+        char delimiter = layout.delimiter();
         text = new FileText(file, options);
         CsvReader<Row> reader = CsvReader.builder()
                 .fieldSeparator(delimiter)
@@ -64,8 +65,8 @@ final class CsvRows {
                 .allowUnclosedQuote(false)
                 .trimWhitespacesAroundQuotes(delimiter > ' ')
                 .maxBufferSize(2 * FileText.MAX_RECORD_CHARS)
-                .build(new Handler(), text);
-        reader.skipLines(skippedLines);
+                .build(new Handler(layout.trims()), text);
+        reader.skipLines(layout.skippedLines());
         rows = reader.iterator();
     }
 
@@ -81,7 +82,12 @@ final class CsvRows {
     }
 
     private static final class Handler extends AbstractBaseCsvCallbackHandler<Row> {
+        private final boolean trims;
         private List<@Nullable Cell> cells = new ArrayList<>();
+
+        Handler(boolean trims) {
+            this.trims = trims;
+        }
 
         @Override
         protected void handleBegin(long line) {
@@ -93,8 +99,9 @@ final class CsvRows {
             if (index == MAX_FIELDS) {
                 throw new CsvParseException("row has more than " + MAX_FIELDS + " fields");
             }
-            cells.add(
-                    length == 0 && !quoted ? null : new Cell(new String(buffer, offset, length), Records.Kind.UNTYPED));
+            String text = new String(buffer, offset, length);
+            text = trims && !quoted ? text.strip() : text;
+            cells.add(text.isEmpty() && !quoted ? null : new Cell(text, Records.Kind.UNTYPED));
         }
 
         @Override

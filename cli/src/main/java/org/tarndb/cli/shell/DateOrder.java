@@ -54,7 +54,7 @@ enum DateOrder implements Notation {
     /** Returns whether a value is an ISO date, alone or with a time in whole seconds. It is faster than a pattern. */
     static boolean isPlain(String value) {
         String form = "0000-00-00 00:00:00";
-        boolean plain = value.length() == form.indexOf(' ') || value.length() == form.length();
+        boolean plain = value.length() == "0000-00-00".length() || value.length() == form.length();
         for (int i = 0; plain && i < value.length(); i++) {
             char c = value.charAt(i);
             plain = form.charAt(i) == (c >= '0' && c <= '9' ? '0' : c == 'T' ? ' ' : c);

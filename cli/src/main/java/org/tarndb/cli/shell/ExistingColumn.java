@@ -40,7 +40,6 @@ final class ExistingColumn implements ImportColumn {
     ExistingColumn(String name, String type, boolean acceptsEmpty, ImportOptions options) {
         this.name = name;
         this.type = type;
-
         isInteger = type.matches("smallint|integer|bigint");
         isNumber = isInteger || type.matches("real|double precision|money|numeric[^\\[]*");
         this.acceptsEmpty = acceptsEmpty && !isNumber; // Empty text is valid as money.
@@ -62,6 +61,10 @@ final class ExistingColumn implements ImportColumn {
         String value = text(cell);
         if (evidence == null || !hasNotation(cell) || value.isEmpty()) {
             return;
+        }
+        if (isNumber ? value.indexOf('.') < 0 && DecimalMark.isPlain(value) : DateOrder.isPlain(value)) {
+            hasWholeNumber |= isNumber;
+            return; // All notations read the value in the same way.
         }
         String reading = evidence.add(value, line);
         if (reading == null) {
@@ -151,7 +154,9 @@ final class ExistingColumn implements ImportColumn {
         }
         if (type.equals("real") || type.equals("double precision")) {
             // A fraction is expected to be approximate, but a whole number may be an identifier.
-            return value -> value.matches("[+-]?\\d{8,38}")
+            return value -> value.length() >= 8
+                    && value.indexOf('.') < 0
+                    && value.matches("[+-]?\\d{8,38}")
                     && new BigDecimal(type.equals("real") ? Float.parseFloat(value) : Double.parseDouble(value))
                                     .compareTo(new BigDecimal(value))
                             != 0;
@@ -179,8 +184,11 @@ final class ExistingColumn implements ImportColumn {
             Pattern inexact = Pattern.compile(fraction + (type.contains("without") ? "|" + ZONE : ""));
             return value -> !DateOrder.isPlain(value) && inexact.matcher(value).find();
         }
-        return type.equals("date")
-                ? Pattern.compile("( (?=\\d\\d?:)|\\dT)[0:.]*[1-9]").asPredicate()
-                : value -> false;
+        if (type.equals("date")) {
+            Pattern time = Pattern.compile("( (?=\\d\\d?:)|\\dT)[0:.]*[1-9]");
+            return value -> (value.indexOf(':') >= 0 || value.indexOf('T') >= 0)
+                    && time.matcher(value).find();
+        }
+        return value -> false;
     }
 }

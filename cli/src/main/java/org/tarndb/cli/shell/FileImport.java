@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -30,6 +29,7 @@ import org.tarndb.cli.shell.output.Output;
 import org.tarndb.cli.shell.output.Progress;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.print.SqlPrinter;
+import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.error.TarnException;
 
 /** The import of a file. A first pass determines the types and notations of its columns, and COPY loads the rows. */
@@ -37,8 +37,6 @@ final class FileImport {
     private static final String UNDEFINED_TABLE = "42P01";
     private static final String BAD_FORMAT = "22P04";
     private static final int MAX_COLUMNS = 1600;
-
-    private static final Set<String> SYSTEM_COLUMNS = Set.of("tableoid", "xmin", "cmin", "xmax", "cmax", "ctid");
     private static final Pattern COPY_LINE = Pattern.compile("COPY .*?, line (\\d+)");
 
     private final Client client;
@@ -94,7 +92,8 @@ final class FileImport {
             throw new SQLException(
                     "invalid CSV file \"" + path + "\": " + e.getMessage()
                             + (e.getCause() == null ? "" : ": " + e.getCause().getMessage())
-                            + "\n  Hint: Add quote=none if quotes are part of the values, or name the format with delimiter=C or format=json.",
+                            + "\n  Hint: Close each quoted field, and double the quotes inside it. Add quote=none if quotes"
+                            + " are part of the values, or delimiter=C if another character separates them.",
                     BAD_FORMAT,
                     e);
         }
@@ -146,7 +145,9 @@ final class FileImport {
                     Cell cell = row.get(i);
                     if (cell != null) {
                         columns.get(i).examine(cell, records.line());
-                        filled.set(i, filled.get(i) || !cell.text().isBlank());
+                        if (!filled.get(i) && !cell.text().isBlank()) {
+                            filled.set(i);
+                        }
                     }
                 }
             }
@@ -180,10 +181,9 @@ final class FileImport {
                                 "column \"" + names.get(i).replace("\"", "") + "\" of table " + table
                                         + " does not exist",
                                 layout == null ? 1 : layout.skippedLines() + 1,
-                                "The file must name columns of the table."
-                                        + (layout == null
-                                                ? ""
-                                                : " Add header=false to load by position, with skip=N to omit N lines.")),
+                                layout == null || names.stream().anyMatch(tableTypes::containsKey)
+                                        ? "Add the column to the table, or rename or remove it in the file."
+                                        : "No heading names a column of the table. To load by position, add header=false, with skip=1 to omit the headings."),
                         "42703");
             }
         }
@@ -232,8 +232,9 @@ final class FileImport {
                 .replaceAll("(?U)\\W+", " ")
                 .strip()
                 .replace(' ', '_');
-        String base =
-                simple.isEmpty() ? "column" + (index + 1) : SYSTEM_COLUMNS.contains(simple) ? simple + "_" : simple;
+        String base = simple.isEmpty()
+                ? "column" + (index + 1)
+                : ColumnDef.SYSTEM_NAMES.contains(simple) ? simple + "_" : simple;
         String name = tableTypes.containsKey(quote(heading)) ? quote(heading) : quoteTruncated(base, "");
         for (int suffix = 2; names.contains(name); suffix++) {
             name = quoteTruncated(base, "_" + suffix);
@@ -306,17 +307,22 @@ final class FileImport {
             remaining--;
         }
         message = message.substring(0, context.start(1)) + records.line() + message.substring(context.end(1));
-        if (layout != null && state.matches("22P02|22007")) {
-            message = message.replaceFirst("\n *Hint: Check the value .*", "");
-        }
+        // The hints of COPY refer to its own options, or repeat the context.
+        message = message.replaceFirst("\n *Hint: (Check the value|Text cannot contain) .*", "");
         if (state.matches("2[23]...") && !message.contains("Hint:")) {
-            message += "\n  Hint: Correct the line, "
-                    + (layout != null && state.matches("22P02|22007")
-                            ? "add null=TEXT if the value stands for NULL, "
-                            : "")
-                    + "or import the file into a new table.";
+            message += "\n  Hint: " + hint(state, message);
         }
         return new SQLException(message, state, error.getErrorCode());
+    }
+
+    private String hint(String state, String message) {
+        if (state.equals("22007") && message.matches("(?s).*: \"\\d{5}(\\.\\d+)?\".*")) {
+            return "If the value is a spreadsheet's day number, format the column as dates and save the file again.";
+        }
+        boolean mayBeNull = layout != null && state.matches("22P02|22007");
+        return "Correct the line"
+                + (mayBeNull ? ", or add null=TEXT if the value stands for NULL" : "")
+                + (exists && !state.equals("22021") ? ", or import the file into a new table." : ".");
     }
 
     private Progress progress(String phase, FileChannel file) {
@@ -327,6 +333,8 @@ final class FileImport {
     /** The converted rows in the text format of COPY, one per line. */
     private final class CopyData extends Reader {
         private final Records records;
+        private final int[] positions =
+                loaded.keySet().stream().mapToInt(Integer::intValue).toArray();
         private final StringBuilder text = new StringBuilder();
         private int position;
         private @Nullable RuntimeException failure;
@@ -356,19 +364,24 @@ final class FileImport {
         }
 
         private void append(List<@Nullable Cell> row) throws IOException {
-            for (int column : loaded.keySet()) {
+            for (int column : positions) {
                 Cell cell = column < row.size() ? row.get(column) : null;
                 String value = cell == null ? null : columns.get(column).convert(cell, records.line());
-                text.append(
-                                value == null
-                                        ? "\\N"
-                                        : value.replace("\\", "\\\\")
-                                                .replace("\t", "\\t")
-                                                .replace("\n", "\\n")
-                                                .replace("\r", "\\r"))
-                        .append('\t');
+                text.append(value == null ? "\\N" : escape(value)).append('\t');
             }
             text.setCharAt(text.length() - 1, '\n');
+        }
+
+        private static String escape(String value) {
+            for (int i = 0; i < value.length(); i++) {
+                if (value.charAt(i) < ' ' || value.charAt(i) == '\\') {
+                    return value.replace("\\", "\\\\")
+                            .replace("\t", "\\t")
+                            .replace("\n", "\\n")
+                            .replace("\r", "\\r");
+                }
+            }
+            return value;
         }
 
         void rethrowFailure() {

@@ -71,7 +71,10 @@ final class FileText extends Reader {
         }
         for (int i = offset; i < offset + count; i++) {
             if (buffer[i] == 0) {
-                throw new IOException(Records.message("file contains a null character", line, ENCODING_HINT));
+                throw new IOException(Records.message(
+                        "file contains a null character",
+                        line,
+                        line > 1 ? "Remove it, because text cannot contain one." : ENCODING_HINT));
             }
             line += buffer[i] == '\n' ? 1 : 0;
         }

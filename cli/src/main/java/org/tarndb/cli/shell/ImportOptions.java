@@ -18,11 +18,13 @@ final class ImportOptions {
         PARQUET
     }
 
-    private static final List<String> CSV_ONLY = List.of("delimiter", "quote", "header", "skip", "footer", "null");
+    private static final List<String> CSV_ONLY =
+            List.of("delimiter", "quote", "header", "skip", "footer", "null", "trim", "fill");
     private static final int MAX_LINES = 1000;
 
     Format format;
     boolean gzip;
+    boolean fill;
     Charset encoding = UTF_8;
     /** Zero if fields are never quoted. */
     char quote = '"';
@@ -32,6 +34,9 @@ final class ImportOptions {
 
     @Nullable
     Boolean header;
+
+    @Nullable
+    Boolean trim;
 
     @Nullable
     Integer skip;
@@ -92,6 +97,8 @@ final class ImportOptions {
                         .charAt(List.of("double", "single", "none")
                                 .indexOf(choice(name, value, "double", "single", "none")));
             case "header" -> header = choice(name, value, true, false);
+            case "trim" -> trim = choice(name, value, true, false);
+            case "fill" -> fill = choice(name, value, true, false);
             case "skip" -> skip = count(name, value);
             case "footer" -> footer = count(name, value);
             case "null" -> nullText = value;
@@ -101,7 +108,7 @@ final class ImportOptions {
             default ->
                 throw new IllegalArgumentException(
                         "unknown option \"" + option + "\"\n  Hint: Write NAME=VALUE with"
-                                + " format, compression, encoding, delimiter, quote, header, skip, footer, null, key, dates or decimal.");
+                                + " format, compression, encoding, delimiter, quote, header, skip, footer, trim, fill, null, key, dates or decimal.");
         }
         return name;
     }

@@ -1,5 +1,6 @@
 package org.tarndb.cli.shell;
 
+import java.math.BigInteger;
 import java.time.Month;
 import java.time.Year;
 import java.util.Arrays;
@@ -20,15 +21,13 @@ enum InferredType {
     UUID,
     TEXT;
 
-    private static final String DATE_SYNTAX = "\\d{4}-(?:0[1-9]|1[0-2])-[0-3]\\d";
+    private static final String DATE_SYNTAX = "\\d{4}-\\d\\d-\\d\\d";
     private static final String TIME_SYNTAX = "(?:[01]\\d|2[0-3]):[0-5]\\d(?::[0-5]\\d(?:\\.\\d{1,6})?)?";
-    /** Matches only what PostgreSQL prints. Leading zeros, plus signs and exponents may be part of codes. */
-    private static final Pattern NUMBER_TEXT = Pattern.compile("(?!-[0.]+$)-?(?:0|[1-9]\\d{0,999})(?:\\.\\d{1,999})?");
+    private static final int MAX_NUMBER_LENGTH = 1000;
 
     /** Requires seconds, because 12:30 may also be a duration or a score. */
     private static final Pattern TIME_TEXT = Pattern.compile("(?=.{8})" + TIME_SYNTAX);
 
-    private static final Pattern DATE_TEXT = Pattern.compile(DATE_SYNTAX);
     private static final Pattern TIMESTAMP_TEXT = Pattern.compile(DATE_SYNTAX + "[ T]" + TIME_SYNTAX);
     private static final Pattern TIMESTAMPTZ_TEXT =
             Pattern.compile(DATE_SYNTAX + "[ T]" + TIME_SYNTAX + "(?:Z|[+-](?:0\\d|1[0-5])(?::?[0-5]\\d)?)");
@@ -46,7 +45,6 @@ enum InferredType {
                         .findFirst()
                         .orElseThrow();
             case BIGINT -> NUMERIC.widen(value);
-
             default -> TEXT;
         };
     }
@@ -59,9 +57,12 @@ enum InferredType {
         return switch (this) {
             case UNKNOWN -> false;
             case BOOLEAN -> value.equalsIgnoreCase("true") || value.equalsIgnoreCase("false");
-            case BIGINT -> isLong(value);
-            case NUMERIC -> NUMBER_TEXT.matcher(value).matches();
-            case DATE -> DATE_TEXT.matcher(value).matches() && dayExists(value);
+            case BIGINT ->
+                value.indexOf('.') < 0
+                        && isDecimal(value)
+                        && (value.length() < 19 || new BigInteger(value).bitLength() < Long.SIZE);
+            case NUMERIC -> isDecimal(value);
+            case DATE -> value.length() == 10 && DateOrder.isPlain(value) && dayExists(value);
             case TIME -> TIME_TEXT.matcher(value).matches();
             case TIMESTAMP -> TIMESTAMP_TEXT.matcher(value).matches() && dayExists(value);
             case TIMESTAMPTZ -> TIMESTAMPTZ_TEXT.matcher(value).matches() && dayExists(value);
@@ -70,19 +71,25 @@ enum InferredType {
         };
     }
 
-    private static boolean isLong(String value) {
-        try {
-            return Long.toString(Long.parseLong(value)).equals(value);
-        } catch (NumberFormatException e) {
+    /** Accepts only what PostgreSQL prints. Leading zeros, plus signs and exponents may be part of codes. */
+    private static boolean isDecimal(String value) {
+        boolean isNegative = value.startsWith("-");
+        String digits = isNegative ? value.substring(1) : value;
+        if (digits.isEmpty() || digits.length() > MAX_NUMBER_LENGTH || !DecimalMark.isPlain(digits)) {
             return false;
         }
+        return digits.charAt(0) != '0'
+                || ((digits.length() == 1 || digits.charAt(1) == '.') && !(isNegative && digits.matches("[0.]+")));
     }
 
     private static boolean dayExists(String date) {
         int year = Integer.parseInt(date, 0, 4, 10);
+        int month = Integer.parseInt(date, 5, 7, 10);
         int day = Integer.parseInt(date, 8, 10, 10);
         return year > 0
+                && month > 0
+                && month <= 12
                 && day > 0
-                && day <= Month.of(Integer.parseInt(date, 5, 7, 10)).length(Year.isLeap(year));
+                && day <= Month.of(month).length(Year.isLeap(year));
     }
 }

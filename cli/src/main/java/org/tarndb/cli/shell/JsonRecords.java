@@ -27,6 +27,7 @@ final class JsonRecords implements Records {
     private static final JsonFactory JSON = JsonFactory.builder()
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
             .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS) // Python writes NaN and Infinity.
+            .enable(JsonReadFeature.ALLOW_JAVA_COMMENTS)
             .streamReadConstraints(StreamReadConstraints.builder()
                     .maxStringLength(FileText.MAX_RECORD_CHARS)
                     .build())
@@ -42,6 +43,9 @@ final class JsonRecords implements Records {
     private long line = 1;
     /** A key of the first object under which the rows may be, if that object is the whole file. */
     private @Nullable String wrapperKey;
+
+    /** Whether the first object is outside an array, and has only objects and arrays as values. */
+    private boolean onlyNests;
 
     JsonRecords(FileChannel file, ImportOptions options) throws IOException {
         this.options = options;
@@ -89,7 +93,9 @@ final class JsonRecords implements Records {
             throw Records.error(
                     "invalid JSON: " + e.getOriginalMessage(),
                     parser.currentLocation().getLineNr(),
-                    "Correct the file, or add format=csv if it is not JSON.");
+                    headings.isEmpty()
+                            ? "Correct the file, or add format=csv if it is not JSON."
+                            : "Correct the file.");
         }
     }
 
@@ -100,11 +106,18 @@ final class JsonRecords implements Records {
                     1,
                     "Separate nested keys with a slash, as in key=data/items.");
         }
-        if (count == 1 && wrapperKey != null && options.key == null && options.format == ImportOptions.Format.JSON) {
+        if (count == 1
+                && (wrapperKey != null || onlyNests)
+                && options.key == null
+                && options.format == ImportOptions.Format.JSON) {
             throw Records.error(
-                    "file is a single object that contains other objects",
+                    "file is a single object that contains "
+                            + (wrapperKey == null ? "only nested values" : "other objects"),
                     line,
-                    "Add key=" + wrapperKey + " to load those, or format=jsonl to load one row.");
+                    (wrapperKey == null
+                                    ? "Save the rows as an array of objects, or add"
+                                    : "Add key=" + wrapperKey + " to load those, or")
+                            + " format=jsonl to load one row.");
         }
     }
 
@@ -129,16 +142,29 @@ final class JsonRecords implements Records {
             if (cell != null && cell.text().codePoints().anyMatch(c -> Character.getType(c) == Character.SURROGATE)) {
                 throw Records.error("string contains an unpaired surrogate", line, "Correct its \\u escape.");
             }
-            if (!inArray
-                    && wrapperKey == null
-                    && cell != null
-                    && cell.kind() == Kind.NESTED
-                    && cell.text().startsWith("[{")) {
-                wrapperKey = key;
+            if (count == 1 && !inArray) {
+                boolean isNested = cell != null && cell.kind() == Kind.NESTED;
+                onlyNests = isNested && (onlyNests || column == 0);
+                if (cell != null && isNested && wrapperKey == null) {
+                    wrapperKey = findRows(key, cell.text());
+                }
             }
             cells.set(column, cell);
         }
         return cells;
+    }
+
+    /** Returns the path of the first array of objects in the value of a key, or null. */
+    private static @Nullable String findRows(String key, String json) throws IOException {
+        try (JsonParser value = JSON.createParser(json)) {
+            for (JsonToken previous = null, token; (token = value.nextToken()) != null; previous = token) {
+                if (previous == JsonToken.START_ARRAY && token == JsonToken.START_OBJECT) {
+                    return key
+                            + value.getParsingContext().getParent().getParent().pathAsPointer();
+                }
+            }
+            return null;
+        }
     }
 
     /** Copies the current object or array, with its numbers as they are written. */

@@ -44,7 +44,12 @@ final class NotationEvidence {
 
     /** Returns whether the values have ruled out all notations but this one. */
     boolean proves(Notation notation) {
-        return remaining().equals(List.of(notation));
+        for (int i = 0; i < ruledOut.length; i++) {
+            if (ruledOut[i] == notations.get(i).equals(notation)) {
+                return false;
+            }
+        }
+        return notations.contains(notation);
     }
 
     private List<Notation> remaining() {

@@ -5,9 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -58,6 +61,30 @@ class ParquetImportTest {
             String output = run(create + load);
             assertTrue(output.contains("unit is unknown"), output);
         }
+    }
+
+    @Test
+    void rejectsNanosecondsThatCopyRounds() throws IOException {
+        // DuckDB wrote this column t, with the timestamps 1969-12-31 23:59:59.1234566 and 2024-01-01 00:00:00.5.
+        Path file = Files.write(
+                directory.resolve("nanos.parquet"), Base64.getMimeDecoder().decode("""
+            UEFSMRUAFSwVLCwVBBUAFQYVBgAAAgAAAAQBWALBy/////8AZTIfFxCmFxUCGSw1ABgNZHVja2RiX3NjaGVtYRUCABUEJQIYAXRsjBIc
+            PAAAAAAAFgQZHBkcJgAcFQQZFQAZGAF0FQAWBBZOFk4mCDwYCABlMh8XEKYXGAhYAsHL/////xYAKAgAZTIfFxCmFxgIWALBy/////8R
+            EQAZHBUAFQAVAgAAABZOFgQmCBZOACgoRHVja0RCIHZlcnNpb24gdjIuMC4wIChidWlsZCBkNTRjYmJlM2RmKRkcHAAAALcAAABQQVIx"""));
+        String create = "CREATE TABLE t (t timestamp);\n";
+        for (String before : List.of("", create)) {
+            String output = run(before + "\\import '" + file + "' t");
+            assertTrue(output.contains("cannot hold \"1969-12-31 23:59:59.123456600\" exactly"), output);
+        }
+        assertEquals(
+                "t\n1969-12-31 23:59:59.123457\n2024-01-01 00:00:00.5\n",
+                run(create + "COPY t FROM '" + file + "' (FORMAT parquet); TABLE t ORDER BY 1"));
+    }
+
+    @Test
+    void explainsNumberThatFileCannotHold() {
+        String output = run("COPY (SELECT 'NaN'::numeric(5,2) n) TO FILE (FORMAT parquet)");
+        assertTrue(output.contains("cannot write NaN in column \"n\""), output);
     }
 
     @Test
