@@ -174,9 +174,8 @@ final class H2Dialect {
                     "OBJECT" ->
                 Type.of(Mapping.BYTEA)
                         .checkedIf(
-                                isPadded || !size.isEmpty(),
-                                "octet_length(%s) " + (isPadded ? "= " : "<= ") + (size.isEmpty() ? "1" : length))
-                        .losingIf(isPadded, "shorter values are rejected instead of padded");
+                                isPadded || !size.isEmpty(), "octet_length(%s) <= " + (size.isEmpty() ? "1" : length))
+                        .losingIf(isPadded, "new values are not padded with zeros");
             case "UUID" -> Type.of(Mapping.exact("uuid", UUID.class));
             case "JSON" ->
                 Type.of(Mapping.TEXT.as("json")).checkedIf(!size.isEmpty(), "octet_length(%s::text) <= " + length);

@@ -8,7 +8,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.jdbc.error.SqlErrors;
 import org.tarndb.storage.error.ErrorCode;
@@ -131,8 +130,7 @@ final class TableCopier {
     /** Finds the columns with a value that Tarn rejects, by loading each alone. Returns whether one has changed. */
     private boolean replaceRejectedMappings() throws SQLException {
         boolean changed = false;
-        for (Column column :
-                columns.stream().filter(column -> !column.isGenerated()).toList()) {
+        for (Column column : storedColumns()) {
             Table single = new Table(table.sourceName, "tarn_import_probe");
             single.columns.add(column);
             single.fetchSize = table.fetchSize;
@@ -168,9 +166,7 @@ final class TableCopier {
                 PreparedStatement insert = target.connection.prepareStatement(insertSql());
                 BatchWriter writer = new BatchWriter(
                         insert,
-                        IntStream.range(0, columns.size())
-                                .filter(i -> !columns.get(i).isGenerated())
-                                .toArray())) {
+                        storedColumns().stream().mapToInt(columns::indexOf).toArray())) {
             select.setFetchSize(table.fetchSize);
             String query = "SELECT " + table.list(column -> column.sourceName) + " FROM " + table.sourceName;
             ResultSet rows = monitor.watch(select).executeQuery(query);
@@ -198,9 +194,12 @@ final class TableCopier {
         return allFit ? checksum : null;
     }
 
+    private List<Column> storedColumns() {
+        return columns.stream().filter(column -> !column.isGenerated()).toList();
+    }
+
     private String insertSql() {
-        List<Column> stored =
-                columns.stream().filter(column -> !column.isGenerated()).toList();
+        List<Column> stored = storedColumns();
         String names = stored.stream().map(column -> column.name).collect(Collectors.joining(", "));
         String markers = String.join(", ", Collections.nCopies(stored.size(), "?"));
         return "INSERT INTO " + table.name

@@ -167,7 +167,7 @@ class H2ImportTest extends ImportFixture {
                 "d = 'abcd'",
                 "e = '{1,2,3}'",
                 "f = -129",
-                "g = 'a'",
+                "g = 'abc'",
                 "h = '[12]'")) {
             assertRejects("23514", "UPDATE t SET " + change);
         }

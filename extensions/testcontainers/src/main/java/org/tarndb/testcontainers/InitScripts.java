@@ -1,7 +1,5 @@
 package org.tarndb.testcontainers;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -13,6 +11,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.zip.GZIPInputStream;
 import org.tarndb.server.TestServer;
+import org.tarndb.storage.type.Utf8;
 import org.testcontainers.images.builder.Transferable;
 import org.testcontainers.utility.MountableFile;
 
@@ -51,15 +50,10 @@ final class InitScripts {
             return;
         }
         if (name.endsWith(".sql")) {
-            scriptsByName.put(
-                    name, UTF_8.newDecoder().decode(ByteBuffer.wrap(content)).toString());
+            scriptsByName.put(name, Utf8.decodeStrictly(ByteBuffer.wrap(content)));
         } else if (name.endsWith(".sql.gz")) {
             try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(content))) {
-                scriptsByName.put(
-                        name,
-                        UTF_8.newDecoder()
-                                .decode(ByteBuffer.wrap(in.readAllBytes()))
-                                .toString());
+                scriptsByName.put(name, Utf8.decodeStrictly(ByteBuffer.wrap(in.readAllBytes())));
             }
         } else if (name.matches(".*\\.(sh|sql\\.xz|sql\\.zst)")) {
             throw new UnsupportedOperationException(

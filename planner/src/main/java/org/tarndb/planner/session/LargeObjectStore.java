@@ -149,7 +149,7 @@ final class LargeObjectStore implements LargeObjects {
 
     @Override
     public void put(long oid, long offset, byte[] data) {
-        reading(null, view -> requireAll(oid, require(view, oid)));
+        requireAllPrivileges(oid);
         writePages(oid, checkOffset(offset, "seek target"), data);
     }
 
@@ -171,7 +171,7 @@ final class LargeObjectStore implements LargeObjects {
         boolean writes = (flags & WRITE) != 0;
         if (writes) {
             requireWritable("lo_open(INV_WRITE)");
-            reading(null, view -> requireAll(oid, require(view, oid)));
+            requireAllPrivileges(oid);
         }
         session.beforeEffect(false);
         session.nested().joinTransaction();
@@ -378,9 +378,9 @@ final class LargeObjectStore implements LargeObjects {
                         Objects.requireNonNullElse(oid, 0L)));
     }
 
-    private Header requireAll(long oid, Header header) {
+    private void requireAllPrivileges(long oid) {
+        Header header = newest(oid);
         LargeObjectTables.PRIVILEGES.forEach(privilege -> require(oid, header, privilege));
-        return header;
     }
 
     private void require(long oid, Header header, Privilege privilege) {
@@ -397,6 +397,10 @@ final class LargeObjectStore implements LargeObjects {
         if (!LargeObjectTables.existIn(catalog()) || change(sql, oid, size) == 0) {
             throw undefined(oid);
         }
+        return newest(oid);
+    }
+
+    private Header newest(long oid) {
         return reading(null, view -> require(view, oid));
     }
 
