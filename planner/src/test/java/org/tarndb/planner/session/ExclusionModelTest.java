@@ -17,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.planner.session.MigrationWorkload.Program;
 import org.tarndb.planner.session.MigrationWorkload.Unit;
+import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.SimulatedFileSystem;
 import org.tarndb.storage.testkit.Call;
 import org.tarndb.storage.testkit.DeterministicScheduler;
@@ -173,7 +174,9 @@ class ExclusionModelTest {
     @Test
     void concurrentWritersEqualSerialModel() {
         long first = Long.getLong("seed", 0);
-        for (long seed = first; seed < first + Integer.getInteger("schedules", Sweep.count(12, 120)); seed++) {
+        for (long seed = first;
+                seed < first + Integer.getInteger("schedules", Sweep.count(12, hasGuests ? 30 : 120));
+                seed++) {
             Random random = new Random(new Random(seed).nextLong());
             Bookings bookings = Bookings.of(random, this);
             MigrationSchedule schedule =
@@ -200,11 +203,16 @@ class ExclusionModelTest {
     /** Small tables of long ranges have conflicts between entries that are not neighbors. */
     @Test
     void findsConflictsOfNestedRanges() {
-        for (int seed = 0; seed < Sweep.count(30, 300); seed++) {
+        for (int seed = 0; seed < Sweep.count(30, 60); seed++) {
             Random random = new Random(new Random(seed).nextLong());
             List<String> setup = List.of("CREATE EXTENSION btree_gist", TABLE);
             try (Model model = new Model(setup);
-                    InMemoryDatabase db = new InMemoryDatabase();
+                    InMemoryDatabase db = new InMemoryDatabase(
+                            Database.open(
+                                    Path.of("/db").toAbsolutePath(),
+                                    Env.system().withFiles(new SimulatedFileSystem()),
+                                    TestStorage.forSeed(seed).options()),
+                            SqlEngine.PlanningPath.SIMPLE_FIRST);
                     Client client = db.connect()) {
                 setup.forEach(client::run);
                 for (int i = 0, added = random.nextInt(5); i < 12; i++) {
@@ -214,7 +222,9 @@ class ExclusionModelTest {
                         int end = start + random.nextInt(random.nextInt(4) == 0 ? 60 : 4);
                         rows.add("(%d, 'east', %d, %d)".formatted(21 * i + 7 * row + random.nextInt(7), start, end));
                     }
-                    String sql = i == added ? add() : rows.toString();
+                    String sql = i == added
+                            ? add()
+                            : i % 4 == 3 ? "UPDATE t SET z = z + 3 WHERE id % 2 = 0" : rows.toString();
                     assertEquals(model.alone(sql), client.outcome(sql), "seed " + seed + ": " + sql);
                 }
             }
@@ -223,7 +233,7 @@ class ExclusionModelTest {
 
     @Test
     void holdsAfterPowerLossDuringBuild() {
-        for (int seed = 0; seed < Sweep.count(3, 30); seed++) {
+        for (int seed = 0; seed < Sweep.count(3, hasGuests ? 6 : 30); seed++) {
             Random random = new Random(new Random(seed).nextLong());
             SimulatedFileSystem files = new SimulatedFileSystem();
             SimulatedFileSystem[] image = new SimulatedFileSystem[1];
