@@ -217,10 +217,11 @@ class ExclusionModelTest {
                 setup.forEach(client::run);
                 for (int i = 0, added = random.nextInt(5); i < 12; i++) {
                     StringJoiner rows = new StringJoiner(", ", "INSERT INTO t VALUES ", "");
-                    for (int row = random.nextInt(3); row >= 0; row--) {
+                    for (int row = random.nextInt(4); row >= 0; row--) {
                         int start = random.nextInt(100);
                         int end = start + random.nextInt(random.nextInt(4) == 0 ? 60 : 4);
-                        rows.add("(%d, 'east', %d, %d)".formatted(21 * i + 7 * row + random.nextInt(7), start, end));
+                        int guest = end - start > 3 ? 0 : random.nextInt(7);
+                        rows.add("(%d, 'east', %d, %d)".formatted(28 * i + 7 * row + guest, start, end));
                     }
                     String sql = i == added
                             ? add()
