@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -29,7 +30,6 @@ import org.tarndb.cli.shell.output.Output;
 import org.tarndb.cli.shell.output.Progress;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.print.SqlPrinter;
-import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.error.TarnException;
 
 /** The import of a file. A first pass determines the types and notations of its columns, and COPY loads the rows. */
@@ -37,6 +37,7 @@ final class FileImport {
     private static final String UNDEFINED_TABLE = "42P01";
     private static final String BAD_FORMAT = "22P04";
     private static final int MAX_COLUMNS = 1600;
+    private static final Set<String> SYSTEM_COLUMNS = Set.of("tableoid", "xmin", "cmin", "xmax", "cmax", "ctid");
     private static final Pattern COPY_LINE = Pattern.compile("COPY .*?, line (\\d+)");
 
     private final Client client;
@@ -232,9 +233,8 @@ final class FileImport {
                 .replaceAll("(?U)\\W+", " ")
                 .strip()
                 .replace(' ', '_');
-        String base = simple.isEmpty()
-                ? "column" + (index + 1)
-                : ColumnDef.SYSTEM_NAMES.contains(simple) ? simple + "_" : simple;
+        String base =
+                simple.isEmpty() ? "column" + (index + 1) : SYSTEM_COLUMNS.contains(simple) ? simple + "_" : simple;
         String name = tableTypes.containsKey(quote(heading)) ? quote(heading) : quoteTruncated(base, "");
         for (int suffix = 2; names.contains(name); suffix++) {
             name = quoteTruncated(base, "_" + suffix);
