@@ -20,6 +20,9 @@ import org.tarndb.planner.collect.Lists;
 import org.tarndb.planner.exec.modify.TableModify;
 import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.QueryPlan;
+import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.ParameterRef;
+import org.tarndb.planner.prepare.ParsedStatement;
 import org.tarndb.planner.prepare.PlannedStatement;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.type.SqlType;
@@ -47,12 +50,13 @@ public final class StatementTraits {
     /** Whether it is a query or a write that runs no other statement, and so cannot contain DDL. */
     final boolean isPlain;
 
-    /** Whether it is a data statement whose source rows cannot contain a time that it reads. */
+    /** Whether it is a data statement whose source rows and variables cannot pass it a time. */
     final boolean hasTimelessInputs;
 
     final ResultValues values;
 
-    private StatementTraits(Statement node, PlannedStatement planned) {
+    private StatementTraits(ParsedStatement parsed, PlannedStatement planned) {
+        Statement node = parsed.statement();
         this.planned = planned;
         boolean onlyReads =
                 planned.plan() instanceof QueryPlan && planned.targets().isEmpty();
@@ -80,6 +84,7 @@ public final class StatementTraits {
         isPlain = !planned.privileges().callsRoutines()
                 && (planned.plan() instanceof TableModify plan ? firesNoTriggers(plan) : onlyReads);
         hasTimelessInputs = planned.plan() instanceof TableModify plan
+                && (parsed.variables() == null || !mayStoreVariable(plan))
                 && (plan.operators() == null || ResultValues.of(plan.operators()) != ResultValues.ANY);
         // A replay does not compare the result of a query that uses no table.
         boolean isVoid =
@@ -87,6 +92,13 @@ public final class StatementTraits {
         values = isVoid || node instanceof Explain
                 ? ResultValues.COUNTS
                 : isQuery && !readsTable ? ResultValues.ANY : ResultValues.of(planned.plan());
+    }
+
+    private static boolean mayStoreVariable(TableModify plan) {
+        return plan.operation() != TableModify.Operation.UPDATE
+                || plan.actions().stream()
+                        .flatMap(action -> action.values().stream())
+                        .anyMatch(value -> Exprs.contains(value.value().source(), ParameterRef.class::isInstance));
     }
 
     private static boolean firesNoTriggers(TableModify plan) {
@@ -100,7 +112,7 @@ public final class StatementTraits {
     public static StatementTraits of(HostStatement statement, @Nullable StatementTraits earlier) {
         return earlier != null && earlier.planned == statement.planned()
                 ? earlier
-                : new StatementTraits(statement.parsed().statement(), statement.planned());
+                : new StatementTraits(statement.parsed(), statement.planned());
     }
 
     PlannedStatement planned() {

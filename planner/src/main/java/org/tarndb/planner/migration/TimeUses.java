@@ -290,7 +290,7 @@ final class TimeUses implements StoredTimes {
     @Override
     public void onWrite(TableDef table, Write write) {
         if (hasRead && stage == null) {
-            // The client's own parameters cannot hold a time that is still open, but those of a routine can.
+            // The client's own parameters cannot hold a time that is still open, but those of EXECUTE can.
             boolean viaInputs = timelessWrite == null
                     || timelessWrite.planned().plan() != write
                     || (timelessWrite != firstPlan
