@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.env.FileSystem;
-import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.format.FileErrors;
 import org.tarndb.storage.journal.JournalEnd.SegmentInfo;
 import org.tarndb.storage.journal.SegmentReader.Frame;
@@ -34,7 +33,7 @@ public final class JournalReader implements AutoCloseable {
     private final List<SegmentInfo> finished = new ArrayList<>();
     private @Nullable SegmentReader segment;
 
-    /** The offset at which the next segment continues. A writer that has lost the directory can append after it. */
+    /** The offset at which the next segment continues. */
     private long segmentEnd;
 
     private long offset;
@@ -101,24 +100,13 @@ public final class JournalReader implements AutoCloseable {
             offset = JournalLayout.headerBytes(files);
             forcedTo = JournalLayout.headerBytes(files);
             lastCsn = segment.header().previousCsn();
-            findSegmentEnd(segment.header().salt());
+            findSegmentEnd(segment);
         }
     }
 
-    private void findSegmentEnd(long salt) {
-        segmentEnd = remaining.stream()
-                .skip(1)
-                .findFirst()
-                .map(name -> {
-                    try (SegmentReader following = SegmentReader.open(files, name, databaseId)) {
-                        SegmentHeader header = following.header();
-                        return header.previousSalt() == salt ? header.previousEnd() : Long.MAX_VALUE;
-                    } catch (TarnException e) {
-                        FileErrors.requireDamage(e); // It is reported after the records that precede it.
-                        return Long.MAX_VALUE;
-                    }
-                })
-                .orElse(Long.MAX_VALUE);
+    private void findSegmentEnd(SegmentReader current) {
+        segmentEnd =
+                current.endBefore(files, remaining.stream().skip(1).findFirst().orElse(null));
     }
 
     /** Advances to the next record. Returns false at the end of the journal. */
@@ -243,7 +231,7 @@ public final class JournalReader implements AutoCloseable {
         offset = JournalLayout.headerBytes(files);
         forcedTo = JournalLayout.headerBytes(files);
         lastCsn = following.header().previousCsn();
-        findSegmentEnd(following.header().salt());
+        findSegmentEnd(following);
     }
 
     private void checkLink(SegmentReader previous, SegmentReader following) {

@@ -36,17 +36,19 @@ public final class JournalSalvage {
     /** Reads the records after a CSN. Returns false if the journal may have had more than the sink accepted. */
     public static boolean read(FileSystem files, JournalFiles location, long afterCsn, Sink sink) {
         JournalSalvage salvage = new JournalSalvage(afterCsn, sink);
-        for (SegmentName name : SegmentName.list(files, location.directory())) {
+        List<SegmentName> names = SegmentName.list(files, location.directory());
+        for (int i = 0; i < names.size(); i++) {
             SegmentReader segment;
             try {
-                segment = SegmentReader.open(files, name, null);
+                segment = SegmentReader.open(files, names.get(i), null);
             } catch (TarnException e) {
                 FileErrors.requireDamage(e);
                 salvage.damagedTail = true;
                 continue;
             }
             try (segment) {
-                salvage.read(segment, JournalLayout.headerBytes(files));
+                long end = segment.endBefore(files, i + 1 < names.size() ? names.get(i + 1) : null);
+                salvage.read(segment, JournalLayout.headerBytes(files), Math.min(end, segment.size()));
             }
         }
         try (Watermark watermark = new Watermark(files, location.watermark(), location.databaseId())) {
@@ -58,14 +60,14 @@ public final class JournalSalvage {
         }
     }
 
-    private void read(SegmentReader segment, long firstOffset) {
+    private void read(SegmentReader segment, long firstOffset, long endOffset) {
         long previousCsn = segment.header().previousCsn();
         stopped |= previousCsn > appliedCsn;
         damagedTail = false;
         List<Long> offsets = new ArrayList<>();
         long sizeBytes = 0;
         long offset = firstOffset;
-        while (!stopped && offset < segment.size()) {
+        while (!stopped && offset < endOffset) {
             Frame frame = frameAt(segment, offset);
             if (frame == null) {
                 damagedTail = damagedTail || !offsets.isEmpty() || !isUnusedFrom(segment, offset);

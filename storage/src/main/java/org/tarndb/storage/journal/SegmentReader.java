@@ -9,6 +9,8 @@ import org.tarndb.storage.env.FileHandle;
 import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.env.FileSystem.OpenMode;
 import org.tarndb.storage.env.Sealer;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.format.FileErrors;
 
 /** A random-access reader for the frames of one segment. Not thread-safe. */
 final class SegmentReader implements AutoCloseable {
@@ -27,9 +29,9 @@ final class SegmentReader implements AutoCloseable {
     private final @Nullable Sealer sealer;
 
     /** A read buffer that holds the file contents starting at {@code windowOffset}. */
-    private final byte[] window = new byte[JournalLayout.MAX_FRAME_BYTES];
+    private final byte[] window;
 
-    private final ByteBuffer fields = ByteBuffer.wrap(window);
+    private final ByteBuffer fields;
     private long windowOffset;
     private int windowLength;
 
@@ -39,6 +41,8 @@ final class SegmentReader implements AutoCloseable {
         this.file = file;
         this.header = header;
         this.size = file.size();
+        this.window = new byte[(int) Math.min(size, JournalLayout.MAX_FRAME_BYTES)];
+        this.fields = ByteBuffer.wrap(window);
     }
 
     static SegmentReader open(FileSystem files, SegmentName name, @Nullable UUID databaseId) {
@@ -62,6 +66,22 @@ final class SegmentReader implements AutoCloseable {
 
     long size() {
         return size;
+    }
+
+    /**
+     * Returns the offset at which a successor continues this segment, or the maximum if that is unknown. A writer that
+     * has lost the directory can append after that offset.
+     */
+    long endBefore(FileSystem files, @Nullable SegmentName successor) {
+        if (successor == null) {
+            return Long.MAX_VALUE;
+        }
+        try (SegmentReader next = open(files, successor, header.databaseId())) {
+            return next.header.previousSalt() == header.salt() ? next.header.previousEnd() : Long.MAX_VALUE;
+        } catch (TarnException e) {
+            FileErrors.requireDamage(e); // The caller finds the damage after the records that precede it.
+            return Long.MAX_VALUE;
+        }
     }
 
     /** Returns whether the file contains only zeros from the offset onward, as preallocated space does. */

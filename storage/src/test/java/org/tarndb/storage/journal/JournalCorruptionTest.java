@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
@@ -78,6 +79,11 @@ class JournalCorruptionTest {
                 JournalFixture.read(former.files, 0).records().values().stream()
                         .map(record -> record.length)
                         .toList());
+
+        List<Long> salvaged = new ArrayList<>();
+        JournalSalvage.read(
+                former.files, JournalFixture.LOCATION, 0, (csn, record) -> salvaged.add(record.sizeBytes()));
+        assertEquals(List.of(1L, 2L), salvaged);
     }
 
     /** No later frame proves that the last record was forced, so its corruption looks like a torn write. */
