@@ -105,8 +105,12 @@ final class LocalLease implements FileLease {
 
     private static void describe(RandomAccessFile file, String owner) throws IOException {
         if (!owner.isEmpty()) {
-            file.setLength(0);
-            file.write((owner + "\n").getBytes(UTF_8));
+            // Truncating first would free the file's block, which takes longer than a sync.
+            byte[] text = (owner + "\n").getBytes(UTF_8);
+            file.write(text);
+            if (file.length() > text.length) {
+                file.setLength(text.length);
+            }
         }
     }
 

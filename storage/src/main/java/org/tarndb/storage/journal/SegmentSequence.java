@@ -96,7 +96,10 @@ final class SegmentSequence implements AutoCloseable {
                 file.force();
             }
         }
-        files.syncDirectory(directory);
+        // A segment receives its first frame only after the directory has been synced.
+        if (last == null || last.sizeBytes() <= JournalLayout.headerBytes(files)) {
+            files.syncDirectory(directory);
+        }
     }
 
     private static void rewrite(FileHandle file, long from, long to) {
