@@ -33,6 +33,9 @@ final class Bootstrap {
     /** Whether the replica's state was replaced after its latest checkpoint. */
     private boolean unsaved;
 
+    /** Whether the files name this node as the only member, although another one leads the cluster. */
+    private boolean outgrown;
+
     /** The size of the next piece of a copy, which follows the speed of the link. */
     private int pieceBytes;
 
@@ -61,11 +64,13 @@ final class Bootstrap {
         }
         if (config.options.lostCluster().isEmpty()) {
             List<Contact> contacts = survey().contacts;
+            boolean hasLeader = position != null
+                    && contacts.stream()
+                            .anyMatch(contact ->
+                                    contact.report.isLeader() && contact.cluster.equals(position.clusterId()));
+            outgrown = hasLeader && isAlone();
             // If this node's cluster has a leader, a mismatch means that the peer is misconfigured.
-            if (position == null
-                    || contacts.stream()
-                            .noneMatch(contact ->
-                                    contact.report.isLeader() && contact.cluster.equals(position.clusterId()))) {
+            if (!hasLeader) {
                 contacts.forEach(this::validate);
             }
         }
@@ -77,27 +82,42 @@ final class Bootstrap {
                         LogDirectory.ifIntact(new LogDirectory(config, position.clusterId())::readMembership));
     }
 
+    private List<Member> members() {
+        return membership().map(LogDirectory.Membership::members).orElse(config.peers);
+    }
+
     /** Returns whether the node has no other member to copy from. */
     boolean isAlone() {
-        return membership()
-                .map(LogDirectory.Membership::members)
-                .orElse(config.peers)
-                .equals(List.of(config.self));
+        return !outgrown && members().equals(List.of(config.self));
     }
 
     /**
-     * Returns whether all other members answer, and too few of them run a Raft server to elect a leader. No leader can
-     * then replace this node's copied files, as after the whole cluster was moved.
+     * Returns whether this node must start from its copied files, as after the whole cluster was moved. All members must
+     * answer, and too few may run to elect a leader. The copies then start one by one, the longest log first, until just
+     * a majority runs. The leader needs each of these votes, so no member has a longer log.
      */
-    boolean isMajorityCopied() {
-        List<Member> members =
-                membership().map(LogDirectory.Membership::members).orElse(config.peers);
+    boolean mustKeep(CopiedLog own) {
+        List<Member> members = members();
+        if (own.term() < 0 || outgrown) {
+            return false;
+        }
         int running = 0;
         for (Member member : members) {
+            List<UUID> groups;
             try {
-                running += member.equals(config.self) || context.client().clusterOf(member) == null ? 0 : 1;
+                groups = member.equals(config.self)
+                        ? List.of()
+                        : context.client().groupsOf(member);
             } catch (IOException e) {
                 return false;
+            }
+            if (groups.indexOf(own.cluster()) == 0) {
+                CopiedLog other = CopiedLog.parse(groups);
+                int order = other == null ? -1 : other.compareWith(own);
+                if (order > 0 || (order == 0 && member.name().compareTo(config.self.name()) < 0)) {
+                    return false;
+                }
+                running += other == null ? 1 : 0;
             }
         }
         return running <= members.size() / 2;
@@ -150,10 +170,13 @@ final class Bootstrap {
         for (int i = 0; i < queue.size(); i++) {
             Member peer = queue.get(i);
             try {
-                UUID cluster = peer.name().equals(config.self.name())
-                        ? null
-                        : context.client().clusterOf(peer);
-                if (cluster != null) {
+                List<UUID> groups = peer.name().equals(config.self.name())
+                        ? List.of()
+                        : context.client().groupsOf(peer);
+                if (CopiedLog.parse(groups) != null) {
+                    survey.errors.add(peer + " has restored or copied files");
+                } else if (!groups.isEmpty()) {
+                    UUID cluster = groups.get(0);
                     Report report = context.client().report(peer, cluster);
                     survey.contacts.add(new Contact(peer, cluster, report));
                     queue.addAll(report.members().stream()
@@ -236,6 +259,7 @@ final class Bootstrap {
 
     /** Replaces the replica's state. A node without an intact log casts no vote up to the given term. */
     private void copy(Member source, UUID cluster, boolean logIntact, long term) throws IOException {
+        requireSameHistory(source, cluster);
         LogDirectory directory = new LogDirectory(config, cluster);
         List<Member> members = Member.parse(context.client()
                 .call(source, cluster, PeerService.Request.BEGIN_TRANSFER, requiredIndex(cluster, logIntact))
@@ -248,7 +272,29 @@ final class Bootstrap {
                 directory.reset(members, Math.max(term, position.term()), position.index());
             }
             unsaved = true;
+            outgrown = false;
         });
+    }
+
+    /** Keeps a copy from replacing commits that the cluster has lost, because a node has returned to a snapshot. */
+    private void requireSameHistory(Member source, UUID cluster) {
+        LogPosition position = replica.position();
+        if (position == null) {
+            return;
+        }
+        long term;
+        try {
+            term = context.client()
+                    .call(source, cluster, PeerService.Request.APPLIED_TERM, position.index())
+                    .getLong();
+        } catch (IOException e) {
+            return; // An earlier release rejects the request. Any other failure ends the copy too.
+        }
+        if (term >= 0 && term != position.term()) {
+            throw mismatch("the cluster has lost commits that this node has applied")
+                    .withDetail("Another node has probably returned to a snapshot of its volume.")
+                    .withHint("Read the lost rows with tarn salvage. Then restart with an empty directory.");
+        }
     }
 
     /** Writes a checkpoint if the replica's state has been replaced. */

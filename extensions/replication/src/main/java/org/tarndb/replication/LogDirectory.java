@@ -3,7 +3,6 @@ package org.tarndb.replication;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -13,7 +12,6 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.util.ProtoUtils;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.storage.checkpoint.DatabaseFiles;
 import org.tarndb.storage.env.FileHandle;
 import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.error.ErrorCode;
@@ -42,7 +40,7 @@ final class LogDirectory {
     private final Path watermarkFile;
     private final Path damageMarker;
     private final Path originFile;
-    private final Path identityFile;
+    private final Path originMarker;
 
     /**
      * The content of the membership file.
@@ -61,7 +59,7 @@ final class LogDirectory {
         this.watermarkFile = path.resolve("watermark");
         this.damageMarker = path.resolve("damaged-run");
         this.originFile = path.resolve("origin");
-        this.identityFile = config.directory.resolveSibling(DatabaseFiles.IDENTITY_NAME);
+        this.originMarker = path.resolve("origin-marker");
     }
 
     /** Returns the directories of the clusters in which the node has run a Raft server. */
@@ -94,39 +92,28 @@ final class LogDirectory {
 
     /** Returns whether the files were copied since {@link #recordOrigin}, and so may be older than the node's last state. */
     boolean isCopy() {
-        List<String> recorded = readOrigin();
-        List<String> identity = fingerprints(identityFile);
-        List<String> watermark = fingerprints(watermarkFile);
-        if (recorded.isEmpty() || watermark.isEmpty() || !Collections.disjoint(recorded, watermark)) {
-            return false;
-        }
-        // The watermark has a new inode. If the identity file has kept only its ctime, a mount may have renumbered
-        // both.
-        return Collections.disjoint(recorded, identity) || recorded.containsAll(identity);
+        return files.exists(originMarker)
+                && files.exists(watermarkFile)
+                && ifIntact(() -> Origin.parse(readLines(originFile, ORIGIN)))
+                        .filter(Origin.of(files, originMarker, watermarkFile)::isCopyOf)
+                        .isPresent();
     }
 
     /** Declares that the files have everything that the node has acknowledged. */
     void recordOrigin() {
-        String text =
-                String.join("\n", fingerprints(identityFile)) + "\n" + String.join("\n", fingerprints(watermarkFile));
+        deleteIfExists(originFile); // After a crash, the new marker must not look like a copy.
+        files.syncDirectory(path);
+        replace(originMarker, new byte[0]);
+        String text = Origin.of(files, originMarker, watermarkFile).format();
         replace(originFile, FileSection.encode(ORIGIN, text.getBytes(StandardCharsets.UTF_8)));
     }
 
-    private List<String> readOrigin() {
-        return ifIntact(() -> StandardCharsets.UTF_8
-                        .decode(read(originFile, ORIGIN))
-                        .toString()
-                        .lines()
-                        .toList())
-                .orElse(List.of());
-    }
-
-    private List<String> fingerprints(Path file) {
-        return files.exists(file)
-                ? files.fingerprints(file).stream()
-                        .map(value -> file.getFileName() + " " + value)
-                        .toList()
-                : List.of();
+    private List<String> readLines(Path file, SectionType type) {
+        return StandardCharsets.UTF_8
+                .decode(read(file, type))
+                .toString()
+                .lines()
+                .toList();
     }
 
     boolean hasDamageMarker() {
@@ -159,11 +146,7 @@ final class LogDirectory {
     }
 
     Membership readMembership() {
-        List<String> lines = StandardCharsets.UTF_8
-                .decode(read(membershipFile, MEMBERSHIP))
-                .toString()
-                .lines()
-                .toList();
+        List<String> lines = readLines(membershipFile, MEMBERSHIP);
         return new Membership(Member.parse(lines.get(0)).get(0), Member.parse(lines.get(1)));
     }
 

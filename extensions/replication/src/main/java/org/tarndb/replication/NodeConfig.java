@@ -155,9 +155,13 @@ final class NodeConfig {
     }
 
     /** Starts a server. Without a group, it only answers that it belongs to no cluster. Throws CANNOT_CONNECT. */
-    RaftServer startServer(Path storage, @Nullable RaftGroup group, StateMachine stateMachine) {
+    RaftServer startServer(
+            Path storage,
+            @Nullable RaftGroup group,
+            StateMachine stateMachine,
+            @Nullable ServerInterceptor interceptor) {
         Parameters parameters = parameters();
-        if (stateMachine.data() instanceof ServerInterceptor interceptor) {
+        if (interceptor != null) {
             GrpcConfigKeys.Server.setServicesCustomizer(parameters, (builder, types) -> builder.intercept(interceptor));
         }
         RaftServer server = null;

@@ -21,7 +21,6 @@ import org.apache.ratis.protocol.exceptions.GroupMismatchException;
 import org.apache.ratis.rpc.CallId;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.IOUtils;
-import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.format.ByteReader;
 import org.tarndb.storage.format.ByteWriter;
 
@@ -35,14 +34,11 @@ final class PeerClient implements AutoCloseable {
         this.config = config;
     }
 
-    /** Returns the ID of the cluster that a node belongs to, or null if it has none yet. */
-    @Nullable
-    UUID clusterOf(Member peer) throws IOException {
-        List<RaftGroupId> groups = ((GroupListReply) send(
-                        peer,
-                        new GroupListRequest(id, peer.id(), RaftGroupId.emptyGroupId(), CallId.getAndIncrement())))
-                .getGroupIds();
-        return groups.isEmpty() ? null : groups.get(0).getUuid();
+    /** Returns the ID of a node's cluster, nothing if it has none yet, or the two IDs of a {@link CopiedLog}. */
+    List<UUID> groupsOf(Member peer) throws IOException {
+        GroupListReply reply = (GroupListReply)
+                send(peer, new GroupListRequest(id, peer.id(), RaftGroupId.emptyGroupId(), CallId.getAndIncrement()));
+        return reply.getGroupIds().stream().map(RaftGroupId::getUuid).toList();
     }
 
     Report report(Member peer, UUID cluster) throws IOException {

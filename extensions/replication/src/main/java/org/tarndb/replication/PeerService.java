@@ -29,7 +29,8 @@ final class PeerService implements AutoCloseable {
         REPORT,
         READ_INDEX,
         BEGIN_TRANSFER,
-        NEXT_CHUNK
+        NEXT_CHUNK,
+        APPLIED_TERM
     }
 
     private record Transfer(StateTransfer chunks, Queue<ByteBuffer> unsent, Lock lock, TransferProgress progress) {}
@@ -57,6 +58,10 @@ final class PeerService implements AutoCloseable {
                 case BEGIN_TRANSFER ->
                     reply.putString(Member.format(beginTransfer(reader.getString(), reader.getLong())));
                 case NEXT_CHUNK -> writeNextPiece(reader.getString(), reader.getLong(), reply);
+                case APPLIED_TERM -> {
+                    reader.getString(); // The sender.
+                    reply.putLong(node.appliedTermAt(reader.getLong()));
+                }
             }
             return reply.toBytes();
         } catch (IOException | RuntimeException e) {

@@ -106,7 +106,8 @@ final class RaftNode implements AutoCloseable {
         // A node that is not a member yet must start without a configuration.
         List<RaftPeer> voters =
                 isAmong(members) ? members.stream().map(Member::toPeer).toList() : List.of();
-        this.server = context.config().startServer(directory.path(), RaftGroup.valueOf(group, voters), machine);
+        this.server =
+                context.config().startServer(directory.path(), RaftGroup.valueOf(group, voters), machine, watermark);
         try {
             this.division = server.getDivision(group);
         } catch (IOException e) {
@@ -455,6 +456,12 @@ final class RaftNode implements AutoCloseable {
                     timeoutNanos,
                     context.closing());
         }
+    }
+
+    /** Returns the term of an entry that this node has applied and still has in its log, or -1. */
+    long appliedTermAt(long index) {
+        TermIndex entry = index <= positionIndex() ? division.getRaftLog().getTermIndex(index) : null;
+        return entry == null ? -1 : entry.getTerm();
     }
 
     private long positionIndex() {

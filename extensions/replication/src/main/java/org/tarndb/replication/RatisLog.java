@@ -56,6 +56,9 @@ final class RatisLog implements ReplicatedLog {
     /** The server that answers peers until this node has a cluster, or has verified that its files are current. */
     private volatile @Nullable RaftServer placeholder;
 
+    /** The log that the placeholder announces while the files are a copy, or null. */
+    private volatile @Nullable CopiedLog copied;
+
     /** Why the log may lack something that this node has acknowledged, or null. */
     private volatile @Nullable TarnException logDamage;
 
@@ -108,13 +111,7 @@ final class RatisLog implements ReplicatedLog {
             if (directory().hasDamageMarker()) {
                 replica.verifyRuns();
             }
-            if (directory().isCopy() && !bootstrap.isAlone()) {
-                logDamage = FileErrors.corrupted(
-                        "the node's files were restored or copied, and may lack acknowledged commits");
-                startPlaceholder();
-            } else {
-                startNode(bootstrap);
-            }
+            startNode(bootstrap);
         } else if (LogDirectory.used(config).isEmpty()) {
             startPlaceholder();
         }
@@ -123,7 +120,7 @@ final class RatisLog implements ReplicatedLog {
     }
 
     private void startPlaceholder() {
-        placeholder = config.startServer(config.directory.resolve("none"), null, new BaseStateMachine());
+        placeholder = config.startServer(config.directory.resolve("none"), null, new BaseStateMachine(), copied);
     }
 
     private void loop(Runnable step) {
@@ -153,11 +150,13 @@ final class RatisLog implements ReplicatedLog {
                 watch(running, bootstrap);
             } else {
                 if (id() == null || (damage() != null && !bootstrap.isAlone())) {
-                    if (id() != null && directory().isCopy() && bootstrap.isMajorityCopied()) {
+                    CopiedLog own = copied;
+                    if (own != null && bootstrap.mustKeep(own)) {
                         directory().recordOrigin();
                     } else {
                         bootstrap.acquire(id() != null && logDamage == null);
                     }
+                    copied = null;
                     logDamage = null;
                     setProblem("");
                 }
@@ -211,7 +210,9 @@ final class RatisLog implements ReplicatedLog {
             }
             logDamage = e;
         }
-        if (damage() == null || bootstrap.isAlone()) {
+        if (directory.isCopy() && !bootstrap.isAlone()) {
+            announceCopy(directory.readLog(checkpoint), checkpoint);
+        } else if (damage() == null || bootstrap.isAlone()) {
             List<Member> members = directory.readMembership().members();
             members.forEach(member -> config.requireSecure(member.address()));
             replica().deleteDamagedFiles();
@@ -221,6 +222,17 @@ final class RatisLog implements ReplicatedLog {
             stopNode(problem);
             node = new RaftNode(context(), checkpoint, directory, members);
         }
+    }
+
+    private void announceCopy(LogSegments log, LogPosition checkpoint) {
+        long term = damage() == null ? log.lastTerm() : -1;
+        stopNode(problem);
+        copied = new CopiedLog(checkpoint.clusterId(), term, log.lastIndex());
+        if (logDamage == null) {
+            logDamage =
+                    FileErrors.corrupted("the node's files were restored or copied, and may lack acknowledged commits");
+        }
+        startPlaceholder();
     }
 
     private LogDirectory directory() {

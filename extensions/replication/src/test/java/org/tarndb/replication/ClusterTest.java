@@ -997,7 +997,7 @@ class ClusterTest {
         ClusterOptions options = new ClusterOptions(
                 name, name + "=" + cluster.address(name), "", "", Duration.ofSeconds(1), "", "", "", "");
         return new NodeConfig(FileSystem.local(), directory, options)
-                .startServer(directory.resolve("peer"), group, machine);
+                .startServer(directory.resolve("peer"), group, machine, null);
     }
 
     /** Invariant I12: the previous holder of the lock is usually still waiting for its quorum. */

@@ -53,6 +53,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.tarndb.storage.checkpoint.DatabaseFiles;
 import org.tarndb.storage.env.FileSystem;
 import org.tarndb.txn.cluster.ClusterOptions;
 import org.tarndb.txn.commit.LogPosition;
@@ -148,26 +149,10 @@ class DiskFaultTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     @Tag("slow")
-    void restoredDirectoryDoesNotElectNodeThatLacksCommit(boolean keepsUnchangedFiles) throws Exception {
-        startWithRows();
-        cluster.stop("b");
-        copy("b", "old");
-        start("b");
-        assertRows(1000);
-        cluster.stop("c");
-        insertUpTo(1001);
-        cluster.stop("a");
-        cluster.stop("b");
-        if (keepsUnchangedFiles) {
-            for (Path entry : FileSystem.local().list(directory.resolve("b"))) {
-                Path old = directory.resolve("old").resolve(entry.getFileName());
-                if (Files.isDirectory(entry)) {
-                    Files.move(entry, directory.resolve(entry.getFileName()));
-                    if (Files.exists(old)) {
-                        Files.move(old, entry);
-                    }
-                }
-            }
+    void restoredDirectoryDoesNotElectNodeThatLacksCommit(boolean keepsInodes) throws Exception {
+        commitAfterCopyOfB();
+        if (keepsInodes) {
+            overwrite(directory.resolve("b"), directory.resolve("old"));
         } else {
             replace("b", "old");
         }
@@ -180,18 +165,174 @@ class DiskFaultTest {
         assertRows(1001);
     }
 
+    /** Restores a directory as {@code rsync --inplace --delete} does. */
+    private static void overwrite(Path target, Path source) throws IOException {
+        for (Path path : walk(target).toList()) {
+            if (!Files.exists(source.resolve(target.relativize(path)))) {
+                DatabaseFiles.deleteTree(FileSystem.local(), path);
+            }
+        }
+        for (Path path : walk(source).filter(Files::isRegularFile).toList()) {
+            Path file = target.resolve(source.relativize(path));
+            Files.createDirectories(file.getParent());
+            Files.write(file, Files.readAllBytes(path));
+        }
+    }
+
     @Test
     @Tag("slow")
-    void movedClusterStarts() throws Exception {
+    void movedClusterStartsFromItsLongestLog() throws Exception {
+        commitAfterCopyOfB();
+        move("a");
+        replace("b", "old");
+        move("c");
+        start("b");
+        start("c");
+        start("a");
+        assertRows(1001);
+    }
+
+    /** Leaves row 1001 on the nodes a and b, and an older copy of b in "old". All nodes are stopped. */
+    private void commitAfterCopyOfB() throws Exception {
+        startWithRows();
+        cluster.stop("b");
+        copy("b", "old");
+        start("b");
+        assertRows(1000);
+        cluster.stop("c");
+        insertUpTo(1001);
+        cluster.stop("a");
+        cluster.stop("b");
+    }
+
+    private void move(String node) throws IOException {
+        copy(node, node + "-copy");
+        replace(node, node + "-copy");
+    }
+
+    @Test
+    @Tag("slow")
+    void emptyFirstNodeJoinsMovedNodes() throws Exception {
         startWithRows();
         cluster.close();
-        for (String node : NODES) {
-            copy(node, node + "-copy");
-            replace(node, node + "-copy");
+        Files.move(directory.resolve("a"), directory.resolve("lost"));
+        move("b");
+        move("c");
+        start("c");
+        start("b");
+        start("a");
+        assertRows(1000);
+    }
+
+    @Test
+    @Tag("slow")
+    void filesFromBeforeTheSecondMemberDoNotLead() throws Exception {
+        cluster.startAll("a", "");
+        cluster.write("CREATE TABLE t AS SELECT 1 AS v");
+        cluster.stop("a");
+        copy("a", "old");
+        cluster.startAll("a", "");
+        for (String node : List.of("b", "c")) {
             start(node);
+            cluster.write("SELECT tarn_cluster_add('" + node + "', '" + cluster.address(node) + "')");
         }
+        cluster.write("UPDATE t SET v = 2");
+        cluster.assertReads("2", "b", "TABLE t");
+        cluster.assertReads("2", "c", "TABLE t");
+        cluster.stop("a");
+        cluster.leader();
+        replace("a", "old");
+        start("a");
+        assertEquals("JOINING", cluster.local("a", "role"));
+        cluster.assertReads("2", "a", "TABLE t");
+    }
+
+    /** Without its origin file, a copy passes for the node's own files, as a snapshot of a volume does. */
+    @Test
+    @Tag("slow")
+    void leaderRepairsFollowerThatReturnedToSnapshot() throws Exception {
+        startWithRows();
+        String node = cluster.followers().get(0);
+        cluster.stop(node);
+        copy(node, "old");
+        start(node);
         insertUpTo(1001);
-        assertRows(1001);
+        insertUpTo(1002);
+        assertRows(1002);
+        cluster.stop(node);
+        replace(node, "old");
+        Files.delete(file(node, "origin"));
+        start(node);
+        assertRows(1002);
+    }
+
+    @Test
+    @Tag("slow")
+    void nodeKeepsCommitsThatSnapshotOfAnotherHasLost() throws Exception {
+        commitAfterCopyOfB();
+        replace("b", "old");
+        Files.delete(file("b", "origin"));
+        start("b");
+        start("c");
+        for (int i = 0; i < 10; i++) {
+            cluster.write("UPDATE t SET v = v || 'x' WHERE id = 1");
+        }
+        String csn = cluster.local(cluster.leader(), "csn");
+        move("a"); // It then copies at once, instead of after a stall.
+        start("a");
+        cluster.awaitLocal("a", "error LIKE '%has lost commits%' OR csn = " + csn);
+        assertTrue(cluster.local("a", "error").contains("has lost commits"), cluster.local("a", "error"));
+        cluster.close();
+        try (Connection alone =
+                DriverManager.getConnection(cluster.url("a") + cluster.properties("a", "abc") + OPTIONS)) {
+            TestCluster.run(alone, "SET read_consistency = stale");
+            assertEquals("1001", TestCluster.run(alone, COUNT));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    @Tag("slow")
+    void newNodeWritesToRepositoryOnlyIfItHasJoinedTheOriginal(boolean joinsCopy) throws Exception {
+        String allowed = ";allowed_locations=" + directory.resolve("backups");
+        String location = "'" + directory.resolve("backups") + "'";
+        cluster.startAll("a", allowed);
+        cluster.write("SET DATABASE archive " + location);
+        cluster.write("CREATE TABLE t AS SELECT 1 AS v");
+        cluster.write("BACKUP TO " + location);
+        cluster.stop("a");
+        if (joinsCopy) {
+            move("a");
+        }
+        cluster.startAll("a", allowed);
+        cluster.write("UPDATE t SET v = 2");
+        cluster.start("b", "ab", allowed);
+        cluster.write("SELECT tarn_cluster_add('b', '" + cluster.address("b") + "')");
+        cluster.write("UPDATE t SET v = 3");
+        cluster.assertReads("3", "b", "TABLE t");
+        cluster.run("a", "CHECKPOINT");
+        cluster.await(() -> !cluster.run(
+                        "a",
+                        "SELECT 1 FROM information_schema.tarn_database"
+                                + " WHERE archive_error IS NOT NULL OR archived_csn = confirmed_csn")
+                .isEmpty());
+        if (joinsCopy) {
+            assertFails("42710", "another copy", () -> cluster.run("b", "BACKUP TO " + location));
+        } else {
+            cluster.run("b", "BACKUP TO " + location);
+        }
+    }
+
+    @Test
+    void recognizesCopyWithTheSameInodesButNotNewOwnerOrMount() {
+        Origin own = new Origin("1", "changed", "written", "2");
+        assertFalse(own.isCopyOf(own));
+        assertFalse(new Origin("1", "chown", "written", "2").isCopyOf(own));
+        assertFalse(new Origin("1", "changed", "another JDK", "2").isCopyOf(own));
+        assertFalse(new Origin("8", "changed", "written", "9").isCopyOf(own));
+        assertTrue(new Origin("8", "cp -a", "written", "9").isCopyOf(own));
+        assertTrue(new Origin("1", "tar", "tar", "2").isCopyOf(own));
+        assertTrue(new Origin("1", "changed", "written", "9").isCopyOf(own));
     }
 
     private UUID clusterId(String node) throws SQLException {
