@@ -255,6 +255,51 @@ class BackupTrustTest {
         assertRestores(102);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void otherDatabaseKeepsRecordsWhileRepositoryIsMissing(boolean missingAtStart) throws Exception {
+        csv("CREATE DATABASE other", db);
+        csv("CREATE TABLE t (n int)", db + ";database=other");
+        tarn(0, "backup", db, backups);
+        Files.createDirectory(directory.resolve("unmounted"));
+        if (missingAtStart) {
+            swap("backups", "unmounted");
+        }
+        try (Connection owner = DriverManager.getConnection("jdbc:tarn:" + db + ";allowed_locations=*;database=other");
+                Statement statement = owner.createStatement()) {
+            insertAndAwaitError(statement, missingAtStart ? "%is empty%" : "");
+            if (!missingAtStart) {
+                swap("backups", "unmounted");
+            }
+            insertAndAwaitError(statement, "%is empty%");
+            swap("backups", "unmounted");
+            insertAndAwaitError(statement, "");
+        }
+        String target = newTarget();
+        tarn(0, "restore", backups, target);
+        assertEquals("count\n3\n", csv("SELECT count(*) FROM t", target + ";database=other"));
+    }
+
+    @Test
+    void mainDatabaseReportsGapOfOtherDatabaseUntilNextBackup() throws Exception {
+        String other = db + ";database=other";
+        csv("CREATE DATABASE other", db);
+        csv("CREATE TABLE t (n int)", other);
+        tarn(0, "backup", db, backups);
+        copy("backups/databases", "older");
+        csv("INSERT INTO t VALUES (1)", other);
+        swap("backups/databases", "older");
+        try (Connection main = DriverManager.getConnection("jdbc:tarn:" + db + ";allowed_locations=*");
+                Connection second = DriverManager.getConnection("jdbc:tarn:" + other);
+                Statement statement = main.createStatement()) {
+            insertAndAwaitError(second.createStatement(), "%has a gap%");
+            insertAndAwaitError(statement, "%databases%has a gap%");
+            statement.execute("BACKUP TO '" + backups + "'");
+            assertFalse(csv("CHECK BACKUPS FROM '" + backups + "'", db).contains("archiving has failed"));
+            insertAndAwaitError(statement, "");
+        }
+    }
+
     @Test
     void ownerNoticesOlderCopyOfRepository() throws IOException {
         String check = "CHECK BACKUPS FROM '" + backups + "'";

@@ -100,6 +100,12 @@ public final class Archiver implements AutoCloseable {
 
     private volatile @Nullable Grant grant;
 
+    /** The errors of the server's other databases, if this is the main one. */
+    private final Map<Archiver, TarnException> otherErrors = new ConcurrentHashMap<>();
+
+    /** The location that the database has written, or had when it was opened. It cannot be empty. */
+    private volatile @Nullable BackupLocation established;
+
     // Confined to the thread.
     private final Map<BackupLocation, BackupRepository> repositories = new HashMap<>();
 
@@ -108,9 +114,6 @@ public final class Archiver implements AutoCloseable {
 
     /** The last commit that was uploaded to each repository with a gap. */
     private final Map<BackupLocation, CommitPoint> unreachable = new HashMap<>();
-
-    /** The location that the database has written, or had when it was opened. It cannot be empty. */
-    private @Nullable BackupLocation established;
 
     /** The server's location for which {@link #joinServer} has last succeeded. */
     private @Nullable BackupLocation joined;
@@ -201,6 +204,14 @@ public final class Archiver implements AutoCloseable {
         }
     }
 
+    /** Repeats the failed attempts of all databases, because a complete backup ends a gap. */
+    void afterBackup() {
+        if (lastError != null) {
+            wake.set();
+        }
+        otherErrors.keySet().forEach(other -> other.wake.set());
+    }
+
     private ExternalAccess accessTo(BackupLocation location) {
         BackupLocation server = serverLocation();
         if (main != null && server != null && (location.equals(server) || location.equals(within(server)))) {
@@ -233,6 +244,18 @@ public final class Archiver implements AutoCloseable {
         return commit.csn() != sealed.csn() || commit.equals(sealed);
     }
 
+    /** Returns whether this is a cluster node that archives, but whose own records do not show a commit. */
+    synchronized boolean cannotContinue(CommitPoint commit) {
+        return journalEndCsn != Long.MAX_VALUE
+                && enabled
+                && !(mayHave(commit)
+                        && (commit.csn() == confirmed.csn()
+                                || commit.csn() == sealed.csn()
+                                || pending.keySet().stream()
+                                        .anyMatch(file -> file.spans(commit.csn())
+                                                || file.previous().equals(commit))));
+    }
+
     /** Returns why this database cannot archive to a repository, or null if it can or does not try to. */
     @Nullable
     TarnException failureAt(BackupRepository repository) {
@@ -246,7 +269,9 @@ public final class Archiver implements AutoCloseable {
                     if (csn != null && journalEndCsn == Long.MAX_VALUE && csn > repository.lastCsn()) {
                         return FileErrors.corrupted("the location lacks the commits up to CSN " + csn);
                     }
-                    return lastError;
+                    // The caller finds a gap itself, unless a backup has just made it harmless.
+                    TarnException error = lastError;
+                    return error == null || error.code() == ErrorCode.RECOVERY_TARGET_UNREACHABLE ? null : error;
                 } catch (TarnException e) {
                     return e;
                 }
@@ -411,11 +436,20 @@ public final class Archiver implements AutoCloseable {
                 closeRepositories();
             }
             markStopped();
+            reportToMain(closed ? null : lastError);
             if (!closed) {
                 env.waits().awaitUninterruptibly(wake, nextDeadlineNanos());
             }
         } while (!lastRound);
         closeRepositories();
+    }
+
+    private void reportToMain(@Nullable TarnException error) {
+        if (main != null && error != null && main.enabled) {
+            main.otherErrors.put(this, error);
+        } else if (main != null) {
+            main.otherErrors.remove(this);
+        }
     }
 
     private void markStopped() {
@@ -425,7 +459,11 @@ public final class Archiver implements AutoCloseable {
         Path marker = stoppedMarker(database.directory());
         try {
             if (stopped && !files.exists(marker)) {
-                LOGGER.log(System.Logger.Level.WARNING, "Archiving has stopped: {0}", String.valueOf(error));
+                LOGGER.log(
+                        System.Logger.Level.WARNING,
+                        "Archiving of \"{0}\" has stopped: {1}",
+                        database.directory(),
+                        Objects.requireNonNull(error).primaryMessage());
                 files.open(marker, OpenMode.CREATE).close();
             } else if (!stopped && files.exists(marker)) {
                 files.delete(marker);
@@ -477,7 +515,11 @@ public final class Archiver implements AutoCloseable {
         for (int i = 0; i < locations.size(); i++) {
             boolean isLast = i == locations.size() - 1;
             try {
-                if (isLast && server != null && !server.equals(joined)) {
+                if (isLast
+                        && server != null
+                        && (!server.equals(joined)
+                                || (!batch.isEmpty()
+                                        && repository(within(server)).isEmpty()))) {
                     joinServer(server);
                 }
                 upload(batch, locations.get(i), isLast && failure == null);
@@ -489,9 +531,19 @@ public final class Archiver implements AutoCloseable {
             throw failure;
         }
         unreachable.keySet().retainAll(locations);
-        for (BackupLocation location : unreachable.keySet()) {
-            throw FileErrors.corrupted("archive in \"" + location.address() + "\" has a gap after the newest backup")
+        if (!unreachable.isEmpty()) {
+            String address = unreachable.keySet().iterator().next().address();
+            throw new TarnException(
+                            ErrorCode.RECOVERY_TARGET_UNREACHABLE,
+                            "archive in \"" + address + "\" has a gap after the newest backup")
                     .withHint("Create a new backup.");
+        }
+    }
+
+    private void requireMounted(BackupLocation location, BackupRepository repository) {
+        if (location.equals(established) && repository.isEmpty()) {
+            throw FileErrors.corrupted("archive location \"" + repository.address + "\" is empty")
+                    .withHint("Mount its volume, or create a new backup there.");
         }
     }
 
@@ -499,6 +551,7 @@ public final class Archiver implements AutoCloseable {
     private void joinServer(BackupLocation server) {
         Backups owner = Objects.requireNonNull(main).backups.get();
         try (BackupRepository root = new BackupRepository(env, server, accessTo(server), cancellation)) {
+            main.requireMounted(server, root);
             owner.claim(root);
             if (!root.backups().isEmpty()) {
                 backups.get().joinServer(owner, within(server), accessTo(server), cancellation);
@@ -517,10 +570,7 @@ public final class Archiver implements AutoCloseable {
         boolean continues = false;
         if (!batch.isEmpty()) {
             location.authorize(accessTo(location), files);
-            if (location.equals(established) && repository.isEmpty()) {
-                throw FileErrors.corrupted("archive location \"" + repository.address + "\" is empty")
-                        .withHint("Mount its volume, or create a new backup there.");
-            }
+            requireMounted(location, repository);
             backups.get().claim(repository);
             established = location.equals(BackupLocation.ofArchive(confirmed.catalog())) ? location : established;
             CommitPoint previous = verified.remove(location);
@@ -581,9 +631,10 @@ public final class Archiver implements AutoCloseable {
         return pending.values().stream().mapToLong(Long::longValue).sum();
     }
 
-    /** Returns the error of the most recent attempt, or null if it succeeded. */
+    /** Returns the error of the most recent attempt or, in a main database, that of any other one. Null if there is none. */
     public @Nullable TarnException lastError() {
-        return lastError;
+        TarnException error = lastError;
+        return error != null ? error : otherErrors.values().stream().findAny().orElse(null);
     }
 
     public void registerMetrics(Metrics metrics) {

@@ -332,7 +332,20 @@ final class BackupRepository implements AutoCloseable {
 
     /** Rejects a copy of a database's files, which has the same ID. Returns false if no directory is recorded yet. */
     private boolean checkDirectory(Archiver node) {
-        if (!completed(NODES).contains(node.database.databaseId().toString())) {
+        Set<String> nodes = completed(NODES);
+        if (!nodes.contains(node.database.databaseId().toString())) {
+            // A new node has no stamp that would show whether it has joined a copy of the cluster.
+            if (!nodes.isEmpty()
+                    && stampsOf(node).isEmpty()
+                    && lastArchived().filter(node::cannotContinue).isPresent()) {
+                throw new TarnException(
+                                ErrorCode.BACKUP_TARGET_NOT_EMPTY,
+                                "backup location \"" + address + "\" may belong to another copy of this cluster")
+                        .withDetail(
+                                "A new node can write there once another node has archived a commit that both have.")
+                        .withHint("If this cluster replaces the original, delete \"" + NODES
+                                + "\" in the backup location.");
+            }
             return false;
         }
         String key = nodeKey(node);

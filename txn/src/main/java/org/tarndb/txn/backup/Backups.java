@@ -197,6 +197,9 @@ public final class Backups {
                     }
                 }
             }
+            if (archiver != null) {
+                archiver.afterBackup();
+            }
             if (omission != null) {
                 throw omission; // The rest is saved, and the older backups stay.
             }
