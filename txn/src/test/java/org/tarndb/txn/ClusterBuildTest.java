@@ -281,6 +281,17 @@ class ClusterBuildTest {
     }
 
     @Test
+    void formerLeaderKeepsErrorIfSuccessorCommitsRemoval() {
+        cluster.write((db, transaction) -> db.insert(transaction, 7, 6L));
+        start();
+        release(0);
+        assertTrue(cluster.append());
+        failOver(1);
+        finish(false);
+        assertTrue(String.valueOf(status(0).error()).contains("SQLSTATE 23505"), status(0)::toString);
+    }
+
+    @Test
     void cancellationCannotRemoveActiveIndex() {
         start();
         release(0, 1);

@@ -78,6 +78,10 @@ public final class Job {
 
     private volatile long affectedRows = -1;
     private volatile @Nullable TarnException error;
+
+    /** Why the job failed on this node before it was resumed, because the leadership ended during its removal. */
+    private volatile @Nullable TarnException earlierFailure;
+
     private volatile @Nullable FinalMetrics finalMetrics;
 
     private record FinalMetrics(Instant at, JobProgress.Rows rows, long rowsPerSecond) {}
@@ -599,7 +603,10 @@ public final class Job {
     }
 
     /** Marks a job that this node has found in the catalog rather than registered. */
-    void setResumed() {
+    void setResumed(@Nullable Job previous) {
+        if (previous != null && previous.progress.phase() == JobPhase.FAILED) {
+            earlierFailure = previous.error;
+        }
         resumed = true;
         progress.setPhase(JobPhase.SCANNING);
         cancelIfOrphaned();
@@ -638,6 +645,16 @@ public final class Job {
     }
 
     TarnException droppedError() {
+        TarnException dropped = describeDrop();
+        TarnException earlier = earlierFailure;
+        return earlier == null
+                ? dropped
+                : dropped.withDetail("The job had failed on this node with SQLSTATE "
+                                + earlier.code().sqlState() + ": " + earlier.primaryMessage() + ".")
+                        .withHint(null);
+    }
+
+    private TarnException describeDrop() {
         String hint = "See information_schema.tarn_jobs on the node that was the leader.";
         if (outcomeUnknown) {
             return new TarnException(ErrorCode.OUTCOME_UNKNOWN, "outcome of the job for " + describe() + " is unknown")

@@ -173,7 +173,7 @@ public final class Jobs implements AutoCloseable {
                             table,
                             target,
                             Objects.requireNonNullElse(target.optionsIn(table), Map.of()));
-                    job.setResumed();
+                    job.setResumed(jobs.get(job.id()));
                     found.add(job);
                 }
             }

@@ -1,12 +1,15 @@
 package org.tarndb.cli.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 
 /**
  * Transfers between accounts in tables of both engines, whose total must stay zero. Each update also draws a ticket from
@@ -67,14 +70,54 @@ final class Bank {
         }
     }
 
-    /** @param mayFail whether the fault entitles the leader to fail a build, which is then repeated */
-    static void awaitBuilds(LocalCluster cluster, boolean mayFail) throws InterruptedException {
+    /**
+     * Waits for the builds of this round. An index may be missing only if a node reports that the fault has failed its
+     * build, which is then repeated.
+     *
+     * @param failures the SQLSTATEs with which the fault entitles the leader to fail a build
+     */
+    static void awaitBuilds(LocalCluster cluster, Instant start, Set<String> failures) throws InterruptedException {
         for (String table : TABLES) {
-            if (mayFail) {
+            String index = table + "_ticket";
+            List<String> valid = new ArrayList<>();
+            cluster.await("the end of the build of " + index, () -> {
+                valid.clear();
+                valid.addAll(cluster.run(
+                        "SELECT indisvalid::text FROM pg_index WHERE indexrelid = to_regclass(CAST(? AS text))",
+                        index));
+                return !valid.contains("false");
+            });
+            if (valid.isEmpty()) {
+                List<String> jobs = endedJobs(cluster, index, start);
+                System.out.print(", " + index + " is missing: " + jobs);
+                assertTrue(
+                        jobs.stream()
+                                .anyMatch(job -> failures.stream()
+                                        .anyMatch(state -> job.startsWith(state) || job.contains("SQLSTATE " + state))),
+                        index + " is missing, and has the jobs " + jobs);
                 cluster.runIdempotent(
-                        "CREATE INDEX IF NOT EXISTS " + table + "_ticket ON " + table + " (ticket) ONLINE NOWAIT");
+                        "CREATE INDEX IF NOT EXISTS " + index + " ON " + table + " (ticket) ONLINE NOWAIT");
             }
-            cluster.awaitIndex(table, table + "_ticket");
+            cluster.awaitIndex(table, index);
         }
+    }
+
+    /** Returns the SQLSTATE, phase and error of each node's jobs for an index, once they have ended. */
+    private static List<String> endedJobs(LocalCluster cluster, String index, Instant start)
+            throws InterruptedException {
+        String from = " FROM information_schema.tarn_jobs WHERE name = ? AND ";
+        List<String> jobs = new ArrayList<>();
+        for (LocalNode node : cluster.nodes()) {
+            cluster.await("the jobs of " + index + " on node " + node, () -> {
+                if (!node.run("SELECT 1" + from + "ended IS NULL", index).isEmpty()) {
+                    return false;
+                }
+                jobs.addAll(node.run(
+                        "SELECT coalesce(sql_state, '00000'), phase, error" + from + "ended >= '" + start + "'",
+                        index));
+                return true;
+            });
+        }
+        return jobs;
     }
 }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -35,6 +36,10 @@ class FaultToleranceTest {
             Fault.ISOLATE, Fault.PAUSE, Fault.MUTE, Fault.FULL_DISK, Fault.BLACKOUT, Fault.DAMAGE, Fault.REPLACE);
 
     private static final Set<Fault> SLOW = Set.of(Fault.OUTRUN, Fault.REPLACE, Fault.WIPE, Fault.KILL_ALL);
+
+    /** The SQLSTATEs with which a fault can fail a job. */
+    private static final Map<Fault, Set<String>> JOB_FAILURES =
+            Map.of(Fault.FULL_DISK, Set.of("53100", "58030"), Fault.DAMAGE, Set.of("XX001"));
 
     private final long seed = Long.getLong("seed", 1);
     private final Random random = new Random(seed);
@@ -82,6 +87,7 @@ class FaultToleranceTest {
         long startNanos = System.nanoTime();
         LocalCluster cluster = nemesis.cluster();
         Fault fault = chooseFault(round);
+        Instant start = Instant.now();
         Bank.startBuilds(cluster, random);
         Migrations migrations = new Migrations(cluster, random, round);
         LocalNode leader = cluster.leader();
@@ -92,9 +98,9 @@ class FaultToleranceTest {
         nemesis.inject(fault, leader, victim);
         cluster.start();
         LocalCluster.Condition progress = nemesis.clients().progress();
-        boolean mayFail = fault == Fault.FULL_DISK || fault == Fault.DAMAGE;
-        Bank.awaitBuilds(cluster, mayFail);
-        migrations.await(mayFail);
+        Set<String> failures = JOB_FAILURES.getOrDefault(fault, Set.of());
+        Bank.awaitBuilds(cluster, start, failures);
+        migrations.await(!failures.isEmpty());
         cluster.await("commits after the repair", progress);
         nemesis.clients().whilePaused(() -> {
             lists.resolveOutcomes(cluster);
