@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -138,6 +139,22 @@ class DirectoryLockTest {
             }
         } catch (SQLException e) {
             assertTrue(String.valueOf(e.getMessage()).contains("lost the lock"), e::toString);
+        }
+        assertRows(1, 2);
+    }
+
+    @Test
+    void formerOwnerServesNoStaleRows() throws Exception {
+        try (Connection owner = create();
+                PreparedStatement query = owner.prepareStatement("TABLE t")) {
+            query.executeQuery().close();
+            Files.delete(temporary.resolve("db/tarn.lock"));
+            Files.delete(temporary.resolve("db/tarn.owner"));
+            assertEquals("00000", runElsewhere("db", "INSERT INTO t VALUES (2)"));
+            assertThrows(SQLException.class, () -> Sql.run(owner, "INSERT INTO t VALUES (3)"));
+            Sql.assertState("08001", query::executeQuery);
+            Sql.assertState("08001", () -> Sql.column(owner, "SELECT count(*) FROM t"));
+            Sql.run(owner, "SHUTDOWN");
         }
         assertRows(1, 2);
     }

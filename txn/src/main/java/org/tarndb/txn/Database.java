@@ -419,11 +419,13 @@ public final class Database implements AutoCloseable {
     /**
      * Waits until the confirmed version includes every commit that any node has acknowledged so far.
      *
-     * @throws TarnException NO_QUORUM, NODE_STOPPED, INTERRUPTED or the cancellation error
+     * @throws TarnException NO_QUORUM, NODE_STOPPED, DATABASE_IN_USE, INTERRUPTED or the cancellation error
      */
     public void awaitCurrent(Cancellation cancellation) {
         if (runtime.log != null) {
             runtime.log.awaitCurrent(runtime.quorumTimeoutNanos, cancellation);
+        } else if (runtime.files != null && writeError() != null) {
+            env().files().requireLock(runtime.files.directory()); // Another process may have committed since.
         }
     }
 
