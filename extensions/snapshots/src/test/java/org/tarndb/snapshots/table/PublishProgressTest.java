@@ -1,5 +1,6 @@
 package org.tarndb.snapshots.table;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -7,15 +8,20 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.tarndb.snapshots.iceberg.ProtocolMetadataLog;
+import org.tarndb.snapshots.layout.LayoutOptions;
 import org.tarndb.snapshots.objectstore.ObjectInfo;
 import org.tarndb.snapshots.publication.PublishListener;
 import org.tarndb.snapshots.publication.PublishProgress;
@@ -99,6 +105,35 @@ class PublishProgressTest {
             }
             assertEquals(before, Set.copyOf(keys()));
         }
+    }
+
+    /** An in-memory database uses the system's temporary directory, which all users can read. */
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void temporaryFilesArePrivate() {
+        for (long id = 0; id < 5 * ROWS; id++) {
+            database.put(1, id, "value " + id);
+        }
+        Set<String> found = new TreeSet<>();
+        PublishListener listener = progress -> {
+            for (Path file : Env.system().files().list(temporary)) {
+                String mode =
+                        PosixFilePermissions.toString(assertDoesNotThrow(() -> Files.getPosixFilePermissions(file)));
+                found.add(file.toString().replaceFirst(".*\\.", "") + " " + mode);
+            }
+        };
+        Target target = new Target(1, "t/", new LayoutOptions(null, "name"));
+        new TableSnapshotWriter(
+                        Env.system(),
+                        store,
+                        ProtocolMetadataLog.of(store, Env.system(), (table, version, step, cause) -> {}),
+                        PublishOptions.in(temporary).withSortMemory(64 << 10),
+                        cache)
+                .publish(
+                        new PublishJob(UUID.randomUUID(), "db", database.version(), List.of(target)),
+                        listener,
+                        Cancellation.never());
+        assertEquals(Set.of("sort rw-------", "tmp rw-------"), found);
     }
 
     private List<String> keys() throws IOException {
