@@ -36,6 +36,9 @@ abstract class BackupCommand extends BaseCommand {
             description = "An option of the object store, such as endpoint or region.")
     Map<String, String> storeOptions = new LinkedHashMap<>();
 
+    /** Whether a restore has reported that the repository lacks a database of the server. */
+    private boolean omitsDatabase;
+
     private interface RowAction {
         void accept(ResultSet row) throws SQLException;
     }
@@ -68,7 +71,7 @@ abstract class BackupCommand extends BaseCommand {
         try (Connection connection = (url.isInMemory() ? url : url.existing()).connect();
                 Connection monitor = url.connect();
                 Statement statement = connection.createStatement()) {
-            statement.execute("SET statement_timeout = 0; SET default_transaction_read_only = off");
+            statement.execute("SET ROLE NONE; SET statement_timeout = 0; SET default_transaction_read_only = off");
             var unused = timer.scheduleWithFixedDelay(
                     () -> printProgress(monitor), PROGRESS_SECONDS, PROGRESS_SECONDS, TimeUnit.SECONDS);
             try (ResultSet rows = statement.executeQuery(
@@ -82,6 +85,7 @@ abstract class BackupCommand extends BaseCommand {
                         warning != null;
                         warning = warning.getNextWarning()) {
                     commandLine().getErr().println("Warning: " + warning.getMessage());
+                    omitsDatabase |= String.valueOf(warning.getMessage()).contains("\" is not included");
                 }
                 return found;
             }
@@ -226,7 +230,7 @@ abstract class BackupCommand extends BaseCommand {
                             .println(
                                     "Restored CSN %d, committed at %s, to %s",
                                     row.getLong("csn"), row.getString("committed"), target));
-            return ExitCode.OK;
+            return super.omitsDatabase ? ExitCode.SOFTWARE : ExitCode.OK;
         }
 
         private static String option(String name, @Nullable String value) {

@@ -78,6 +78,7 @@ final class DumpCommand extends BaseCommand {
     public Integer call() throws SQLException, IOException {
         requireOutputFile("--output", file);
         try (Connection connection = url().connect()) {
+            resetRole(connection);
             if (file == null) {
                 dump(connection, standardOutput);
             } else if (Files.exists(file) && !Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
@@ -89,6 +90,13 @@ final class DumpCommand extends BaseCommand {
             }
         }
         return ExitCode.OK;
+    }
+
+    /** Undoes a default {@code role} of the database or the user. */
+    private static void resetRole(Connection connection) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            statement.execute("SET ROLE NONE");
+        }
     }
 
     private DatabaseUrl url() {
@@ -164,6 +172,7 @@ final class DumpCommand extends BaseCommand {
         for (String name : others) {
             writeConnect(name, out);
             try (Connection other = url().connectTo(name)) {
+                resetRole(other);
                 dumpDatabase(other, sql -> !shared.contains(sql), out);
             } catch (SQLException e) {
                 throw new SQLException(
@@ -180,11 +189,14 @@ final class DumpCommand extends BaseCommand {
 
     private static void writeConnect(String name, Writer out) throws SQLException, IOException {
         if (name.codePoints().anyMatch(Character::isISOControl)) {
-            throw new SQLException("cannot dump a database whose name contains a control character", "0A000");
+            throw new SQLException(
+                    "cannot dump database \"" + name.replaceAll("\\p{Cc}", "?")
+                            + "\": rename it to remove the control character",
+                    "0A000");
         }
         out.write("\\connect \"" + name.replace("\"", "\"\"") + "\"\n\n");
         // The new session has the defaults that the script has given to its role.
-        out.write("SET default_transaction_read_only = off;\nSET statement_timeout = 0;\n");
+        out.write("SET ROLE NONE;\nSET default_transaction_read_only = off;\nSET statement_timeout = 0;\n");
         out.write("SET search_path = \"$user\", public;\n\n");
     }
 

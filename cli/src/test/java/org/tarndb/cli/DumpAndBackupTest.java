@@ -453,7 +453,7 @@ class DumpAndBackupTest {
         assertTrue(report.contains("could not dump database \"shop\""), report);
         report = output(1, "backups", path("backups"), "--check");
         assertTrue(report.contains("database \"shop\": no backup exists"), report);
-        report = output(0, "restore", path("backups"), path("new"));
+        report = output(1, "restore", path("backups"), path("new"));
         assertTrue(report.contains("database \"shop\" is not included"), report);
     }
 

@@ -2,11 +2,17 @@ package org.tarndb.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.tarndb.cli.ShellRun.csv;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tarndb.cli.support.Commands;
@@ -15,6 +21,50 @@ import org.tarndb.cli.support.Commands;
 class DumpChecksTest {
     @TempDir
     Path directory;
+
+    @Test
+    void loadsPausedIndexBuild() {
+        String source = directory.resolve("source").toString();
+        String copy = directory.resolve("copy").toString();
+        String script = directory.resolve("dump.sql").toString();
+        csv("CREATE TABLE t AS SELECT generate_series(1, 5000) AS n", source);
+        csv(
+                "CREATE INDEX i ON t (n) ONLINE NOWAIT WITH (max_rows_per_second = 2, memory = '1MB'); ALTER JOB i PAUSE",
+                source);
+        assertEquals(0, Commands.create(new TarnCommand()).execute("dump", source, "-o", script));
+        csv("", copy, "-f", script);
+        assertEquals("indexname\ni\n", csv("SELECT indexname FROM pg_indexes WHERE tablename = 't'", copy));
+    }
+
+    @Test
+    void ignoresDefaultRoles() {
+        String source = directory.resolve("source").toString();
+        String copy = directory.resolve("copy").toString();
+        String script = directory.resolve("dump.sql").toString();
+        csv("CREATE USER app; CREATE DATABASE a OWNER app; ALTER DATABASE a SET role = app", source);
+        csv("CREATE TABLE t AS SELECT 1 AS n", source + ";database=a");
+        csv("ALTER DATABASE tarn SET role = app", source);
+        assertEquals(0, Commands.create(new TarnCommand()).execute("dump", source, "-o", script));
+        assertEquals(
+                0,
+                Commands.create(new TarnCommand())
+                        .execute("backup", source, directory.resolve("backups").toString()));
+        csv("", copy, "-f", script);
+        assertEquals("n,current_user\n1,app\n", csv("SELECT n, current_user FROM t", copy + ";database=a"));
+    }
+
+    @Test
+    void databaseCannotHaveNameThatDumpCannotWrite() throws SQLException {
+        try (Connection connection = DriverManager.getConnection("jdbc:tarn:mem:");
+                Statement statement = connection.createStatement()) {
+            for (String sql : List.of("CREATE DATABASE \"a\nb\"", "ALTER DATABASE postgres RENAME TO \"a\nb\"")) {
+                assertEquals(
+                        "0A000",
+                        assertThrows(SQLException.class, () -> statement.execute(sql))
+                                .getSQLState());
+            }
+        }
+    }
 
     @Test
     void keepsRowsThatCheckWouldNowReject() {

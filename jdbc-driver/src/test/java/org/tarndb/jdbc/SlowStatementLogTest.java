@@ -22,7 +22,7 @@ class SlowStatementLogTest {
         Logger logger = Logger.getLogger("org.tarndb.statement");
         logger.setFilter(entry ->
                 !logged.add(entry.getMessage().replaceFirst("^duration: [\\d.]+ ms  database: mem:  statement: ", "")));
-        try (Connection connection = DriverManager.getConnection("jdbc:tarn:mem:;log_min_duration_statement=0");
+        try (Connection connection = DriverManager.getConnection("jdbc:tarn:mem:;log_min_duration_statement=0ms");
                 PreparedStatement query = connection.prepareStatement("SELECT upper(?)")) {
             column(
                     connection,

@@ -21,6 +21,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.security.KeyStore;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -55,6 +56,17 @@ class SecurityTest {
 
     @TempDir
     Path directory;
+
+    @Test
+    void readsPasswordFromNewDirectory() throws Exception {
+        Files.writeString(directory.resolve("admin.password"), "chosen\n");
+        try (Connection embedded = DriverManager.getConnection("jdbc:tarn:" + directory + ";listen=127.0.0.1:0");
+                ResultSet port = embedded.createStatement().executeQuery("SHOW port")) {
+            assertTrue(port.next());
+            String url = "jdbc:postgresql://127.0.0.1:" + port.getString(1) + "/tarn";
+            DriverManager.getConnection(url, "tarn", "chosen").close();
+        }
+    }
 
     @Test
     void generatesPrivatePasswordOnce() throws Exception {

@@ -15,6 +15,7 @@ import org.tarndb.planner.api.ConnectionSettings;
 import org.tarndb.planner.api.ServerSettings;
 import org.tarndb.storage.catalog.ByteSize;
 import org.tarndb.storage.catalog.TableEngine;
+import org.tarndb.storage.checkpoint.DatabaseFiles;
 import org.tarndb.storage.env.EncryptionKey;
 import org.tarndb.storage.env.UserPath;
 import org.tarndb.storage.error.ErrorCode;
@@ -109,6 +110,10 @@ record ParsedSettings(
     /** Parses a duration, 0 or -1, and returns it in the syntax of SET. */
     private static String parseThreshold(ConnectionSettings settings, ConnectionProperty property) {
         String value = settings.value(property);
+        Matcher duration = DURATION.matcher(normalize(value));
+        if (duration.matches() && Long.parseLong(duration.group(1)) == 0) {
+            return "0";
+        }
         return value.equals("-1") || value.equals("0")
                 ? value
                 : Long.toString(parseDuration(settings, property).toMillis());
@@ -286,7 +291,9 @@ record ParsedSettings(
                 requireTls,
                 Integer.parseInt(maxConnections),
                 parseDuration(settings, ConnectionProperty.CLIENT_TIMEOUT).toNanos(),
-                passwordFile != null || directory == null ? passwordFile : directory.resolve("admin.password"));
+                passwordFile != null || directory == null
+                        ? passwordFile
+                        : directory.resolve(DatabaseFiles.PASSWORD_NAME));
     }
 
     private static InetSocketAddress parseAddress(String text) {

@@ -124,7 +124,8 @@ final class DatabaseCommands {
             DatabaseDef created = access.createDatabase(oid -> {
                 SortedMap<String, String> inherited = new TreeMap<>(template.locales());
                 inherited.putAll(locales);
-                DatabaseDef plain = DatabaseDef.of(oid, node.name().text()).withLocales(inherited);
+                DatabaseDef plain =
+                        DatabaseDef.of(oid, requireDumpable(node.name().text())).withLocales(inherited);
                 return withOptions(plain.withAcl(plain.acl().withOwner(ownerId)), options);
             });
             awaitUnused(template, "source database");
@@ -144,6 +145,15 @@ final class DatabaseCommands {
     }
 
     /** A job runs again in the copy, whose owner could supply the functions that its statement then finds. */
+    /** Rejects a name that the {@code \connect} line of a dump cannot contain. */
+    private static String requireDumpable(String name) {
+        if (name.chars().anyMatch(c -> c < 0x20 || (c >= 0x7f && c <= 0x9f))) {
+            throw new TarnException(
+                    ErrorCode.FEATURE_NOT_SUPPORTED, "database name cannot contain a control character");
+        }
+        return name;
+    }
+
     private void requireNoStatementJob(Catalog template, String name) {
         if (!user().isAdministrator()
                 && template.objects().stream()
@@ -221,7 +231,7 @@ final class DatabaseCommands {
                     throw StatementErrors.unsupported("renaming the current or the main database", node);
                 }
                 awaitUnused(database, "database");
-                return database.withName(node.newName().text());
+                return database.withName(requireDumpable(node.newName().text()));
             }
             if (node.owner() != null) {
                 long owner = UserCommands.actAs(new DdlContext(control, scope), node.owner());

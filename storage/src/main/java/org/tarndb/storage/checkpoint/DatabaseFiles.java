@@ -45,9 +45,10 @@ import org.tarndb.storage.journal.JournalFiles;
  */
 public final class DatabaseFiles implements AutoCloseable {
     public static final String RAFT_NAME = "raft";
-
-    public static final String IDENTITY_NAME = DatabaseIdentity.FILE_NAME;
     public static final String DATABASES_NAME = "databases";
+
+    /** The file with a server's first password, which the user can put in a new directory. */
+    public static final String PASSWORD_NAME = "admin.password";
 
     private static final String DAMAGED_NAME = "damaged";
     private static final String LOCK_NAME = "tarn.lock";
@@ -300,7 +301,7 @@ public final class DatabaseFiles implements AutoCloseable {
         requireFinished(files, directory);
         for (Path path : files.list(directory)) {
             String name = CheckpointStore.nameOf(path);
-            if (!CREATION_FILES.contains(name)) {
+            if (!CREATION_FILES.contains(name) && !name.equals(PASSWORD_NAME)) {
                 throw new TarnException(
                                 ErrorCode.CANNOT_CONNECT,
                                 "directory \"" + directory + "\" is not empty and does not contain a database")

@@ -65,6 +65,11 @@ public record JobSettings(long maxRowsPerSecond, long memoryBytes, boolean pause
         return of(options).withPaused(true).toOptions();
     }
 
+    /** Returns the stored options of a job without its pause, which a {@code WITH} clause cannot express. */
+    public static SortedMap<String, String> resume(Map<String, String> options) {
+        return of(options).withPaused(false).toOptions();
+    }
+
     public JobSettings withPaused(boolean isPaused) {
         return new JobSettings(maxRowsPerSecond, memoryBytes, isPaused);
     }

@@ -49,6 +49,7 @@ import org.tarndb.storage.type.Interval;
 import org.tarndb.storage.type.Numbers;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
+import org.tarndb.txn.job.JobSettings;
 
 /** The SQL text of individual catalog objects. Names are schema-qualified, and statements have no semicolon. */
 public final class DdlGenerator {
@@ -199,7 +200,8 @@ public final class DdlGenerator {
     /** Returns the statement that creates an index or a unique constraint. An unfinished index gets ONLINE NOWAIT. */
     String createIndex(TableDef table, IndexDef index) {
         IndexShape shape = index.shape();
-        String build = index.isActive() ? "" : " ONLINE NOWAIT" + options(" WITH ", index.options());
+        String build =
+                index.isActive() ? "" : " ONLINE NOWAIT" + options(" WITH ", JobSettings.resume(index.options()));
         String target = (catalog.isOnAllPartitions(table, index.id()) ? "" : "ONLY ") + name(table);
         String add = "ALTER TABLE " + target + " ADD " + constraint(index.name());
         if (shape.isExclusion()) {
