@@ -95,14 +95,16 @@ public final class Database implements AutoCloseable {
                 options,
                 JobOptions.DEFAULT,
                 null,
-                version.withCatalog(catalog.withAccess(catalog.access().asMainDatabase())),
+                version.withCatalog(catalog.withAccess(catalog.access().asMainDatabase()))
+                        .withTransactions(version.transactions()),
                 null));
     }
 
     /** Returns the first version of an in-memory copy. */
     DatabaseVersion detachedCopy() {
         try (Pin pin = stores().pin()) {
-            return NamedStore.replaceAll(versionToCopy(), named -> named.store().detach());
+            return NamedStore.replaceAll(versionToCopy(), named -> named.store().detach())
+                    .withTransactions(confirmedVersion().transactions());
         }
     }
 

@@ -21,6 +21,7 @@ import org.tarndb.storage.lsm.StoreMaintenance;
 import org.tarndb.storage.lsm.StoreManager;
 import org.tarndb.storage.metrics.Metrics;
 import org.tarndb.storage.sort.SortFiles;
+import org.tarndb.storage.type.TransactionSnapshot;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.access.ExternalAccess;
 import org.tarndb.txn.activity.DatabaseActivity;
@@ -100,9 +101,9 @@ final class DatabaseRuntime {
             DatabaseVersion template,
             long epoch,
             @Nullable DatabaseRuntime main) {
-        ConfirmedState initial = stored == null
+        ConfirmedState initial = (stored == null
                 ? ConfirmedState.of(template)
-                : stored.recovered().state();
+                : stored.recovered().state()).atStartOf(epoch);
 
         DatabaseVersion version = initial.version();
         HeapReserve.restore();
@@ -251,7 +252,11 @@ final class DatabaseRuntime {
             @Nullable Journal journal,
             DatabaseVersion template,
             @Nullable DatabaseRuntime main) {
-        return new DatabaseRuntime(name, env, options, jobOptions, journal, null, template, 1, main);
+        // The rows of a fork may contain the transaction IDs of its source.
+        TransactionSnapshot source = template.transactions();
+        TransactionId used = source == null ? null : TransactionId.ofXid(source.xmax());
+        long epoch = used == null ? 1 : used.epoch() + 1;
+        return new DatabaseRuntime(name, env, options, jobOptions, journal, null, template, epoch, main);
     }
 
     /**

@@ -87,7 +87,7 @@ public final class Transaction {
         return migrations;
     }
 
-    /** Returns the ID, which is unique within the database across restarts. */
+    /** Returns the ID, which is unique within the database across restarts. {@link #discloseId} may replace it. */
     public TransactionId id() {
         return state.id();
     }
@@ -117,8 +117,32 @@ public final class Transaction {
      */
     public TransactionId discloseId() {
         register();
+        if (!state.isDisclosed()) {
+            context.pipeline.disclose(state, context::nextTransactionId);
+        }
         journalsOutcome = !isReadOnly() && id().epoch() != TransactionId.FOLLOWER_EPOCH;
         return id();
+    }
+
+    /**
+     * Behaves like {@link #discloseId}, but returns the numeric form, which can be compared with the {@linkplain
+     * DatabaseVersion#transactions snapshot} of any version. Fails like a write unless the transaction began on the leader.
+     */
+    public long discloseXid() {
+        if (state.xid() == 0) {
+            if (!context.pipeline.isLeader()) {
+                context.pipeline.requireWritable();
+            }
+            context.pipeline.requireCurrentEpoch(state);
+            discloseId();
+            state.discloseXid();
+        }
+        return state.xid();
+    }
+
+    /** Returns whether PostgreSQL would have assigned an ID, because the transaction has written or asked for it. */
+    public boolean hasXid() {
+        return state.xid() != 0 || hasChanges() || (writing && isRunningStatement());
     }
 
     /**
@@ -131,7 +155,7 @@ public final class Transaction {
         DatabaseVersion version = isolation() == IsolationLevel.READ_COMMITTED
                 ? context.pipeline.confirmed()
                 : state.views().versionToRead();
-        return context.exportedSnapshots.add(state.id(), version, pin);
+        return context.exportedSnapshots.add(state.startId(), version, pin);
     }
 
     /** Imports a read snapshot before the first statement. Throws UNDEFINED_OBJECT or INVALID_PARAMETER_VALUE. */
@@ -497,7 +521,7 @@ public final class Transaction {
     private void release() {
         active = false;
         if (exportsSnapshots) {
-            context.exportedSnapshots.removeAll(state.id());
+            context.exportedSnapshots.removeAll(state.startId());
         }
         state.clear();
         if (registered) {

@@ -34,6 +34,7 @@ class BinaryFormatTest {
         String text = switch (type.kind()) {
             case DATE, TIME, TIME_WITH_TIME_ZONE, TIMESTAMP, TIMESTAMP_WITH_TIME_ZONE -> "2020-01-02 03:04:05";
             case UUID -> "123e4567-e89b-12d3-a456-426614174000";
+            case PG_SNAPSHOT, TXID_SNAPSHOT -> "12:20:13,15";
             case POINT -> "(1.5,-2)";
             case INET, CIDR -> "10.0.0.0/8";
             case MACADDR, MACADDR8 -> "08:00:2b:01:02:03";

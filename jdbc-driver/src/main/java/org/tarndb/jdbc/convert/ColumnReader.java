@@ -178,7 +178,7 @@ public final class ColumnReader {
             case SMALLINT, INTEGER, BIGINT -> rows.getLong(column);
             case BOOLEAN -> rows.getBoolean(column) ? 1 : 0;
             case REAL, DOUBLE_PRECISION -> toLong(rows.getDouble(column));
-            case DECIMAL, MONEY, CHAR, VARCHAR, TEXT -> toLong(readDecimal(rows, column));
+            case DECIMAL, MONEY, XID8, CHAR, VARCHAR, TEXT -> toLong(readDecimal(rows, column));
             default -> throw cannotConvert("integer");
         };
     }
@@ -205,6 +205,7 @@ public final class ColumnReader {
             }
             case BOOLEAN, SMALLINT, INTEGER, BIGINT -> BigDecimal.valueOf(readLong(rows, column));
             case MONEY -> MoneyType.toDecimal(rows.getLong(column));
+            case XID8 -> new BigDecimal(readString(rows, column));
             case REAL, DOUBLE_PRECISION -> {
                 double value = rows.getDouble(column);
                 if (!Double.isFinite(value)) {

@@ -745,6 +745,7 @@ public final class BindContext {
             sideEffects++;
             stateful |= call.function().hasSideEffects();
         }
+        stateful |= call.function().needsTransaction();
         Collation fallback = names.catalog().collation();
         if (!fallback.hasLocale() || call.function() instanceof Intrinsic) {
             return call;

@@ -300,6 +300,11 @@ public final class ExecutionContext implements PooledContext {
     }
 
     @Override
+    public @Nullable ReadView readView() {
+        return current.view;
+    }
+
+    @Override
     public Entropy entropy() {
         return entropy;
     }

@@ -8,6 +8,7 @@ import org.tarndb.storage.env.Entropy;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.type.ResultSize;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.txn.view.ReadView;
 
 /**
  * The context for one evaluation outside the memory pool, such as that of a constant or an index key. It limits the
@@ -55,6 +56,11 @@ public final class BoundedContext implements EvaluationContext {
     @Override
     public NestedStatements statements() {
         return parent.statements();
+    }
+
+    @Override
+    public @Nullable ReadView readView() {
+        return parent.readView();
     }
 
     @Override

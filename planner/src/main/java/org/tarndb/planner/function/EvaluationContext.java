@@ -9,6 +9,7 @@ import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.txn.view.ReadView;
 
 /** The per-execution state available to expressions. Not thread-safe. */
 public interface EvaluationContext {
@@ -46,6 +47,11 @@ public interface EvaluationContext {
     /** Returns the means to run statements inside the current one. Throws FEATURE_NOT_SUPPORTED without a session. */
     default NestedStatements statements() {
         throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "cannot execute a statement in this context");
+    }
+
+    /** Returns the data that the statement reads, or null if the expression stands outside a query, as in CALL. */
+    default @Nullable ReadView readView() {
+        throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "there is no read snapshot in this context");
     }
 
     /** Accounts for the memory of a value that an expression has computed. Throws OUT_OF_MEMORY if the pool is full. */

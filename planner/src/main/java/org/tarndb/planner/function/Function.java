@@ -94,6 +94,11 @@ public sealed interface Function permits Intrinsic, FunctionDefinition {
                 };
     }
 
+    /** Returns whether a call needs a transaction, which must last until the query has computed all its rows. */
+    default boolean needsTransaction() {
+        return sqlName().equals("pg_current_xact_id") || sqlName().equals("txid_current");
+    }
+
     /** Returns whether the function draws random values, whose order matters only after {@code setseed}. */
     default boolean isRandom() {
         return volatility() == Volatility.VOLATILE

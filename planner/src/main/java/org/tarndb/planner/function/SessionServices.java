@@ -16,10 +16,12 @@ import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.TransactionSnapshot;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.LockStatus;
 import org.tarndb.txn.SessionLocks;
 import org.tarndb.txn.cluster.Cluster;
+import org.tarndb.txn.view.ReadView;
 
 /**
  * The services that a session offers to SQL functions. They must be called on the session's thread. The default
@@ -47,8 +49,18 @@ public interface SessionServices {
         return null;
     }
 
-    /** Returns the current transaction ID. An auto-commit query gets that of a new, empty transaction. */
-    default String requireTransactionId() {
+    /** Returns the numeric ID of the current transaction, which an auto-commit query starts for this purpose. */
+    default long xid() {
+        throw noSession();
+    }
+
+    /** Returns whether the current transaction has written or has disclosed its numeric ID. */
+    default boolean hasXid() {
+        throw noSession();
+    }
+
+    /** Returns the transactions that had ended in a view or, if that is null, in the view of a new query. */
+    default TransactionSnapshot transactions(@Nullable ReadView view) {
         throw noSession();
     }
 

@@ -31,9 +31,12 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.type.DateTimes;
+import org.tarndb.storage.type.TransactionSnapshot;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.SessionLocks;
+import org.tarndb.txn.Transaction;
 import org.tarndb.txn.cluster.Cluster;
+import org.tarndb.txn.ddl.BlockingRequiredException;
 import org.tarndb.txn.job.StatementJob;
 import org.tarndb.txn.schema.OnlineDdl;
 import org.tarndb.txn.view.ReadView;
@@ -204,9 +207,48 @@ class FunctionServices implements SessionServices {
     }
 
     @Override
-    public String requireTransactionId() {
+    public long xid() {
         onIdentityRead();
-        return session.transaction().requireId();
+        Transaction transaction = statementTransaction();
+        return transaction != null
+                ? transaction.discloseXid()
+                : session.transaction().commitEmpty();
+    }
+
+    /** Returns the transaction in which the running statement would write, or null while only its rows are read. */
+    private @Nullable Transaction statementTransaction() {
+        SessionTransaction owner = session.transaction();
+        if (owner.writing() == null && session.stack().phase() != StatementStack.Phase.IDLE) {
+            owner.beginNested(session.stack().currentContext());
+            owner.current();
+        }
+        return owner.writing();
+    }
+
+    @Override
+    public boolean hasXid() {
+        Transaction transaction = session.transaction().writing();
+        return transaction != null && transaction.hasXid();
+    }
+
+    @Override
+    public TransactionSnapshot transactions(@Nullable ReadView view) {
+        Transaction transaction = view == null ? statementTransaction() : session.transaction().writing();
+        if (transaction != null && transaction.state().isInSandbox()) {
+            throw new BlockingRequiredException("It reads the snapshot of running transactions.");
+        }
+        ReadView read = view != null
+                ? view
+                : transaction != null
+                        ? transaction.queryView(session.stack().currentContext().cancellation())
+                        : database().confirmed();
+        TransactionSnapshot snapshot = read.transactions();
+        if (snapshot == null || !database().isLeader()) {
+            throw new TarnException(
+                            ErrorCode.OBJECT_NOT_IN_STATE, "running transactions are known only to the cluster's leader")
+                    .withHint("Run the query in a new transaction on the leader.");
+        }
+        return snapshot;
     }
 
     @Override

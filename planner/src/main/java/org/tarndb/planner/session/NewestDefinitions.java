@@ -20,6 +20,7 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TypeDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.TransactionSnapshot;
 import org.tarndb.txn.view.ReadView;
 import org.tarndb.txn.view.TableView;
 
@@ -33,6 +34,11 @@ final class NewestDefinitions {
         @Override
         public long csn() {
             return data.csn();
+        }
+
+        @Override
+        public @Nullable TransactionSnapshot transactions() {
+            return data.transactions();
         }
 
         @Override

@@ -689,13 +689,15 @@ final class SessionTransaction implements TransactionModes.State {
         current().importSnapshot(id);
     }
 
-    String requireId() {
-        String id = currentId();
-        if (id == null) {
-            Transaction empty = beginNew();
-            id = empty.discloseId().toString();
+    /** Commits a transaction without changes, and returns its numeric ID. */
+    long commitEmpty() {
+        Transaction empty = beginNew();
+        try {
+            long xid = empty.discloseXid();
             empty.commit();
+            return xid;
+        } finally {
+            empty.rollback();
         }
-        return id;
     }
 }

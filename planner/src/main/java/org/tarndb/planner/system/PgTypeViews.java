@@ -195,6 +195,9 @@ final class PgTypeViews {
                     "aclitem",
                     "point",
                     "money",
+                    "xid8",
+                    "pg_snapshot",
+                    "txid_snapshot",
                     "pg_lsn" -> 'd';
             default -> 'i';
         };

@@ -23,6 +23,7 @@ class FunctionReferenceTest {
             Map.entry("BitStringFunctions", "Bit strings"),
             Map.entry("NetworkFunctions", "Network addresses"),
             Map.entry("MoneyFunctions", "Money"),
+            Map.entry("TransactionFunctions", "Transaction IDs and snapshots"),
             Map.entry("PointFunctions", "Points"),
             Map.entry("RangeFunctions", "Ranges and multiranges"),
             Map.entry("CoreOperators", "Comparison and arithmetic"),

@@ -26,20 +26,24 @@ final class OpenCounter {
     private static final int SLOT_BYTES = 512;
     private static final int SECTION_BYTES = Long.BYTES + FileSection.OVERHEAD_BYTES;
 
+    /** The counts that a copy skips, because its source may have used them since. */
+    private static final long COPY_GAP = 1000;
+
     private OpenCounter() {}
 
     /**
      * Durably increments the counter.
      *
-     * @param floor the highest count known from other files, in case this file is missing or stale
+     * @param floor the highest count known from other files, in case this file is stale, or missing as in a backup
      * @return a number greater than {@code floor} and all earlier results, even across crashes
      * @throws TarnException FILE_CORRUPTED if both slots are invalid
      */
     static long next(FileSystem files, Path directory, long floor) {
         Path path = directory.resolve(FILE_NAME);
         if (!files.exists(path)) {
-            create(files, directory, floor + 1);
-            return floor + 1;
+            long first = floor == 0 ? 1 : floor + COPY_GAP;
+            create(files, directory, first);
+            return first;
         }
         try (FileHandle file = files.open(path, OpenMode.READ_WRITE)) {
             return next(path, file, floor);

@@ -59,10 +59,7 @@ public final class BuiltinTypes {
             Map.entry("polygon", List.of(604, 1027)),
             Map.entry("line", List.of(628, 629)),
             Map.entry("circle", List.of(718, 719)),
-            Map.entry("xml", List.of(142, 143)),
-            Map.entry("xid8", List.of(5069, 271)),
-            Map.entry("txid_snapshot", List.of(2970, 2949)),
-            Map.entry("pg_snapshot", List.of(5038, 5039)));
+            Map.entry("xml", List.of(142, 143)));
 
     static {
         for (TypeKind kind : TypeKind.values()) {

@@ -205,6 +205,8 @@ public abstract class SqlType {
             case JSONPATH -> new JsonPathType();
             case TSVECTOR -> new TsVectorType();
             case TSQUERY -> new TsQueryType();
+            case XID8 -> new Xid8Type();
+            case PG_SNAPSHOT, TXID_SNAPSHOT -> new TransactionSnapshotType(kind);
             case REGCONFIG, REGDICTIONARY -> new RegconfigType(kind);
             case ENUM, RANGE, EXTENSION, ARRAY, ROW ->
                 throw new IllegalArgumentException(kind + " is not a built-in scalar type");

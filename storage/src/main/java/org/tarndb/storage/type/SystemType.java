@@ -117,12 +117,12 @@ public final class SystemType extends TextType {
 
     @Override
     boolean canConvert(SqlType from) {
-        return equals(from);
+        return equals(from) || (equals(XID) && from.kind() == TypeKind.XID8);
     }
 
     @Override
     Object convert(Object value, SqlType from, ZoneId zone) {
-        return value;
+        return value instanceof Long full ? Integer.toUnsignedString(full.intValue()) : value;
     }
 
     @Override

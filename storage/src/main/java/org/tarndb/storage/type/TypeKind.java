@@ -85,6 +85,12 @@ public enum TypeKind {
     TSVECTOR("tsvector", "tsvector", OBJECT, 'U', 3614, 3643, -1),
     /** {@link TsQuery}. */
     TSQUERY("tsquery", "tsquery", OBJECT, 'U', 3615, 3645, -1),
+    /** {@code Long}: see {@link Xid8Type}. */
+    XID8("xid8", "xid8", LONG, 'U', 5069, 271, 8),
+    /** {@link TransactionSnapshot}. */
+    PG_SNAPSHOT("pg_snapshot", "pg_snapshot", OBJECT, 'U', 5038, 5039, -1),
+    /** {@link TransactionSnapshot}. */
+    TXID_SNAPSHOT("txid_snapshot", "txid_snapshot", OBJECT, 'U', 2970, 2949, -1),
     /** {@link NamedOid}: a text search configuration. */
     REGCONFIG("regconfig", "regconfig", OBJECT, 'N', 3734, 3735, 4),
     /** {@link NamedOid}: a text search dictionary. */

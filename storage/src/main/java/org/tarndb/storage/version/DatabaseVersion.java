@@ -16,6 +16,7 @@ import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexState;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.tree.IdMap;
+import org.tarndb.storage.type.TransactionSnapshot;
 
 /** The catalog and all table data at one commit sequence number (CSN). Immutable, so reads need no locks. */
 public final class DatabaseVersion {
@@ -37,6 +38,8 @@ public final class DatabaseVersion {
 
     private final IdMap<SequencePosition> positions;
 
+    private final @Nullable TransactionSnapshot transactions;
+
     /** The cached result of {@link NamedStore#allOf}. */
     volatile @Nullable List<NamedStore> stores;
 
@@ -47,6 +50,18 @@ public final class DatabaseVersion {
             IdMap<SequencePosition> positions,
             IdMap<Entry> tables,
             @Nullable ChangedTable changedTables) {
+        this(csn, commitMicros, catalog, positions, tables, changedTables, null);
+    }
+
+    private DatabaseVersion(
+            long csn,
+            long commitMicros,
+            Catalogs catalog,
+            IdMap<SequencePosition> positions,
+            IdMap<Entry> tables,
+            @Nullable ChangedTable changedTables,
+            @Nullable TransactionSnapshot transactions) {
+        this.transactions = transactions;
         this.positions = positions;
         this.csn = csn;
         this.commitMicros = commitMicros;
@@ -153,9 +168,26 @@ public final class DatabaseVersion {
 
     /** Behaves like {@link #withCsn}, and also sets the commit time. */
     public DatabaseVersion withCommit(long newCsn, long newMicros) {
+        return withCommit(newCsn, newMicros, null);
+    }
+
+    /** Behaves like {@link #withCsn}, and also sets the commit time and the {@link #transactions}. */
+    public DatabaseVersion withCommit(long newCsn, long newMicros, @Nullable TransactionSnapshot ended) {
         return newCsn == csn + 1
-                ? new DatabaseVersion(newCsn, newMicros, catalog, positions, tables, null)
-                : assignCsns(newCsn, newMicros, tableId -> newCsn);
+                ? new DatabaseVersion(newCsn, newMicros, catalog, positions, tables, null, ended)
+                : assignCsns(newCsn, newMicros, tableId -> newCsn).withTransactions(ended);
+    }
+
+    /**
+     * Returns the transactions that had ended in this version, or null if they are unknown. They are not stored, and
+     * the copies of a version lose them, so only the versions that a leader has prepared have them.
+     */
+    public @Nullable TransactionSnapshot transactions() {
+        return transactions;
+    }
+
+    public DatabaseVersion withTransactions(@Nullable TransactionSnapshot ended) {
+        return new DatabaseVersion(csn, commitMicros, catalog, positions, tables, changedTables, ended);
     }
 
     private DatabaseVersion assignCsns(long newCsn, long newMicros, LongUnaryOperator rowsCsnOf) {

@@ -31,7 +31,7 @@ class OpenCounterTest {
         assertEquals(21, OpenCounter.next(files, DIRECTORY, 20));
         assertEquals(22, OpenCounter.next(files, DIRECTORY, 20));
         files.delete(FILE);
-        assertEquals(23, OpenCounter.next(files, DIRECTORY, 22), "a missing file resumes from the floor");
+        assertEquals(1022, OpenCounter.next(files, DIRECTORY, 22), "a missing file resumes well above the floor");
     }
 
     @Test

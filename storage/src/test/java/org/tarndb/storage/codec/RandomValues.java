@@ -53,6 +53,7 @@ public final class RandomValues {
             SqlType.of(TypeKind.MACADDR),
             SqlType.of(TypeKind.MACADDR8),
             SqlType.of(TypeKind.MONEY),
+            SqlType.of(TypeKind.XID8),
             SqlType.of(TypeKind.INT4RANGE),
             SqlType.of(TypeKind.INT8RANGE),
             SqlType.of(TypeKind.NUMRANGE),
@@ -109,7 +110,7 @@ public final class RandomValues {
             case VARCHAR, TEXT -> text();
             case BIT, VARBIT ->
                 Integer.toBinaryString(random.nextInt() >>> random.nextInt(32)).substring(1);
-            case MONEY -> integer(64);
+            case MONEY, XID8 -> integer(64);
             case INET -> inet();
             case CIDR -> inet().network();
             case MACADDR, MACADDR8 -> type.decode(Arrays.copyOf(bytes(), type.width()), 0, type.width());

@@ -18,7 +18,12 @@ import org.tarndb.txn.view.WriteSet;
  * A transaction in progress, as the pipeline tracks it. It is aborted if a prepared version that it read rolls back.
  */
 public class ActiveTransaction {
-    private final TransactionId id;
+    private final TransactionId startId;
+    /** The ID that a client has been told, or null. */
+    private volatile @Nullable TransactionId disclosedId;
+    /** Its numeric form if a client has been told that too, or 0. Written only by the transaction's thread. */
+    private long xid;
+
     private final Cancellation abortSignal = new Cancellation();
     /** Written only by the transaction's thread. */
     private volatile long newestCsn = -1;
@@ -26,17 +31,42 @@ public class ActiveTransaction {
     private Changes pendingDdl = Changes.NONE;
 
     public ActiveTransaction(TransactionId id) {
-        this.id = id;
+        this.startId = id;
     }
 
+    /** Returns the ID under which the outcome is recorded. {@link CommitPipeline#disclose} may replace it once. */
     public final TransactionId id() {
-        return id;
+        TransactionId disclosed = disclosedId;
+        return disclosed != null ? disclosed : startId;
+    }
+
+    /** Returns the ID at the start, for uses that need a value that never changes. */
+    public final TransactionId startId() {
+        return startId;
+    }
+
+    public final boolean isDisclosed() {
+        return disclosedId != null;
+    }
+
+    final void setDisclosedId(TransactionId id) {
+        disclosedId = id;
+    }
+
+    /** Returns the numeric ID if it has been disclosed, and otherwise 0. */
+    public final long xid() {
+        return xid;
+    }
+
+    /** Makes snapshots report the end of this transaction, whose ID must have been disclosed. */
+    public final void discloseXid() {
+        xid = id().xid();
     }
 
     /** Avoids an identity hash code, which the JVM is slow to create for each new transaction. */
     @Override
     public final int hashCode() {
-        return Long.hashCode(id.number());
+        return Long.hashCode(startId.number());
     }
 
     @Override

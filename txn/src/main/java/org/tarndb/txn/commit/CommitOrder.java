@@ -15,6 +15,7 @@ import org.tarndb.storage.journal.Durability;
 import org.tarndb.storage.journal.Journal;
 import org.tarndb.storage.journal.JournalRecord;
 import org.tarndb.storage.type.DateTimes;
+import org.tarndb.storage.type.TransactionSnapshot;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.status.TransactionId;
 import org.tarndb.txn.status.TransactionOutcomes;
@@ -33,6 +34,7 @@ final class CommitOrder {
     private final @Nullable Journal journal;
     private final Limbo limbo = new Limbo();
 
+    private final DisclosedIds disclosed = new DisclosedIds();
     private final Set<ActiveTransaction> active;
 
     private final Consumer<DatabaseVersion> onConfirmed;
@@ -117,6 +119,10 @@ final class CommitOrder {
         return limbo;
     }
 
+    DisclosedIds disclosed() {
+        return disclosed;
+    }
+
     /** Adds a commit, whose preparation has changed the tip, to the limbo. Propagates errors from the journal. */
     PendingCommit add(
             Preparation preparation,
@@ -131,9 +137,13 @@ final class CommitOrder {
         if (!preparation.isLocal()) {
             limit.check(before, changed);
         }
+        TransactionSnapshot ended = preparation.transactions(before.transactions());
+        if (transaction != null && transaction.xid() != 0 && preparation.transactionId() != null) {
+            ended = disclosed.next(ended, transaction.xid());
+        }
         DatabaseVersion version = preparation.isLocal()
-                ? changed.withCsnsOf(before)
-                : changed.withCommit(++lastCsn, DateTimes.toMicros(clock.now()));
+                ? changed.withCsnsOf(before).withTransactions(ended)
+                : changed.withCommit(++lastCsn, DateTimes.toMicros(clock.now()), ended);
         JournalRecord record = journal != null ? preparation.record() : null;
         if (record != null) {
             CommitRecord.setCommitMicros(record, version.commitMicros());
@@ -281,6 +291,7 @@ final class CommitOrder {
 
     void promote(long newEpoch) {
         outcomes.clearUnknown();
+        disclosed.clear();
         epoch = newEpoch;
         followerError = null;
     }

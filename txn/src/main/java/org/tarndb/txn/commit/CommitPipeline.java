@@ -3,11 +3,13 @@ package org.tarndb.txn.commit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.LongUnaryOperator;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.env.Clock;
@@ -16,6 +18,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.journal.Durability;
 import org.tarndb.storage.journal.Journal;
+import org.tarndb.storage.type.TransactionSnapshot;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.index.KeyHints;
 import org.tarndb.txn.status.TransactionId;
@@ -95,6 +98,63 @@ public final class CommitPipeline implements Journal.Listener {
 
     public void unregister(ActiveTransaction transaction) {
         activeTransactions.remove(transaction);
+        if (transaction.isDisclosed()) {
+            underLatch(() -> {
+                if (mayCommit(transaction) && order.tip().transactions() != null) {
+                    order.disclosed().remove(transaction.id().xid());
+                    updateTransactions(transaction.xid());
+                }
+            });
+        }
+    }
+
+    /**
+     * Fixes the ID of a registered transaction, which snapshots report as running from now on. If the tip already
+     * counts its ID as ended, the transaction gets a new one. Transactions that disclose no ID thus need no tracking.
+     */
+    public void disclose(ActiveTransaction transaction, Supplier<TransactionId> newIds) {
+        underLatch(() -> {
+            TransactionId id = transaction.id();
+            TransactionSnapshot tip = order.tip().transactions();
+            if (tip != null && mayCommit(transaction)) {
+                id = id.xid() < tip.xmax() ? newIds.get() : id;
+                transaction.setDisclosedId(id);
+                order.disclosed().add(id.xid());
+            } else {
+                transaction.setDisclosedId(id);
+            }
+        });
+    }
+
+    /** Returns whether a transaction began in the current period of leadership, and the journal still works. */
+    private boolean mayCommit(ActiveTransaction transaction) {
+        return order.writeError() == null && transaction.id().epoch() == epoch();
+    }
+
+    /** Lets the tip report the transactions that have rolled back, so that pollers need not wait for a commit. */
+    private void updateTransactions(long endedXid) {
+        TransactionSnapshot tip = order.tip().transactions();
+        TransactionSnapshot next = order.disclosed().next(tip, endedXid);
+        if (!Objects.equals(tip, next)) {
+            prepare(new TransactionsChange(next), null);
+        }
+    }
+
+    private record TransactionsChange(@Nullable TransactionSnapshot next) implements Preparation {
+        @Override
+        public DatabaseVersion applyTo(DatabaseVersion tip) {
+            return tip;
+        }
+
+        @Override
+        public @Nullable TransactionSnapshot transactions(@Nullable TransactionSnapshot tip) {
+            return next;
+        }
+
+        @Override
+        public boolean isLocal() {
+            return true;
+        }
     }
 
     /** Returns the number of registered transactions. */
@@ -245,6 +305,9 @@ public final class CommitPipeline implements Journal.Listener {
         latch.lock();
         try {
             order.handleJournalFailure(fromCsn, permanent, cause);
+            if (order.writeError() == null) {
+                updateTransactions(0);
+            }
         } finally {
             latch.unlock();
         }
@@ -278,6 +341,9 @@ public final class CommitPipeline implements Journal.Listener {
     public void promote(long epoch) {
         underLatch(() -> {
             order.promote(epoch);
+            if (order.failure() == null) {
+                prepare(new TransactionsChange(TransactionId.snapshotAtStart(epoch)), null);
+            }
             roleListeners.forEach(Runnable::run);
         });
     }
@@ -354,7 +420,8 @@ public final class CommitPipeline implements Journal.Listener {
         }
     }
 
-    private void requireCurrentEpoch(ActiveTransaction transaction) {
+    /** Throws DEPENDENCY_ROLLED_BACK if the leader has changed since a transaction began. */
+    public void requireCurrentEpoch(ActiveTransaction transaction) {
         if (transaction.id().epoch() != epoch()) {
             throw ActiveTransaction.leaderChangedError();
         }

@@ -2,6 +2,7 @@ package org.tarndb.txn.commit;
 
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.txn.status.TransactionId;
 import org.tarndb.txn.status.TransactionOutcomes;
 
 /**
@@ -18,6 +19,12 @@ public record ConfirmedState(
         @Nullable LogPosition position) {
     public ConfirmedState(DatabaseVersion version, long lastCsn, TransactionOutcomes outcomes) {
         this(version, lastCsn, outcomes, null);
+    }
+
+    /** Returns this state for the start of an epoch, when the transactions of all earlier ones have ended. */
+    public ConfirmedState atStartOf(long epoch) {
+        return new ConfirmedState(
+                version.withTransactions(TransactionId.snapshotAtStart(epoch)), lastCsn, outcomes, position);
     }
 
     public static ConfirmedState of(DatabaseVersion version) {

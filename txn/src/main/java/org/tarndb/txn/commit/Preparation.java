@@ -3,6 +3,7 @@ package org.tarndb.txn.commit;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.journal.Durability;
 import org.tarndb.storage.journal.JournalRecord;
+import org.tarndb.storage.type.TransactionSnapshot;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.status.TransactionId;
 import org.tarndb.txn.view.WriteSet;
@@ -38,6 +39,11 @@ public interface Preparation {
      */
     default boolean isLocal() {
         return false;
+    }
+
+    /** Returns the {@link DatabaseVersion#transactions} of the new version, given those of the tip. */
+    default @Nullable TransactionSnapshot transactions(@Nullable TransactionSnapshot tip) {
+        return tip;
     }
 
     /** Returns the changed rows. */

@@ -545,7 +545,7 @@ public final class SchemaEditor {
     private void putObject(SchemaObject object) {
         changeType(object.id(), new CatalogChange.PutObject(object), before -> object);
         if (object instanceof SequenceDef sequence) {
-            transaction.context().sequences.register(sequence, transaction.id());
+            transaction.context().sequences.register(sequence, transaction.startId());
         }
     }
 

@@ -130,7 +130,7 @@ public final class Sequences {
     private void removeUnreachable() {
         // Transactions are listed first: one that ends afterwards has already prepared its version.
         Set<TransactionId> active = new HashSet<>();
-        pipeline.activeTransactions().forEach(transaction -> active.add(transaction.id()));
+        pipeline.activeTransactions().forEach(transaction -> active.add(transaction.startId()));
         Collection<DatabaseVersion> versions = pipeline.openVersions();
         if (counters.values()
                 .removeIf(counter -> (counter.creator == null || !active.contains(counter.creator))

@@ -177,8 +177,8 @@ public final class StatementValues {
      */
     private byte[] valueKey(byte[] rowKey) {
         TransactionState transaction = statement.transaction();
-        byte[] epoch = KeyCodec.ROW_ID.encode(transaction.id().epoch());
-        byte[] number = KeyCodec.ROW_ID.encode(transaction.id().number());
+        byte[] epoch = KeyCodec.ROW_ID.encode(transaction.startId().epoch());
+        byte[] number = KeyCodec.ROW_ID.encode(transaction.startId().number());
         return ByteBuffer.allocate(epoch.length + Long.BYTES + number.length + rowKey.length)
                 .put(epoch)
                 .putLong(transaction.context().instanceId())

@@ -454,12 +454,12 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
 
     /** Returns a row with the stamp of one of the transaction's statements. */
     public byte[] stamp(TableDef table, byte[] row, long statementNumber) {
-        return table.layout().stamp(row, id().epoch(), id().number(), statementNumber);
+        return table.layout().stamp(row, startId().epoch(), startId().number(), statementNumber);
     }
 
     /** Returns the size of the running statement's stamp. */
     public int stampBytes() {
-        return RowLayout.stampBytes(id().epoch(), id().number(), statementNumber());
+        return RowLayout.stampBytes(startId().epoch(), startId().number(), statementNumber());
     }
 
     public long statementNumber() {

@@ -1,8 +1,10 @@
 package org.tarndb.txn.view;
 
+import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.tree.KeyRange;
+import org.tarndb.storage.type.TransactionSnapshot;
 
 /**
  * The immutable state that a statement reads: a database version merged with the transaction's own changes. Thread-safe
@@ -11,6 +13,11 @@ import org.tarndb.storage.tree.KeyRange;
 public interface ReadView {
     /** Returns the CSN of the underlying version. */
     long csn();
+
+    /** Returns the transactions that had ended in the underlying version, or null if they are unknown. */
+    default @Nullable TransactionSnapshot transactions() {
+        return null;
+    }
 
     /** Returns the catalog, including the transaction's changes. An unchanged catalog keeps its identity. */
     Catalog catalog();

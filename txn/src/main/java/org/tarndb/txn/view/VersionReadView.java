@@ -6,6 +6,7 @@ import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.TransactionSnapshot;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.isolation.ReadSet;
@@ -113,6 +114,11 @@ public final class VersionReadView implements ReadView {
     @Override
     public long csn() {
         return version.csn();
+    }
+
+    @Override
+    public @Nullable TransactionSnapshot transactions() {
+        return version.transactions();
     }
 
     @Override

@@ -31,6 +31,7 @@ import org.tarndb.storage.type.TypeKind;
 import org.tarndb.txn.memory.QueryMemory;
 import org.tarndb.txn.memory.Reservation;
 import org.tarndb.txn.statement.StackDepth;
+import org.tarndb.txn.view.ReadView;
 
 /** The state of one call of a PL/pgSQL routine, and the context of its simple expressions. Not thread-safe. */
 final class Frame implements PooledContext, NestedStatements.Activation {
@@ -373,6 +374,11 @@ final class Frame implements PooledContext, NestedStatements.Activation {
     @Override
     public SessionInfo session() {
         return statements.session();
+    }
+
+    @Override
+    public @Nullable ReadView readView() {
+        return unit.readOnly() ? caller.readView() : null;
     }
 
     @Override

@@ -247,6 +247,11 @@ public final class StatementContext implements PooledContext, VersionResolver {
         return view;
     }
 
+    @Override
+    public @Nullable ReadView readView() {
+        return view;
+    }
+
     public void setView(@Nullable ReadView view) {
         this.view = view;
     }

@@ -212,6 +212,6 @@ final class AggregateFunctions implements FunctionLibrary {
     private static String extremum(String name) {
         return name
                 + "(T) -> T for smallint, integer, bigint, numeric, real, float8, text, bpchar, oid, tid, bytea, date, time, timetz,"
-                + " timestamp, timestamptz, interval, inet, money, pg_lsn, anyenum, anyarray, record";
+                + " timestamp, timestamptz, interval, inet, money, pg_lsn, xid8, anyenum, anyarray, record";
     }
 }

@@ -37,7 +37,6 @@ import org.tarndb.storage.type.OidAlias;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 import org.tarndb.storage.type.TypeOids;
-import org.tarndb.txn.status.TransactionId;
 
 /** The helper functions of {@code information_schema}, and the functions on types, indexes and transaction numbers. */
 final class InformationFunctions implements FunctionLibrary {
@@ -47,9 +46,6 @@ final class InformationFunctions implements FunctionLibrary {
     /** A quoted or unquoted part of a qualified name, and the period after it if there is one. */
     private static final Pattern NAME_PART =
             Pattern.compile("\\G\\s*+(?:\"((?:[^\"]++|\"\")++)\"|([a-zA-Z_\\P{ASCII}][\\w$\\P{ASCII}]*+))\\s*+(\\.?)");
-
-    /** The bits of a {@code txid} that hold the number within the epoch. */
-    private static final int NUMBER_BITS = 40;
 
     /** The methods that have each property in PostgreSQL. */
     private static final Map<String, String> METHOD_PROPERTIES = Map.of(
@@ -117,20 +113,6 @@ final class InformationFunctions implements FunctionLibrary {
                         "ID of the read snapshot, for `SET TRANSACTION SNAPSHOT`.",
                         a -> SystemFunctions.services(a).exportSnapshot())
                 .volatileResult();
-        d.scalar("txid_current() -> bigint", "ID of the current transaction as an increasing number.", a -> {
-                    TransactionId id =
-                            TransactionId.parse(SystemFunctions.services(a).requireTransactionId());
-                    return (id.epoch() << NUMBER_BITS) + id.number();
-                })
-                .stable();
-        lookup(
-                d,
-                "txid_status(bigint) -> text",
-                "`committed`, `aborted`, `in progress`, or null if it is unknown.",
-                a -> Optional.of(SystemFunctions.transactionStatus(
-                                a, (a.integer(0) >> NUMBER_BITS) + "-" + a.integer(0) % (1L << NUMBER_BITS)))
-                        .filter(status -> !status.equals("unknown"))
-                        .map(status -> status.replace("rolled back", "aborted")));
     }
 
     /** Splits a qualified name. As in PostgreSQL, long parts are not truncated. */

@@ -30,7 +30,7 @@ public final class PgFunctions {
     private static final long FIRST_SUPPORT_OID = 5000;
     /** The types whose input function is {@code xin} rather than {@code x_in}. */
     private static final Pattern JOINED = Pattern.compile(
-            "bool|bytea|char|name|int[248](vector)?|reg.*|text|oid(vector)?|[txc]id|float[48]|unknown|aclitem|bpchar|varchar|g?ts(vector|query)");
+            "bool|bytea|char|name|int[248](vector)?|reg.*|text|oid(vector)?|[txc]id|xid8|float[48]|unknown|aclitem|bpchar|varchar|g?ts(vector|query)");
     /** The functions that {@code pg_type} and {@code pg_am} name. Only some of the send functions can be called. */
     private static final Map<String, Long> SUPPORT = new LinkedHashMap<>();
 

@@ -321,7 +321,7 @@ final class SystemFunctions implements FunctionLibrary {
         return services(a).set(Collation.lower(a.text(0)), (String) a.get(1), !a.isNull(2) && a.bool(2));
     }
 
-    static String transactionStatus(Arguments a, String id) {
+    private static String transactionStatus(Arguments a, String id) {
         return services(a).database().status(TransactionId.parse(id.trim())).text();
     }
 }
