@@ -126,6 +126,10 @@ const scenarios = {
     }
     await run('DELETE FROM invoice WHERE number % 2 = 0', 'Analyze');
     await see('.plan li li', /Seq Scan.*1,250 rows[\d.,]+ m?s/);
+    const bars = await page.$$eval('.plan progress', all => all.map(bar => bar.position));
+    assert.ok(bars[0] === 1 && bars.at(-1) > 0 && bars.at(-1) < 1, String(bars));
+    await run(`SELECT (SELECT count(*) FROM generate_series(g, 1) s) FROM generate_series(1, 999) g`, 'Analyze');
+    await see('.plan li li', /Function Scan.*1 rowin 999 loops/);
     assert.equal(await sql('SELECT (SELECT count(*) FROM t) + count(*) FROM invoice'), '2501');
 
     await run('SELECT 1 / (g - 9000) FROM generate_series(1, 9000) g; DELETE FROM t');

@@ -137,7 +137,7 @@ class CatalogLookupTest {
                 .mapToInt(match -> Integer.parseInt(match.group(1)))
                 .sum();
         assertTrue(rowsRead > 0 && rowsRead <= 30, plan);
-        assertFalse(plan.matches("(?s).*VirtualScan \\w+\\.(?!pg_namespace|pg_enum)\\w+  .*"), plan);
+        assertFalse(plan.matches("(?s).*VirtualScan \\w+\\.(?!pg_namespace|pg_enum)\\w+( \\w+)?  .*"), plan);
     }
 
     @Test

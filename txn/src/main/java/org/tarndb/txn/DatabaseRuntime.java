@@ -102,8 +102,9 @@ final class DatabaseRuntime {
             long epoch,
             @Nullable DatabaseRuntime main) {
         ConfirmedState initial = (stored == null
-                ? ConfirmedState.of(template)
-                : stored.recovered().state()).atStartOf(epoch);
+                        ? ConfirmedState.of(template)
+                        : stored.recovered().state())
+                .atStartOf(epoch);
 
         DatabaseVersion version = initial.version();
         HeapReserve.restore();

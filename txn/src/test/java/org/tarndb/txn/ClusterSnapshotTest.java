@@ -40,7 +40,9 @@ class ClusterSnapshotTest {
             assertTrue(cluster.append());
             assertEquals(xid, snapshot(old).xmin());
             old.stepDown();
-            assertEquals(ErrorCode.OUTCOME_UNKNOWN, commit.failure(TarnException.class).code());
+            assertEquals(
+                    ErrorCode.OUTCOME_UNKNOWN,
+                    commit.failure(TarnException.class).code());
             open.rollback();
             assertEquals(xid, snapshot(old).xmin());
             long oldXmax = snapshot(old).xmax();
@@ -50,7 +52,9 @@ class ClusterSnapshotTest {
             Transaction begunAsFollower = cluster.nodes.get(winner).db.begin();
             assertEquals(
                     ErrorCode.READ_ONLY_TRANSACTION.sqlState(),
-                    assertThrows(TarnException.class, begunAsFollower::discloseXid).code().sqlState());
+                    assertThrows(TarnException.class, begunAsFollower::discloseXid)
+                            .code()
+                            .sqlState());
 
             cluster.elect(winner);
             Node leader = cluster.leader();

@@ -123,17 +123,25 @@ function download({ columns, rows }) {
 }
 
 export function planTree(plan) {
-  const millis = node => node['Actual Total Time'] * node['Actual Loops'];
+  // Like an operator's time, that of a write includes its inputs.
+  const millis = node => node === plan.Plan && 'Write Time' in plan ? plan['Execution Time'] : node['Total Time'];
+  const total = millis(plan.Plan) ?? plan['Execution Time'];
+  const blocks = node => node['Cached Blocks'] + node['Read Blocks'];
   const operator = node => element('li',
     element('div.operator',
       element('div', element('strong', node['Node Type']), element('code.muted', node.Description)),
       element('span.muted', 'Plan Rows' in node && `${count(node['Plan Rows'], 'row')} expected`),
-      'Actual Total Time' in node && [
-        element('span', 'Actual Rows' in node && count(node['Actual Rows'] * node['Actual Loops'], 'row')),
+      millis(node) !== undefined && [
+        element('span', 'Total Rows' in node && count(node['Total Rows'], 'row'),
+          node['Actual Loops'] > 1 && element('div.muted', `in ${count(node['Actual Loops'], 'loop')}`),
+          node['Actual Loops'] === 0 && element('div.muted', 'never executed'),
+          blocks(node) > 0
+            && element('div.muted', `${count(blocks(node), 'block')}, ${number(node['Read Blocks'])} from files`)),
         element('span', duration(millis(node))),
-        element('progress', { value: millis(node), max: millis(plan.Plan), 'aria-label': 'Share of the time' })]),
+        element('progress', { value: millis(node), max: total || 1, 'aria-label': 'Share of the time' })]),
     node.Plans && element('ul', node.Plans.map(operator)));
   const notes = plan.Notes?.map(note => note.trim()) ?? [];
+  if ('Write Time' in plan) notes.push(`Write Time: ${duration(plan['Write Time'])}`);
   for (const key of ['Peak Memory Usage', 'Disk Usage']) {
     if (plan[key]) notes.push(`${key}: ${size(plan[key] * 1024)}`);
   }

@@ -17,9 +17,11 @@ public final class CatalogTable implements ScanRel.Source {
     private final TableDef table;
     private final Catalog catalog;
     private final @Nullable AsOfVersion asOf;
+    private final @Nullable String alias;
 
     /** Creates an adapter. The catalog contains the table's partitions. */
-    public CatalogTable(TableDef table, Catalog catalog, @Nullable AsOfVersion asOf) {
+    public CatalogTable(TableDef table, Catalog catalog, @Nullable AsOfVersion asOf, @Nullable String alias) {
+        this.alias = alias;
         this.catalog = asOf == null ? catalog : asOf.view().catalog();
         this.table = table;
         this.asOf = asOf;
@@ -32,6 +34,11 @@ public final class CatalogTable implements ScanRel.Source {
 
     public TableDef table() {
         return table;
+    }
+
+    /** Returns the name of the table in the statement, for EXPLAIN. */
+    public @Nullable String alias() {
+        return alias;
     }
 
     public Catalog catalog() {

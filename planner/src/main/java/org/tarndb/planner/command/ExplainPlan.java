@@ -114,7 +114,12 @@ public record ExplainPlan(Explain options, StatementPlan explained, String name,
     }
 
     private List<String> analyze(SessionControl session) {
-        Profile profile = session.context().startProfile();
+        try (Profile profile = session.context().startProfile()) {
+            return analyze(session, profile);
+        }
+    }
+
+    private List<String> analyze(SessionControl session, Profile profile) {
         LongSupplier clock = session.database().env().clock()::nanoTime;
         long start = clock.getAsLong();
         StatementPlan executed = runExplained(session, profile);

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.tarndb.planner.exec.ColumnNames;
@@ -82,6 +83,12 @@ record JsonExplainer(Explainer options) {
         values.put("Description", node.line());
         if (plan != null) {
             addDetails(plan, node.names(), values);
+            if (plan instanceof Plan.Scan scan) {
+                values.put(
+                        "Alias",
+                        Objects.requireNonNullElse(
+                                node.names().alias(), Objects.requireNonNullElse(scan.alias(), scan.relationName())));
+            }
             if (options.estimates()) {
                 values.put("Plan Rows", Math.round(plan.estimatedRows()));
             }

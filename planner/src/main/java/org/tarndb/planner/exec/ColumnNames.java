@@ -19,18 +19,33 @@ import org.tarndb.planner.expr.Subquery;
  * @param row the columns of the node's inputs, one input after another, or the node's own if it has none
  * @param outer the columns of the enclosing queries, by correlation ID. Printing a subquery adds its own.
  * @param qualifies whether the plan combines several inputs, so that a name includes that of its table
+ * @param alias the name that tells the node's relation from other uses of it, or null if none is needed
  */
-public record ColumnNames(List<String> row, Map<Integer, List<String>> outer, boolean qualifies) {
+public record ColumnNames(
+        List<String> row,
+        Map<Integer, List<String>> outer,
+        boolean qualifies,
+        @Nullable String alias) {
     /** The limit for the name of a computed column, which could otherwise double with each node. */
     private static final int MAX_CHARACTERS = 80;
 
     public ColumnNames withRow(List<String> names) {
-        return new ColumnNames(names, outer, qualifies);
+        return new ColumnNames(names, outer, qualifies, alias);
+    }
+
+    /** Returns the name of the node's relation, followed by its alias if it needs one. */
+    public String relation(Object name) {
+        return alias == null ? name.toString() : name + " " + alias;
     }
 
     /** Returns the names for columns of a table. */
     public List<String> ofTable(String table, List<String> columns) {
-        return qualifies ? Lists.map(columns, column -> table + "." + column) : columns;
+        return qualifies ? Lists.map(columns, column -> (alias == null ? table : alias) + "." + column) : columns;
+    }
+
+    /** Returns the names for the columns of a WITH query, of which the last may be hidden and have none. */
+    public List<String> ofTable(String table, List<String> columns, int count) {
+        return ofTable(table, Lists.map(Lists.range(count), index -> nameIn(columns, index)));
     }
 
     public String column(int index) {

@@ -17,7 +17,7 @@ public record Explainer(
         }
 
         public static Node heading(String line, Node... inputs) {
-            return new Node(line, null, new ColumnNames(List.of(), Map.of(), false), List.of(inputs));
+            return new Node(line, null, new ColumnNames(List.of(), Map.of(), false, null), List.of(inputs));
         }
     }
 

@@ -1,6 +1,7 @@
 package org.tarndb.planner.exec;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.collect.Lists;
 import org.tarndb.storage.type.SqlType;
 
@@ -49,9 +50,13 @@ public interface Plan {
     /** A node that reads its input in bulk, however few of its own rows are needed. */
     interface Blocking extends Plan {}
 
-    /** A leaf that returns the rows of a plan that appears elsewhere. */
-    interface Reference extends Plan {
-        Plan query();
+    /** A node that reads a named relation. EXPLAIN shows its alias if another node reads the same relation. */
+    interface Scan extends Plan {
+        String relationName();
+
+        default @Nullable String alias() {
+            return null;
+        }
     }
 
     /** A join whose further inputs read the current row of the first. */

@@ -11,16 +11,19 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.vector.Batch;
+import org.tarndb.storage.run.BlockCounter;
 import org.tarndb.txn.memory.MemoryAccount;
+import org.tarndb.txn.memory.QueryMemory;
 
-/** The row counts and run times of the plan nodes in one execution, for EXPLAIN ANALYZE. Not thread-safe. */
-public final class Profile {
+/** The rows, times and blocks of the plan nodes in one execution, for EXPLAIN ANALYZE. Not thread-safe. */
+public final class Profile implements AutoCloseable {
     private static final double NANOS_PER_MILLI = 1e6;
 
     private final LongSupplier nanoTime;
     private final Map<Plan, Counters> nodes = new IdentityHashMap<>();
-    /** The sum of the spilled bytes of all nodes. */
-    private long attributedBytes;
+    private final @Nullable BlockCounter blocks;
+    /** The sums of the spilled bytes and the blocks of all nodes. */
+    private final Counters attributed = new Counters();
 
     private long writeNanos;
 
@@ -29,10 +32,59 @@ public final class Profile {
         long rows;
         long nanos;
         long spilledBytes;
+        long cachedBlocks;
+        long readBlocks;
+
+        void add(long spilled, long cached, long read) {
+            spilledBytes += spilled;
+            cachedBlocks += cached;
+            readBlocks += read;
+        }
     }
 
-    public Profile(LongSupplier nanoTime) {
+    /** One call of a node. It charges the node with the spills and blocks that no input has been charged with. */
+    private final class Step {
+        private final QueryMemory memory;
+        private final long startNanos = nanoTime.getAsLong();
+        private final long spilledBefore;
+        private final long cachedBefore = pendingCached();
+        private final long readBefore = pendingRead();
+
+        Step(ExecutionContext context) {
+            this.memory = context.memory();
+            this.spilledBefore = memory.spilledBytes() - attributed.spilledBytes;
+        }
+
+        void end(Counters counters) {
+            counters.nanos += nanoTime.getAsLong() - startNanos;
+            long spilled = memory.spilledBytes() - attributed.spilledBytes - spilledBefore;
+            long cached = pendingCached() - cachedBefore;
+            long read = pendingRead() - readBefore;
+            counters.add(spilled, cached, read);
+            attributed.add(spilled, cached, read);
+        }
+    }
+
+    private long pendingCached() {
+        return blocks == null ? 0 : blocks.cached() - attributed.cachedBlocks;
+    }
+
+    private long pendingRead() {
+        return blocks == null ? 0 : blocks.read() - attributed.readBlocks;
+    }
+
+    /** Takes ownership of the counter, which is null if the database has no runs. */
+    public Profile(LongSupplier nanoTime, @Nullable BlockCounter blocks) {
+        this.blocks = blocks;
         this.nanoTime = nanoTime;
+    }
+
+    /** Stops counting blocks. The totals remain available. */
+    @Override
+    public void close() {
+        if (blocks != null) {
+            blocks.close();
+        }
     }
 
     Operator open(Plan plan, ExecutionContext context) {
@@ -61,13 +113,13 @@ public final class Profile {
     }
 
     /** Starts to time several runs of a node that have no operator. */
-    public Runs startRuns(Plan plan) {
+    public Runs startRuns(Plan plan, ExecutionContext context) {
         Counters counters = nodes.computeIfAbsent(plan, unused -> new Counters());
-        long start = nanoTime.getAsLong();
+        Step step = new Step(context);
         return (loops, rows) -> {
             counters.loops += loops;
             counters.rows += rows;
-            counters.nanos += nanoTime.getAsLong() - start;
+            step.end(counters);
         };
     }
 
@@ -78,13 +130,9 @@ public final class Profile {
     }
 
     private <T> @Nullable T measure(Counters counters, ExecutionContext context, Supplier<@Nullable T> step) {
-        long start = nanoTime.getAsLong();
-        long spilledByCallers = context.memory().spilledBytes() - attributedBytes;
+        Step measured = new Step(context);
         T result = step.get();
-        counters.nanos += nanoTime.getAsLong() - start;
-        long spilled = context.memory().spilledBytes() - attributedBytes - spilledByCallers;
-        counters.spilledBytes += spilled;
-        attributedBytes += spilled;
+        measured.end(counters);
         return result;
     }
 
@@ -94,13 +142,16 @@ public final class Profile {
         return counters == null
                 ? "(never executed)"
                 : "(actual rows=" + counters.rows + " loops=" + counters.loops
+                        + (counters.cachedBlocks + counters.readBlocks > 0
+                                ? " blocks cached=" + counters.cachedBlocks + " read=" + counters.readBlocks
+                                : "")
                         + (counters.spilledBytes > 0
                                 ? " spilled=" + MemoryAccount.formatSize(counters.spilledBytes)
                                 : "")
                         + (timing ? " time=" + formatTime(counters.nanos) : "") + ")";
     }
 
-    /** Returns a node's values under PostgreSQL's keys. As there, rows and time are averages over the runs. */
+    /** Returns a node's values under PostgreSQL's keys, which hold averages over the runs, and its totals. */
     public Map<String, Object> properties(Plan plan, boolean timing) {
         Counters counters = nodes.getOrDefault(plan, new Counters());
         double loops = Math.max(1, counters.loops);
@@ -110,6 +161,14 @@ public final class Profile {
         }
         values.put("Actual Rows", BigDecimal.valueOf(counters.rows / loops).setScale(2, RoundingMode.HALF_UP));
         values.put("Actual Loops", counters.loops);
+        values.put("Total Rows", counters.rows);
+        if (timing) {
+            values.put("Total Time", millis((double) counters.nanos));
+        }
+        if (counters.cachedBlocks + counters.readBlocks > 0) {
+            values.put("Cached Blocks", counters.cachedBlocks);
+            values.put("Read Blocks", counters.readBlocks);
+        }
         if (counters.spilledBytes > 0) {
             values.put("Disk Usage", counters.spilledBytes / 1024);
         }

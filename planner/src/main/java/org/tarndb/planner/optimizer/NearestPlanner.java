@@ -176,7 +176,8 @@ final class NearestPlanner {
                         ScanPlanner.filter(request, request.conjuncts()),
                         cutoffs,
                         expected,
-                        rows * selectivity);
+                        rows * selectivity,
+                        request.source().alias());
                 return new Candidate(
                         request.source().applyAsOf(scan), PREPARE + rows * SKETCH + expected * NEIGHBOR, true);
             }

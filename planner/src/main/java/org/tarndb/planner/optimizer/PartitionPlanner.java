@@ -85,7 +85,7 @@ final class PartitionPlanner implements PartitionScan.Inputs {
         Function<RequiredProperties, PartitionPlanner> planners = required -> new PartitionPlanner(
                 new Request(
                         unused -> selectivity,
-                        new CatalogTable(table, request.source().catalog(), null),
+                        new CatalogTable(table, request.source().catalog(), null, null),
                         request.conjuncts(),
                         request.fields(),
                         Request.fieldSet(
@@ -100,7 +100,14 @@ final class PartitionPlanner implements PartitionScan.Inputs {
             List<Integer> columns =
                     Lists.concat(Lists.map(request.fields(), request.source()::column), List.of(TableColumns.DISTANCE));
             PartitionScan scan = new PartitionScan(
-                    pruning.selection(), columns, planner.distanceOrder(), false, null, rows, planner);
+                    pruning.selection(),
+                    columns,
+                    planner.distanceOrder(),
+                    false,
+                    null,
+                    rows,
+                    planner,
+                    request.source().alias());
             scan.planAll(view, statistics.guards().execution());
             return new Candidate(
                     request.source().applyAsOf(scan), one == null ? 0 : one.cost() * pruning.scale(), true);
@@ -118,7 +125,8 @@ final class PartitionPlanner implements PartitionScan.Inputs {
                 followsKey,
                 lookup(request),
                 rows,
-                planner);
+                planner,
+                request.source().alias());
         if (scan.lookup() == null || pruning.selection().bounds() == null) {
             scan.planAll(view, statistics.guards().execution());
         }
@@ -154,8 +162,8 @@ final class PartitionPlanner implements PartitionScan.Inputs {
         return access.isUniqueLookup()
                         && access.residual().isEmpty()
                         && request.source().hasValidKeys()
-                ? (KeyLookup)
-                        access.plan(Lists.map(request.fields(), request.source()::column), ScanOrder.FORWARD, null, 1)
+                ? (KeyLookup) access.plan(
+                        Lists.map(request.fields(), request.source()::column), ScanOrder.FORWARD, null, 1, null)
                 : null;
     }
 
@@ -177,7 +185,7 @@ final class PartitionPlanner implements PartitionScan.Inputs {
                             ? Math.min(1, estimator.keys().rows(best) / Math.max(1, current.rows(partition)))
                             : request.selectivity().applyAsDouble(conditions);
                 },
-                new CatalogTable(partition, request.source().catalog(), null),
+                new CatalogTable(partition, request.source().catalog(), null, null),
                 Lists.map(
                         request.conjuncts(),
                         conjunct -> Exprs.replaceColumns(

@@ -396,8 +396,8 @@ final class ScanPlanner {
                 : Exprs.remapColumns(
                         ProjectFilterPlanner.inEvaluationOrder(access.residual()), request.fields::indexOf);
         return indexOnly
-                ? access.scan(true, request.columnsUsed(access.residual()), order, filter, rows)
-                : access.plan(columnsToRead(request, access.residual()), order, filter, rows);
+                ? access.scan(true, request.columnsUsed(access.residual()), order, filter, rows, request.source.alias())
+                : access.plan(columnsToRead(request, access.residual()), order, filter, rows, request.source.alias());
     }
 
     /** Returns the cost for each row of the conditions that an inverted index could answer instead. */
@@ -444,7 +444,8 @@ final class ScanPlanner {
                 descending,
                 new InvertedScan.Rows(columns, filter(request, request.conjuncts)),
                 new InvertedScan.Rows(exactColumns, filter(request, access.unused())),
-                rows);
+                rows,
+                request.source.alias());
     }
 
     static @Nullable CompiledExpr filter(Request request, List<Expr> conjuncts) {

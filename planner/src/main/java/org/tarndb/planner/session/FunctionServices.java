@@ -233,7 +233,8 @@ class FunctionServices implements SessionServices {
 
     @Override
     public TransactionSnapshot transactions(@Nullable ReadView view) {
-        Transaction transaction = view == null ? statementTransaction() : session.transaction().writing();
+        Transaction transaction =
+                view == null ? statementTransaction() : session.transaction().writing();
         if (transaction != null && transaction.state().isInSandbox()) {
             throw new BlockingRequiredException("It reads the snapshot of running transactions.");
         }
@@ -245,7 +246,8 @@ class FunctionServices implements SessionServices {
         TransactionSnapshot snapshot = read.transactions();
         if (snapshot == null || !database().isLeader()) {
             throw new TarnException(
-                            ErrorCode.OBJECT_NOT_IN_STATE, "running transactions are known only to the cluster's leader")
+                            ErrorCode.OBJECT_NOT_IN_STATE,
+                            "running transactions are known only to the cluster's leader")
                     .withHint("Run the query in a new transaction on the leader.");
         }
         return snapshot;

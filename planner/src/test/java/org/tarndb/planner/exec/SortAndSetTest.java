@@ -150,6 +150,8 @@ class SortAndSetTest {
                 "ROW",
                 "OID_ALIAS",
                 "SYSTEM",
+                "PG_SNAPSHOT",
+                "TXID_SNAPSHOT",
                 "REFCURSOR",
                 "VOID"
             },
@@ -286,16 +288,16 @@ class SortAndSetTest {
     void recursionEndsAfterEmptyIteration() {
         List<SqlType> types = List.of(SqlType.BIGINT);
         Expr column = new ColumnRef(0, SqlType.BIGINT, false);
-        Plan next = Project.of(
-                new WorkTableScan(1, types, 1), List.of(Call.of(Intrinsic.ADD, SqlType.BIGINT, column, number(1))));
+        WorkTableScan work = new WorkTableScan(1, "t", List.of("n"), types, 1);
+        Plan next = Project.of(work, List.of(Call.of(Intrinsic.ADD, SqlType.BIGINT, column, number(1))));
         Plan step = Filter.of(next, Call.of(Intrinsic.LESS_OR_EQUAL, SqlType.BOOLEAN, column, number(5)), 1);
         Plan seed = ValuesScan.of(List.of(List.of(number(1)), List.of(number(2))), types);
         assertEquals(
                 List.of("[1]", "[2]", "[2]", "[3]", "[3]", "[4]", "[4]", "[5]", "[5]"),
-                PlanRunner.sorted(PlanRunner.run(new RecursiveUnion(seed, step, 1, false, 1))));
+                PlanRunner.sorted(PlanRunner.run(new RecursiveUnion(seed, step, work, false, 1))));
         assertEquals(
                 List.of("[1]", "[2]", "[3]", "[4]", "[5]"),
-                PlanRunner.sorted(PlanRunner.run(new RecursiveUnion(seed, step, 1, true, 1))));
+                PlanRunner.sorted(PlanRunner.run(new RecursiveUnion(seed, step, work, true, 1))));
     }
 
     @Test

@@ -226,6 +226,7 @@ public final class Run {
     Block data(Block index, int block, boolean fillCache, @Nullable ReadAhead ahead) {
         if (cached(index.children, block) instanceof Block data) {
             directory.cacheHits.increment();
+            BlockCounter.count(directory, true);
             return data;
         }
         directory.cacheMisses.increment();
@@ -258,6 +259,7 @@ public final class Run {
     /** @param isTransient whether the block is needed only until the scan reads its next one */
     Block readData(Block index, int block, @Nullable ReadAhead ahead, boolean isTransient) {
         directory.blockReads.increment();
+        BlockCounter.count(directory, false);
         return readBlock(index.handle(block, 0), 0, ahead, isTransient);
     }
 

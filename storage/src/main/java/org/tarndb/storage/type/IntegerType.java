@@ -10,8 +10,7 @@ import org.tarndb.storage.pattern.LazyPattern;
 
 /** The SMALLINT, INTEGER and BIGINT types, and OID, which is the only one with a precision. */
 final class IntegerType extends LongType {
-    static final LazyPattern UNSIGNED =
-            new LazyPattern("\\s*+[-+]?(0[xX]\\p{XDigit}++|0[0-7]*+|[1-9]\\d*+)\\s*+");
+    static final LazyPattern UNSIGNED = new LazyPattern("\\s*+[-+]?(0[xX]\\p{XDigit}++|0[0-7]*+|[1-9]\\d*+)\\s*+");
 
     IntegerType(TypeKind kind, int precision) {
         super(

@@ -13,7 +13,6 @@ import java.util.List;
 public record TransactionSnapshot(long xmin, long xmax, List<Long> running) {
     /** Returns whether a transaction had committed or rolled back. The ID is unsigned. */
     public boolean hasEnded(long id) {
-        return Long.compareUnsigned(id, xmax) < 0
-                && Collections.binarySearch(running, id, Long::compareUnsigned) < 0;
+        return Long.compareUnsigned(id, xmax) < 0 && Collections.binarySearch(running, id, Long::compareUnsigned) < 0;
     }
 }

@@ -51,7 +51,8 @@ public record TransactionId(long epoch, long number) {
     /** Returns the numeric form, which sorts by epoch and then by number. Throws LIMIT_EXCEEDED if it would overflow. */
     public long xid() {
         if (number >> NUMBER_BITS != 0 || epoch >> (Long.SIZE - 1 - NUMBER_BITS) != 0) {
-            throw new TarnException(ErrorCode.LIMIT_EXCEEDED, "transaction ID " + this + " is out of range for type xid8");
+            throw new TarnException(
+                    ErrorCode.LIMIT_EXCEEDED, "transaction ID " + this + " is out of range for type xid8");
         }
         return epoch << NUMBER_BITS | number;
     }

@@ -206,7 +206,10 @@ final class CommonTableDefinition {
         if (correlated) {
             markDependents(reader);
         }
-        return new AnalyzedQuery(environment.compilation().scan(this), result.columns());
+        List<String> labels = Lists.map(result.columns(), OutputColumn::label);
+        String alias =
+                reference.alias() == null ? null : reference.alias().name().text();
+        return new AnalyzedQuery(environment.compilation().scan(this, labels, alias), result.columns());
     }
 
     /** As in PostgreSQL, {@code *} includes the columns of SEARCH and CYCLE only at the level of the WITH clause. */
@@ -288,6 +291,9 @@ final class CommonTableDefinition {
             inner = declare(query.with(), query.body(), inner);
             body = query.body();
         }
+        if (body instanceof ModifyingQuery statement) {
+            environment.compilation().nameStatement(statement, node.name().text());
+        }
         AnalyzedQuery query =
                 mayRecurse && body instanceof SetOperation union && union.operator() == SetOperation.Operator.UNION
                         ? analyzeUnion(union, inner)
@@ -355,10 +361,10 @@ final class CommonTableDefinition {
         List<ResultColumn> columns = added == null ? declared : Lists.concat(declared, added.columns());
         List<SqlType> types = columns.stream().map(ResultColumn::type).toList();
         int id = compilation.newWorkTableId();
+        WorkTableScan scan = new WorkTableScan(
+                id, node.name().text(), Lists.map(columns, ResultColumn::label), types, WORK_TABLE_ROWS);
         workTable = AnalyzedQuery.of(
-                OperatorRel.leaf(compilation.cluster(), new WorkTableScan(id, types, WORK_TABLE_ROWS), List.of())
-                        .asNonRepeatable(),
-                columns);
+                OperatorRel.leaf(compilation.cluster(), scan, List.of()).asNonRepeatable(), columns);
         AnalyzedQuery step = new QueryAnalyzer(inner.withRecursionBarrier(null)).analyze(union.right());
         List<OutputColumn> first = new ArrayList<>(seed.columns());
         for (int i = 0; recursive && fallback.hasLocale() && i < first.size(); i++) {
@@ -404,7 +410,7 @@ final class CommonTableDefinition {
                         plans -> new RecursiveUnion(
                                 plans.get(0),
                                 plans.get(1),
-                                id,
+                                scan,
                                 !union.all(),
                                 plans.get(0).estimatedRows() + plans.get(1).estimatedRows() * ESTIMATED_ITERATIONS))),
                 columns);

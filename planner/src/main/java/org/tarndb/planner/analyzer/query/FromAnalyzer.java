@@ -277,8 +277,9 @@ record FromAnalyzer(Environment environment, Environment lateral, Environment ou
                         policies,
                         version == null ? null : version.catalog());
         boolean locked = locks.lockTable(row, context, policies);
+        RowScope.Relation relation = row.relations().get(0);
         RelNode rows =
-                rowsOf(table, version, row.relations().get(0).source() instanceof NamedTable named && named.only());
+                rowsOf(table, version, relation.source() instanceof NamedTable named && named.only(), relation.name());
         return new FromItem(policies == null ? rows : visibleRows(rows, row, policies, locked), row, false);
     }
 
@@ -294,10 +295,10 @@ record FromAnalyzer(Environment environment, Environment lateral, Environment ou
         return Literal.TRUE.equals(visible) ? rows : OperatorRel.barrier(Rels.filter(rows, visible));
     }
 
-    private RelNode rowsOf(TableDef table, @Nullable AsOfVersion version, boolean only) {
+    private RelNode rowsOf(TableDef table, @Nullable AsOfVersion version, boolean only, @Nullable String alias) {
         RelNode rows = environment
                 .compilation()
-                .scan(new CatalogTable(table, environment.context().names().catalog(), version));
+                .scan(new CatalogTable(table, environment.context().names().catalog(), version, alias));
         return only && table.isPartitioned() ? Rels.filter(rows, Literal.FALSE) : rows;
     }
 
@@ -334,7 +335,15 @@ record FromAnalyzer(Environment environment, Environment lateral, Environment ou
         }
         ViewDef triggered = target.triggeredView();
         RelNode rows = triggered == null
-                ? restrict(rowsOf(target.table(), null, target.base() == null && node.only()), target.policies())
+                ? restrict(
+                        rowsOf(
+                                target.table(),
+                                null,
+                                target.base() == null && node.only(),
+                                node.alias() == null
+                                        ? null
+                                        : node.alias().name().text()),
+                        target.policies())
                 : asScan(triggered);
         for (WriteTarget level : target.views()) {
             rows = environment.subqueries().filter(rows, level.condition());

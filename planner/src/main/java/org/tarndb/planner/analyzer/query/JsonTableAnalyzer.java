@@ -59,7 +59,8 @@ final class JsonTableAnalyzer {
                         environment.compilation().cluster(),
                         List.of(new FunctionScan.SetCall(call, arguments)),
                         false,
-                        false),
+                        false,
+                        List.of()),
                 columns);
     }
 

@@ -3,6 +3,7 @@ package org.tarndb.planner.analyzer.query;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -83,6 +84,7 @@ public final class QueryCompilation implements QueryPlanner {
     private final Subqueries subqueries = new Subqueries(this);
     private final List<AsOfVersion> asOfVersions = new ArrayList<>();
     private final Map<RelNode, CommonTableDefinition> commonTableScans = new HashMap<>();
+    private final Map<ModifyingQuery, String> statementNames = new IdentityHashMap<>(0);
     private final Map<TableDef, TableTerms> terms = new ConcurrentHashMap<>(2);
     private final Set<SubPlan> subPlans = new LinkedHashSet<>();
     private Environment environment = Environment.root(this);
@@ -242,6 +244,11 @@ public final class QueryCompilation implements QueryPlanner {
         return new ScanRel(cluster, table);
     }
 
+    /** Records the name that WITH gives a data-modifying statement, before it is planned. */
+    void nameStatement(ModifyingQuery node, String name) {
+        statementNames.put(node, name);
+    }
+
     /**
      * Plans a data-modifying statement in WITH. Subplans are listed in dependency order, which is the order of the
      * changes.
@@ -255,10 +262,14 @@ public final class QueryCompilation implements QueryPlanner {
         // The subplans belong to the whole statement.
         Plan input = plan.operators() instanceof WithSubPlans root ? root.input() : plan.operators();
         SubPlan subPlan = SubPlan.required(
-                node.statement().table().last().text(),
+                statementNames.getOrDefault(
+                        node, node.statement().table().last().text()),
                 new ModifyScan(plan, input != null ? input : new ValuesScan(List.of(List.of()), List.of())));
         subPlans.add(subPlan);
-        return AnalyzedQuery.of(OperatorRel.leaf(cluster, new CteScan(subPlan), List.of()), plan.columns());
+        return AnalyzedQuery.of(
+                OperatorRel.leaf(
+                        cluster, new CteScan(subPlan, Lists.map(plan.columns(), ResultColumn::label), null), List.of()),
+                plan.columns());
     }
 
     RelNode values(List<List<Expr>> rows) {
@@ -269,14 +280,14 @@ public final class QueryCompilation implements QueryPlanner {
     }
 
     /** Creates a scan that is replaced by the table's query if the table turns out not to need materialization. */
-    RelNode scan(CommonTableDefinition table) {
+    RelNode scan(CommonTableDefinition table, List<String> columns, @Nullable String alias) {
         OperatorRel scan = new OperatorRel(
                 cluster,
                 List.of(),
                 table.rel().getRowType(),
                 List.of(),
                 false,
-                inputs -> new CteScan(plan(table.subPlan(), table.rel())));
+                inputs -> new CteScan(plan(table.subPlan(), table.rel()), columns, alias));
         scan = table.isCorrelated() ? scan.asNonRepeatable() : scan;
         commonTableScans.put(scan, table);
         return scan;

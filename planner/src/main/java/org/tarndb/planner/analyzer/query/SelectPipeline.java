@@ -320,7 +320,7 @@ final class SelectPipeline {
             // A correlated join streams the function's rows in order, whereas a cross join would buffer them.
             outer.capture(Literal.TRUE);
         }
-        RelNode sets = TableFunctionAnalyzer.scan(rel.getCluster(), scans, false, true);
+        RelNode sets = TableFunctionAnalyzer.scan(rel.getCluster(), scans, false, true, List.of());
         rel = outer.join(rel, environment.compilation().numbered(sets), JoinRelType.INNER);
     }
 }

@@ -13,6 +13,7 @@ import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.FunctionCall;
 import org.tarndb.parser.ast.query.TableFunction;
+import org.tarndb.parser.ast.query.TableReference.TableAlias;
 import org.tarndb.planner.algebra.OperatorRel;
 import org.tarndb.planner.algebra.SnapshotRelation;
 import org.tarndb.planner.analyzer.BindContext;
@@ -26,6 +27,7 @@ import org.tarndb.planner.analyzer.SnapshotArguments;
 import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.catalog.ColumnLabels;
+import org.tarndb.planner.collect.Lists;
 import org.tarndb.planner.exec.SnapshotSource;
 import org.tarndb.planner.exec.scan.FunctionScan;
 import org.tarndb.planner.expr.Call;
@@ -209,7 +211,24 @@ record TableFunctionAnalyzer(Environment environment, TableFunction node) {
             results.set(i, results.get(i).map(row -> checkResult(call, row)));
         }
         return new AnalyzedQuery(
-                scan(environment.compilation().cluster(), calls, node.withOrdinality(), false), results);
+                scan(environment.compilation().cluster(), calls, node.withOrdinality(), false, aliasedNames(columns)),
+                results);
+    }
+
+    /** Returns the names that the item's alias gives its columns, or none if it has no alias. */
+    private List<String> aliasedNames(List<ResultColumn> columns) {
+        TableAlias alias = node.alias();
+        if (alias == null) {
+            return List.of();
+        }
+        // The aliases of a row's columns apply only after it has been expanded.
+        boolean renames = Lists.noneMatch(columns, column -> column.type().kind() == TypeKind.ROW);
+        return Lists.map(Lists.range(columns.size()), i -> {
+            String name = renames && i < alias.columns().size()
+                    ? alias.columns().get(i).text()
+                    : columns.get(i).label();
+            return name.equals(alias()) ? name : alias() + "." + name;
+        });
     }
 
     /** Replaces {@code unnest(a, b)} with one call for each array. */
@@ -278,7 +297,8 @@ record TableFunctionAnalyzer(Environment environment, TableFunction node) {
         List<OutputColumn> columns =
                 List.of(OutputColumn.of(alias(), checkResult(callOf(node), new ColumnRef(0, row, true))));
         FunctionScan.SetCall call = new FunctionScan.SetCall(bound.overload().withResultType(row), bound.arguments());
-        return new AnalyzedQuery(scan(environment.compilation().cluster(), List.of(call), false, false), columns);
+        return new AnalyzedQuery(
+                scan(environment.compilation().cluster(), List.of(call), false, false, List.of()), columns);
     }
 
     /** Returns the row type of a column definition list, after checking it against the function. */
@@ -331,10 +351,14 @@ record TableFunctionAnalyzer(Environment environment, TableFunction node) {
     }
 
     static RelNode scan(
-            RelOptCluster cluster, List<FunctionScan.SetCall> calls, boolean ordinality, boolean inSelectList) {
+            RelOptCluster cluster,
+            List<FunctionScan.SetCall> calls,
+            boolean ordinality,
+            boolean inSelectList,
+            List<String> labels) {
         return OperatorRel.leaf(
                 cluster,
-                FunctionScan.of(calls, ordinality, inSelectList),
+                FunctionScan.of(calls, ordinality, inSelectList, labels),
                 // A stored function is listed itself, so that the optimizer sees its volatility.
                 calls.stream()
                         .flatMap(call -> call.function().definition().routine() == null

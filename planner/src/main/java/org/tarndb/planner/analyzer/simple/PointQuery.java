@@ -79,7 +79,8 @@ public final class PointQuery implements QueryPlan {
                                     project.expressions(),
                                     output -> output.source() instanceof ColumnRef column
                                             ? lookup.columns().get(column.index())
-                                            : TableColumns.UNUSED));
+                                            : TableColumns.UNUSED),
+                            null);
         }
         return plan instanceof PartitionScan scan ? scan.lookup() : plan instanceof KeyLookup lookup ? lookup : null;
     }

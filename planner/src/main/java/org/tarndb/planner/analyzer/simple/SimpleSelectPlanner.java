@@ -228,7 +228,8 @@ public final class SimpleSelectPlanner {
                 scannedColumns(table),
                 ScanOrder.FORWARD,
                 filter,
-                access.isUniqueLookup() ? 1 : access.isBounded() ? RANGE_SCAN_ESTIMATE : FULL_SCAN_ESTIMATE);
+                access.isUniqueLookup() ? 1 : access.isBounded() ? RANGE_SCAN_ESTIMATE : FULL_SCAN_ESTIMATE,
+                null);
     }
 
     private List<Integer> scannedColumns(TableDef table) {

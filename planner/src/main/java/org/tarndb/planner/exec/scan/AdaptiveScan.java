@@ -16,10 +16,20 @@ import org.tarndb.storage.type.SqlType;
  * @param maxRejected the number of rows after which the scan is abandoned if none has matched
  * @param input the plan that runs instead, which returns the same rows in the required order
  */
-public record AdaptiveScan(TableScan scan, long maxRejected, Plan input) implements Plan.Unary {
+public record AdaptiveScan(TableScan scan, long maxRejected, Plan input) implements Plan.Unary, Plan.Scan {
+    @Override
+    public @Nullable String alias() {
+        return scan.alias();
+    }
+
     @Override
     public double estimatedRows() {
         return scan.estimatedRows();
+    }
+
+    @Override
+    public String relationName() {
+        return scan.relationName();
     }
 
     @Override

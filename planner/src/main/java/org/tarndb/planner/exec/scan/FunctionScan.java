@@ -37,9 +37,14 @@ import org.tarndb.storage.type.SqlType;
  * @param arguments the compiled arguments of each call
  * @param ordinality whether to append a column that numbers the rows from 1
  * @param inSelectList whether the calls are in a select list, where even a volatile SQL function yields row by row
+ * @param labels the names of the output columns for EXPLAIN, or none to use those that the functions declare
  */
 public record FunctionScan(
-        List<ResolvedCall> functions, List<List<CompiledExpr>> arguments, boolean ordinality, boolean inSelectList)
+        List<ResolvedCall> functions,
+        List<List<CompiledExpr>> arguments,
+        boolean ordinality,
+        boolean inSelectList,
+        List<String> labels)
         implements Plan {
     private static final int DEFAULT_ROWS = 100;
 
@@ -49,7 +54,7 @@ public record FunctionScan(
     /** A call whose arguments do not refer to input columns. */
     public record SetCall(ResolvedCall function, List<Expr> arguments) {}
 
-    public static FunctionScan of(List<SetCall> calls, boolean ordinality, boolean inSelectList) {
+    public static FunctionScan of(List<SetCall> calls, boolean ordinality, boolean inSelectList, List<String> labels) {
         return new FunctionScan(
                 calls.stream().map(SetCall::function).toList(),
                 calls.stream()
@@ -57,7 +62,8 @@ public record FunctionScan(
                                 Call.of(call.function(), call.arguments()).arguments()))
                         .toList(),
                 ordinality,
-                inSelectList);
+                inSelectList,
+                labels);
     }
 
     @Override
@@ -72,6 +78,9 @@ public record FunctionScan(
 
     @Override
     public List<String> outputNames(ColumnNames names) {
+        if (!labels.isEmpty()) {
+            return labels;
+        }
         List<String> output = new ArrayList<>();
         for (ResolvedCall function : functions) {
             function.columns()

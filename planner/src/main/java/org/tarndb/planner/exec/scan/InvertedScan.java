@@ -27,8 +27,14 @@ import org.tarndb.txn.view.TableView;
  * @param exact how to read a row otherwise. The output differs only in columns that the parent does not use.
  */
 public record InvertedScan(
-        TableDef table, InvertedCondition condition, boolean descending, Rows recheck, Rows exact, double estimatedRows)
-        implements Plan {
+        TableDef table,
+        InvertedCondition condition,
+        boolean descending,
+        Rows recheck,
+        Rows exact,
+        double estimatedRows,
+        @Nullable String alias)
+        implements Plan.Scan {
 
     private static final long MAX_SORT_BYTES = 4 << 20;
     private static final long MIN_SORT_BYTES = 16 << 10;
@@ -48,8 +54,14 @@ public record InvertedScan(
     }
 
     @Override
+    public String relationName() {
+        return table.name().name();
+    }
+
+    @Override
     public String describe(ColumnNames names) {
-        return "InvertedScan " + table.name() + " (" + TableColumns.names(table, recheck.columns) + ") keys "
+        return "InvertedScan " + names.relation(table.name()) + " (" + TableColumns.names(table, recheck.columns)
+                + ") keys "
                 + condition.describe(names) + (descending ? " descending" : "")
                 + names.clause(" where ", recheck.filter);
     }

@@ -24,14 +24,19 @@ import org.tarndb.txn.view.TableView;
  *     accepts
  * @param columns the output columns, numbered as in {@link TableColumns}
  */
-public record KeyLookup(TableDef table, List<CompiledExpr> key, List<Integer> columns) implements Plan {
+public record KeyLookup(
+        TableDef table,
+        List<CompiledExpr> key,
+        List<Integer> columns,
+        @Nullable String alias) implements Plan.Scan {
     public KeyLookup {
         key = List.copyOf(key);
         columns = List.copyOf(columns);
     }
 
-    public static KeyLookup of(TableDef table, List<? extends Expr> key, List<Integer> columns) {
-        return new KeyLookup(table, ExprCompiler.compileAll(key), columns);
+    public static KeyLookup of(
+            TableDef table, List<? extends Expr> key, List<Integer> columns, @Nullable String alias) {
+        return new KeyLookup(table, ExprCompiler.compileAll(key), columns, alias);
     }
 
     @Override
@@ -50,8 +55,14 @@ public record KeyLookup(TableDef table, List<CompiledExpr> key, List<Integer> co
     }
 
     @Override
+    public String relationName() {
+        return table.name().name();
+    }
+
+    @Override
     public String describe(ColumnNames names) {
-        return "KeyLookup " + table.name() + " (" + TableColumns.names(table, columns) + ") key = " + names.of(key);
+        return "KeyLookup " + names.relation(table.name()) + " (" + TableColumns.names(table, columns) + ") key = "
+                + names.of(key);
     }
 
     @Override

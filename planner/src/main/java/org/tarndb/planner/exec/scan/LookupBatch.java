@@ -30,7 +30,7 @@ public final class LookupBatch {
     /** Creates an empty batch with a number of positions. */
     public LookupBatch(KeyLookup lookup, ExecutionContext context, int capacity) {
         Profile profile = context.profile();
-        this.runs = profile == null ? null : profile.startRuns(lookup);
+        this.runs = profile == null ? null : profile.startRuns(lookup, context);
         this.lookup = lookup;
         this.context = context;
         this.view = context.table(lookup.table());

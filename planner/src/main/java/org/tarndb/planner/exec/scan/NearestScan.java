@@ -36,8 +36,9 @@ public record NearestScan(
         @Nullable CompiledExpr filter,
         List<Cutoff> cutoffs,
         double expectedRows,
-        double estimatedRows)
-        implements Plan {
+        double estimatedRows,
+        @Nullable String alias)
+        implements Plan.Scan {
 
     /** More candidates make a pass over the index slower, and a second pass less likely. */
     private static final int SPARE_CANDIDATES = 12;
@@ -69,8 +70,14 @@ public record NearestScan(
     }
 
     @Override
+    public String relationName() {
+        return table.name().name();
+    }
+
+    @Override
     public String describe(ColumnNames names) {
-        return "NearestScan " + table.name() + " (" + TableColumns.names(table, columns) + ") using " + index.name()
+        return "NearestScan " + names.relation(table.name()) + " (" + TableColumns.names(table, columns) + ") using "
+                + index.name()
                 + (index.shape().centroids().isEmpty() ? "" : " by lists")
                 + names.clause(" where ", filter);
     }

@@ -27,7 +27,7 @@ import org.tarndb.txn.view.ReadView;
  * is made when an execution first needs it, so the cost of a statement does not depend on the partitions that it skips.
  * Thread-safe.
  */
-public final class PartitionScan implements Plan {
+public final class PartitionScan implements Plan.Scan {
     /** The number of partitions that {@link #planAll} plans. */
     private static final int MAX_PLANNED_AHEAD = 64;
 
@@ -66,6 +66,7 @@ public final class PartitionScan implements Plan {
     private final @Nullable KeyLookup lookup;
     private final double estimatedRows;
     private final Inputs planner;
+    private final @Nullable String alias;
 
     /**
      * Creates a scan.
@@ -82,7 +83,9 @@ public final class PartitionScan implements Plan {
             boolean followsKey,
             @Nullable KeyLookup lookup,
             double estimatedRows,
-            Inputs planner) {
+            Inputs planner,
+            @Nullable String alias) {
+        this.alias = alias;
         this.selection = selection;
         this.columns = columns;
         this.order = order;
@@ -94,6 +97,11 @@ public final class PartitionScan implements Plan {
 
     public TableDef table() {
         return selection.table;
+    }
+
+    @Override
+    public @Nullable String alias() {
+        return alias;
     }
 
     public @Nullable KeyLookup lookup() {
@@ -142,8 +150,13 @@ public final class PartitionScan implements Plan {
     }
 
     @Override
+    public String relationName() {
+        return table().name().name();
+    }
+
+    @Override
     public String describe(ColumnNames names) {
-        return "PartitionScan " + table().name() + " (" + selection.ids.size() + " of "
+        return "PartitionScan " + names.relation(table().name()) + " (" + selection.ids.size() + " of "
                 + selection.partitions().ids().size() + " partitions)"
                 + (selection.bounds == null ? "" : " key " + selection.bounds.describe(names))
                 + (order.isEmpty()

@@ -44,20 +44,21 @@ public record TableScan(
         KeyBounds bounds,
         ScanOrder order,
         @Nullable CompiledExpr filter,
-        double estimatedRows)
-        implements Plan {
+        double estimatedRows,
+        @Nullable String alias)
+        implements Plan.Scan {
     public TableScan {
         columns = List.copyOf(columns);
     }
 
     public TableScan withColumns(List<Integer> changed) {
-        return new TableScan(table, index, indexOnly, changed, bounds, order, filter, estimatedRows);
+        return new TableScan(table, index, indexOnly, changed, bounds, order, filter, estimatedRows, alias);
     }
 
     /** Returns the same scan, but only of the first key with each value of some leading key parts. */
     public TableScan withGroupParts(int parts, double rows) {
         ScanOrder loose = new ScanOrder(order.descending(), 0, false, parts, order.reversedParts());
-        return new TableScan(table, index, indexOnly, columns, bounds, loose, filter, rows);
+        return new TableScan(table, index, indexOnly, columns, bounds, loose, filter, rows, alias);
     }
 
     @Override
@@ -71,13 +72,19 @@ public record TableScan(
     }
 
     @Override
+    public String relationName() {
+        return table.name().name();
+    }
+
+    @Override
     public String describe(ColumnNames names) {
-        String source = "TableScan " + table.name();
+        String source = "TableScan " + names.relation(table.name());
         if (index != null) {
             String predicate = index.shape().predicate();
-            source = (indexOnly ? "IndexOnlyScan " : "IndexScan ") + table.name() + " by " + index.name()
-                    + expressions(index)
-                    + (predicate == null ? "" : " of rows with " + StoredSql.withoutIds(predicate));
+            source =
+                    (indexOnly ? "IndexOnlyScan " : "IndexScan ") + names.relation(table.name()) + " by " + index.name()
+                            + expressions(index)
+                            + (predicate == null ? "" : " of rows with " + StoredSql.withoutIds(predicate));
         }
         return source + " (" + TableColumns.names(table, columns) + ")"
                 + (bounds.isAll() ? "" : " key " + bounds.describe(names)) + order

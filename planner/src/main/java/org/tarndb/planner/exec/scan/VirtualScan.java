@@ -33,7 +33,7 @@ public record VirtualScan(
         List<Integer> fields,
         @Nullable Search search,
         double estimatedRows)
-        implements Plan {
+        implements Plan.Scan {
     /** A supplier of rows. Plans are shared, so implementations must not capture a transaction or session. */
     @FunctionalInterface
     public interface Source {
@@ -61,12 +61,17 @@ public record VirtualScan(
 
     @Override
     public List<String> outputNames(ColumnNames names) {
-        return names.ofTable(name.substring(name.indexOf('.') + 1), columnNames);
+        return names.ofTable(relationName(), columnNames);
+    }
+
+    @Override
+    public String relationName() {
+        return name.substring(name.indexOf('.') + 1);
     }
 
     @Override
     public String describe(ColumnNames names) {
-        return "VirtualScan " + name
+        return "VirtualScan " + names.relation(name)
                 + (search == null ? "" : " " + search.column + " " + search.bounds.describe(names));
     }
 

@@ -17,7 +17,7 @@ import org.tarndb.storage.type.SqlType;
  *
  * @param distinct true for UNION, which discards rows that were already produced; false for UNION ALL
  */
-public record RecursiveUnion(Plan seed, Plan step, int workTableId, boolean distinct, double estimatedRows)
+public record RecursiveUnion(Plan seed, Plan step, WorkTableScan workTable, boolean distinct, double estimatedRows)
         implements Plan {
 
     @Override
@@ -32,7 +32,12 @@ public record RecursiveUnion(Plan seed, Plan step, int workTableId, boolean dist
 
     @Override
     public String describe(ColumnNames names) {
-        return "RecursiveUnion" + (distinct ? "" : " ALL") + " work table " + workTableId;
+        return "RecursiveUnion" + (distinct ? "" : " ALL") + " " + workTable.name();
+    }
+
+    @Override
+    public List<String> outputNames(ColumnNames names) {
+        return workTable.outputNames(names);
     }
 
     @Override
@@ -65,7 +70,7 @@ public record RecursiveUnion(Plan seed, Plan step, int workTableId, boolean dist
         public @Nullable Batch next() {
             if (workTable != null) {
                 // Another reference to the same query may have run since the last call.
-                context.setWorkTable(plan.workTableId(), workTable);
+                context.setWorkTable(plan.workTable().workTableId(), workTable);
             }
             while (true) {
                 context.cancellation().throwIfCancelled();
@@ -94,7 +99,7 @@ public record RecursiveUnion(Plan seed, Plan step, int workTableId, boolean dist
             }
             workTable = collected;
             collected = newBuffer();
-            context.setWorkTable(plan.workTableId(), workTable);
+            context.setWorkTable(plan.workTable().workTableId(), workTable);
             iteration = plan.step().open(context);
             return true;
         }

@@ -1,6 +1,7 @@
 package org.tarndb.planner.exec.setop;
 
 import java.util.List;
+import org.tarndb.planner.collect.Lists;
 import org.tarndb.planner.exec.ColumnNames;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Operator;
@@ -8,11 +9,18 @@ import org.tarndb.planner.exec.Plan;
 import org.tarndb.storage.type.SqlType;
 
 /** A scan of the rows produced by the previous iteration of an enclosing {@link RecursiveUnion}. */
-public record WorkTableScan(int workTableId, List<SqlType> outputTypes, double estimatedRows) implements Plan {
+public record WorkTableScan(
+        int workTableId, String name, List<String> columns, List<SqlType> outputTypes, double estimatedRows)
+        implements Plan {
 
     @Override
     public String describe(ColumnNames names) {
-        return "WorkTableScan " + workTableId;
+        return "WorkTableScan " + name;
+    }
+
+    @Override
+    public List<String> outputNames(ColumnNames names) {
+        return Lists.map(columns, column -> name + "." + column);
     }
 
     @Override

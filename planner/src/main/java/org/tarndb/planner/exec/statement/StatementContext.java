@@ -36,6 +36,8 @@ import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.lsm.StoreManager;
+import org.tarndb.storage.run.BlockCounter;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.StatementScope;
@@ -286,9 +288,11 @@ public final class StatementContext implements PooledContext, VersionResolver {
         host.readListener.accept(rows);
     }
 
-    /** Starts measuring the operators that this execution opens. */
+    /** Starts measuring the operators that this execution opens. The caller must close the profile. */
     public Profile startProfile() {
-        profile = new Profile(env().clock()::nanoTime);
+        StoreManager stores = host.database.stores();
+        profile = new Profile(
+                env().clock()::nanoTime, stores.hasDirectory() ? new BlockCounter(stores.directory()) : null);
         return profile;
     }
 

@@ -12,15 +12,26 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 
 /** A scan of a materialized common table expression. Its query runs once, and only as far as some scan has read. */
-public record CteScan(SubPlan query) implements Plan.Reference {
+public record CteScan(
+        SubPlan query, List<String> columns, @Nullable String alias) implements Plan.Scan {
     @Override
     public List<SqlType> outputTypes() {
         return query.outputTypes();
     }
 
     @Override
+    public String relationName() {
+        return query.name();
+    }
+
+    @Override
     public String describe(ColumnNames names) {
-        return "CteScan " + query.name();
+        return "CteScan " + names.relation(query.name());
+    }
+
+    @Override
+    public List<String> outputNames(ColumnNames names) {
+        return names.ofTable(query.name(), columns, outputTypes().size());
     }
 
     @Override

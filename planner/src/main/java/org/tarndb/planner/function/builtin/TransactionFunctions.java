@@ -19,7 +19,12 @@ final class TransactionFunctions implements FunctionLibrary {
      * @param prefix the start of the names, and of the snapshot type
      */
     private record Form(
-            String prefix, String id, String current, String status, LongUnaryOperator toValue, LongUnaryOperator toId) {}
+            String prefix,
+            String id,
+            String current,
+            String status,
+            LongUnaryOperator toValue,
+            LongUnaryOperator toId) {}
 
     @Override
     public void declare(Declarations d) {

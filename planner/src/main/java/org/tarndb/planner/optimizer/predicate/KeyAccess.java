@@ -141,7 +141,12 @@ public record KeyAccess(
 
     /** Creates a scan, which reads either table rows or only the entries of the index. */
     public Plan scan(
-            boolean indexOnly, List<Integer> columns, ScanOrder order, @Nullable Expr filter, double estimatedRows) {
+            boolean indexOnly,
+            List<Integer> columns,
+            ScanOrder order,
+            @Nullable Expr filter,
+            double estimatedRows,
+            @Nullable String alias) {
         return new TableScan(
                 table,
                 index,
@@ -150,16 +155,22 @@ public record KeyAccess(
                 keyBounds(),
                 order,
                 ExprCompiler.compileOptional(filter),
-                estimatedRows);
+                estimatedRows,
+                alias);
     }
 
     /** Creates a plan that reads table rows. {@code filter} refers to the output {@code columns}. */
-    public Plan plan(List<Integer> columns, ScanOrder order, @Nullable Expr filter, double estimatedRows) {
+    public Plan plan(
+            List<Integer> columns,
+            ScanOrder order,
+            @Nullable Expr filter,
+            double estimatedRows,
+            @Nullable String alias) {
         if (!isPrimaryKeyLookup()) {
-            return scan(false, columns, order, filter, estimatedRows);
+            return scan(false, columns, order, filter, estimatedRows, alias);
         }
         Plan lookup = KeyLookup.of(
-                table, Lists.map(bounds, bound -> bound.points().get(0).value()), columns);
+                table, Lists.map(bounds, bound -> bound.points().get(0).value()), columns, alias);
         return filter == null ? lookup : Filter.of(lookup, filter, estimatedRows);
     }
 }

@@ -123,7 +123,7 @@ class ScanTest {
     }
 
     private static Plan scan(TableDef table) {
-        return new TableScan(table, null, false, ALL_COLUMNS, UNBOUNDED, ScanOrder.FORWARD, null, 1);
+        return new TableScan(table, null, false, ALL_COLUMNS, UNBOUNDED, ScanOrder.FORWARD, null, 1, null);
     }
 
     private static IndexDef index(TableDef table) {
@@ -146,7 +146,8 @@ class ScanTest {
                     bounds,
                     backwards ? ScanOrder.BACKWARD : ScanOrder.FORWARD,
                     null,
-                    1);
+                    1,
+                    null);
             List<List<@Nullable Object>> actual = run(plan);
             String description = condition + (backwards ? " backwards" : "");
             assertEquals(PlanRunner.sorted(expected), PlanRunner.sorted(actual), description);
@@ -352,7 +353,15 @@ class ScanTest {
         TableDef table = table(SqlType.INTEGER, false, false, values);
         Expr condition = compare(Intrinsic.EQUAL, SqlType.INTEGER, new Literal(SqlType.INTEGER, 3L));
         Plan filtered = new TableScan(
-                table, null, false, ALL_COLUMNS, UNBOUNDED, ScanOrder.FORWARD, ExprCompiler.compile(condition), 1);
+                table,
+                null,
+                false,
+                ALL_COLUMNS,
+                UNBOUNDED,
+                ScanOrder.FORWARD,
+                ExprCompiler.compile(condition),
+                1,
+                null);
         assertEquals(run(Filter.of(scan(table), condition, 1)), run(filtered));
         assertEquals(300, run(filtered).size());
     }
@@ -360,10 +369,12 @@ class ScanTest {
     @Test
     void looksUpRowsByPrimaryKey() {
         TableDef table = table(SqlType.INTEGER, false, false, values(10L, 11L, null));
-        assertEquals(List.of(PlanRunner.list(1L, 11L)), run(KeyLookup.of(table, List.of(decimal("1.0")), ALL_COLUMNS)));
+        assertEquals(
+                List.of(PlanRunner.list(1L, 11L)),
+                run(KeyLookup.of(table, List.of(decimal("1.0")), ALL_COLUMNS, null)));
         for (Expr missing :
                 List.of(decimal("1.5"), new Literal(SqlType.INTEGER, 9L), Literal.ofNull(SqlType.INTEGER))) {
-            assertEquals(List.of(), run(KeyLookup.of(table, List.of(missing), ALL_COLUMNS)), missing.toString());
+            assertEquals(List.of(), run(KeyLookup.of(table, List.of(missing), ALL_COLUMNS, null)), missing.toString());
         }
         assertEquals(List.of(PlanRunner.list(3L)), run(new CountRows(table)));
     }
@@ -373,12 +384,13 @@ class ScanTest {
         TableDef table = table(SqlType.INTEGER, false, false, values(10L));
         List<Integer> columns = List.of(TableColumns.KEY, TableColumns.ROW, 1);
         List<@Nullable Object> row = run(new TableScan(
-                        table, null, false, columns, UNBOUNDED, ScanOrder.FORWARD, null, 1))
+                        table, null, false, columns, UNBOUNDED, ScanOrder.FORWARD, null, 1, null))
                 .get(0);
         byte[] key = (byte[]) Objects.requireNonNull(row.get(0));
         assertSame(database.confirmed().table(table).get(key), row.get(1));
         assertEquals(10L, row.get(2));
-        List<@Nullable Object> lookedUp = run(KeyLookup.of(table, List.of(new Literal(SqlType.INTEGER, 0L)), columns))
+        List<@Nullable Object> lookedUp = run(KeyLookup.of(
+                        table, List.of(new Literal(SqlType.INTEGER, 0L)), columns, null))
                 .get(0);
         assertSame(row.get(1), lookedUp.get(1));
     }
