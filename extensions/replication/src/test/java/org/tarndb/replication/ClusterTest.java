@@ -602,6 +602,8 @@ class ClusterTest {
         assertEquals("N7", cluster.run(follower, search));
         assertFails("25006", cluster.address(leader), () -> cluster.run(follower, "CREATE EXTENSION unaccent"));
         assertFails("25006", "follower", () -> cluster.run(follower, "LISTEN c"));
+        assertFails("25006", cluster.address(leader), () -> cluster.run(follower, "SELECT pg_current_xact_id()"));
+        assertFails("55000", "leader", () -> cluster.run(follower, "SELECT pg_current_snapshot()"));
         cluster.run(leader, "CREATE MATERIALIZED VIEW drawn AS SELECT random() WITH NO DATA; NOTIFY c");
         cluster.run(leader, "REFRESH MATERIALIZED VIEW drawn");
         assertEquals(cluster.run(leader, "TABLE drawn"), cluster.run(follower, "TABLE drawn"));

@@ -40,7 +40,7 @@ import org.tarndb.storage.testkit.TypeSamples;
 @Tag("both-tiers")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class TypeInterfacesTest {
-    private static final Set<String> UNORDERED = Set.of("jsonpath", "point");
+    private static final Set<String> UNORDERED = Set.of("jsonpath", "point", "pg_snapshot", "txid_snapshot");
 
     private final TestServer server = new TestServer();
     private final Connection remote = server.connect("prepareThreshold=-1&binaryTransfer=false");

@@ -23,7 +23,7 @@ class IndexKindsRecoveryTest {
     @TempDir
     private Path directory;
 
-    private static void withDatabase(Path path, Consumer<Client> action) {
+    static void withDatabase(Path path, Consumer<Client> action) {
         try (Database database = Database.open(
                         path,
                         Env.system(),

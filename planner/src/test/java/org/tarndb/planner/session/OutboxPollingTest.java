@@ -5,11 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.tarndb.planner.session.SequenceCrashTest.withDatabase;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.planner.session.ScheduledDatabase.Connection;
@@ -195,6 +197,25 @@ class OutboxPollingTest {
                 assertEquals(client.rows(ALL), poller.received, name);
             });
         }
+    }
+
+    @Test
+    void restoredDatabaseContinuesAboveItsSource(@TempDir Path directory) {
+        Poller poller = new Poller();
+        Path source = directory.resolve("source");
+        Path restored = directory.resolve("restored");
+        IndexKindsRecoveryTest.withDatabase(source, client -> {
+            client.run(CREATE);
+            client.run("BACKUP TO '" + directory.resolve("backups") + "'");
+            client.run("RESTORE FROM '" + directory.resolve("backups") + "' TO '" + restored + "'");
+        });
+        for (Path database : List.of(source, source, restored)) {
+            IndexKindsRecoveryTest.withDatabase(database, client -> {
+                client.run(INSERT);
+                poller.poll(client, XMIN);
+            });
+        }
+        assertEquals(3, poller.received.size());
     }
 
     @Test
