@@ -124,7 +124,7 @@ final class TableValidation {
             IndexEntries index = entries.get(i);
             if (isRead(read, index, from.largeValues().attachIfPresent(index, before), key)
                     || isRead(read, index, to.largeValues().attachIfPresent(index, after), key)) {
-                throw conflict("row " + RowText.key(table, key) + " in index \"" + index + "\"");
+                throw conflict("row " + RowText.key(table, key), index);
             }
         }
     }
@@ -204,6 +204,10 @@ final class TableValidation {
         String object = index.isInverted()
                 ? "row " + RowText.key(table, index.rowKey(entry))
                 : "key " + index.describe(Arrays.copyOf(entry, index.keyLength(entry)));
+        return conflict(object, index);
+    }
+
+    private TarnException conflict(String object, IndexEntries index) {
         return conflict(object + " in index \"" + index + "\" of table \"" + table.name() + "\"");
     }
 
