@@ -651,7 +651,7 @@ final class SessionTransaction implements TransactionModes.State {
 
     /** Reports a read of a time, which may be that of an earlier transaction, outside the log of a migration. */
     void onUnloggedRead(Instant time) {
-        unloggedTime = time.equals(startTime) ? time : unloggedTime;
+        unloggedTime = time.equals(startTime()) ? time : unloggedTime;
     }
 
     @Nullable

@@ -62,7 +62,9 @@ class DataMigrationOracleTest {
         int lateFallbacks = 0;
         LongStream seeds = LongStream.range(first, first + Integer.getInteger("schedules", Sweep.count(16, 120)));
         // In seed 15990, a replay with a savepoint meets 0A000. In 18263, a streamed query reads the time.
-        for (long seed : LongStream.concat(seeds, LongStream.of(15990, 18263)).toArray()) {
+        // In 1009199, it reads the time of a migration whose DDL has been undone.
+        for (long seed :
+                LongStream.concat(seeds, LongStream.of(15990, 18263, 1009199)).toArray()) {
             MigrationSchedule schedule = withFallbacks(seed);
             try {
                 schedule.run();

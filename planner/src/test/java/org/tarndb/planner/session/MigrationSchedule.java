@@ -99,7 +99,9 @@ final class MigrationSchedule {
     /** The first position at which each transaction may have run its latest statement. */
     private final Map<Attempt, Integer> lastSteps = new HashMap<>();
 
-    private final Set<Attempt> rejectedByJob = new HashSet<>();
+    /** The failed transactions that no serial order has to explain. */
+    private final Set<Attempt> excused = new HashSet<>();
+
     private List<String> contents = List.of();
     private String sequences = "";
 
@@ -279,7 +281,11 @@ final class MigrationSchedule {
                     && outcome.startsWith(ERROR + "23")
                     && program != workload.programs().get(0)
                     && jobs.statuses().size() > endedJobs) {
-                rejectedByJob.add(program.current());
+                excused.add(program.current());
+            }
+            if (outcome.equals(ERROR + "40001")
+                    && String.valueOf(client.lastError()).contains("already moved")) {
+                excused.add(program.current()); // PostgreSQL has this error too.
             }
             log.add(name + " -> " + outcome + (outcome.startsWith(ERROR) ? " " + client.lastError() : ""));
             assertFalse(
@@ -336,7 +342,7 @@ final class MigrationSchedule {
                         && workload.programs().get(0).attempts.contains(attempt)
                         && attempt.statements.stream().noneMatch(MigrationSchedule::isDdl));
         // An ONLINE job rejects the rows that its target would, even if it then fails or takes effect much later.
-        windows.keySet().removeIf(rejectedByJob::contains);
+        windows.keySet().removeIf(excused::contains);
         windows.keySet()
                 .removeIf(attempt -> attempt.failure.equals("0A000") // No job can do it.
                         && (workload.startsJobs() || onlineDdl.equals("require")));
