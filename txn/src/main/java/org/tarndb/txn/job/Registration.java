@@ -25,6 +25,7 @@ import org.tarndb.txn.constraint.SupportingIndex;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.ddl.CatalogLocks;
 import org.tarndb.txn.ddl.ForeignKeySpec;
+import org.tarndb.txn.ddl.HiddenSchema;
 import org.tarndb.txn.ddl.JobConflicts;
 import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.view.WriteSet;
@@ -101,6 +102,7 @@ abstract class Registration {
         }
         List<CatalogChange> changes = changes(tip.catalog(), current);
         Catalog registered = new Changes(changes, WriteSet.EMPTY, Map.of()).applyTo(tip.catalog());
+        changes.forEach(change -> HiddenSchema.requireUntouched(change, tip.catalog(), registered));
         JobConflicts.check(tip.catalog(), registered);
         for (ActiveTransaction transaction : transactions) {
             if (conflicts(transaction, registered) && !conflicts(transaction, tip.catalog())) {

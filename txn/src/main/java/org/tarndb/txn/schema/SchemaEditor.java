@@ -53,6 +53,7 @@ import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.ddl.CatalogLocks;
 import org.tarndb.txn.ddl.DdlPlan;
 import org.tarndb.txn.ddl.ForeignKeySpec;
+import org.tarndb.txn.ddl.HiddenSchema;
 import org.tarndb.txn.ddl.IndexSpec;
 import org.tarndb.txn.ddl.JobConflicts;
 import org.tarndb.txn.ddl.TableAlteration;
@@ -738,6 +739,7 @@ public final class SchemaEditor {
 
     /** Blocks the writers of a table, and any change to the foreign keys that reference it. */
     public void lockToTruncate(TableDef table) {
+        HiddenSchema.requireOutside(table);
         if (table.name().isTemporary()) {
             statement.onTemporaryObject();
         } else {

@@ -26,6 +26,7 @@ import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.ddl.DdlLocks;
+import org.tarndb.txn.ddl.HiddenSchema;
 import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
@@ -60,6 +61,7 @@ public final class RunningStatement {
     private IdMap<TableDef> outdatedPartitions = IdMap.empty();
     private boolean dropsConcurrently;
     private boolean definesTemporaryObject;
+    private boolean createsHiddenSchema;
     /** The definitions that {@link #lockForWriting} has accepted, apart from {@link #unchangedTable}. */
     private TableDef[] lockedTables = NO_TABLES;
     /** A locked table, and a catalog in which its definition is still the plan's. This saves lookups for each row. */
@@ -492,6 +494,11 @@ public final class RunningStatement {
                 locks.despiteOuterUse(() -> locks.lock(LockKey.table(needed.getKey()), needed.getValue()));
                 transaction.views().advanceReadVersion(tip());
             }
+        }
+        createsHiddenSchema |= HiddenSchema.isCreatedBy(change);
+        Catalog before = catalog();
+        if (!createsHiddenSchema && before.hasSchema(Catalog.PG_TOAST)) {
+            HiddenSchema.requireUntouched(change, before, before.after(change));
         }
         transaction.setChanges(transaction.changes().with(change));
     }
