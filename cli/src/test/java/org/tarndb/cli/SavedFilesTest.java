@@ -66,6 +66,9 @@ class SavedFilesTest {
             Q,2024~x,3                                     | q text, "2024" int | q,2024~x,3
             item, qty, ok~Tea, 3, true~" a", ,             |                  | item,qty,ok~Tea,3,t~ a,,
             item,qty~ Tea, 3                               |                  | item,qty~ Tea, 3
+            a,b~"---","---"~x,y                            |                  | a,b~---,---~x,y
+            a,b,c~---,,~x,y,z                              |                  | a,b,c~---,,~x,y,z
+            a,b~" "," "~x,y                                |                  | a,b~ , ~x,y
             item→qty~----→---~Tea→3~----→---               |                  | item,qty~Tea,3~----,---
             """)
     void loadsWithoutOptions(String content, @Nullable String columns, String rows) throws IOException {

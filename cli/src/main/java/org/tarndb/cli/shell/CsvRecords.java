@@ -112,12 +112,15 @@ final class CsvRecords implements Records {
         return cells;
     }
 
+    /** A rule has dashes below every heading. That of psql is a single field, because it lacks the delimiter. */
     private boolean isRule(Row row) {
         return header != null
                 && row.line() == header.line() + 1
                 && headings.size() > 1
+                && !row.hasQuotes()
                 && RULE.matcher(String.join("", row.texts())).matches()
-                && row.texts().stream().allMatch(text -> text.isEmpty() || text.contains("--"));
+                && IntStream.range(0, row.cells().size())
+                        .allMatch(i -> row.text(i).contains("--") || (row.text(i) + header.text(i)).isBlank());
     }
 
     /** Reports repeat their headings on each page, and so do files that were joined. */

@@ -21,7 +21,7 @@ final class CsvRows {
     private static final int MAX_FIELDS = 20_000;
 
     /** A row, in which an empty field without quotes is null. */
-    record Row(long line, List<@Nullable Cell> cells) {
+    record Row(long line, List<@Nullable Cell> cells, boolean hasQuotes) {
         String text(int index) {
             Cell cell = index < cells.size() ? cells.get(index) : null;
             return cell == null ? "" : cell.text();
@@ -37,11 +37,9 @@ final class CsvRows {
             return width;
         }
 
-        /** Returns whether the row has neither text nor a quoted empty string. */
+        /** Returns whether the row has neither text nor a quoted field. */
         boolean isBlank() {
-            return width() == 0
-                    && cells.stream()
-                            .allMatch(cell -> cell == null || !cell.text().isEmpty());
+            return !hasQuotes && width() == 0;
         }
 
         List<String> texts() {
@@ -84,6 +82,7 @@ final class CsvRows {
     private static final class Handler extends AbstractBaseCsvCallbackHandler<Row> {
         private final boolean trims;
         private List<@Nullable Cell> cells = new ArrayList<>();
+        private boolean hasQuotes;
 
         Handler(boolean trims) {
             this.trims = trims;
@@ -92,6 +91,7 @@ final class CsvRows {
         @Override
         protected void handleBegin(long line) {
             cells = new ArrayList<>(cells.size());
+            hasQuotes = false;
         }
 
         @Override
@@ -99,6 +99,7 @@ final class CsvRows {
             if (index == MAX_FIELDS) {
                 throw new CsvParseException("row has more than " + MAX_FIELDS + " fields");
             }
+            hasQuotes |= quoted;
             String text = new String(buffer, offset, length);
             text = trims && !quoted ? text.strip() : text;
             cells.add(text.isEmpty() && !quoted ? null : new Cell(text, Records.Kind.UNTYPED));
@@ -106,7 +107,7 @@ final class CsvRows {
 
         @Override
         protected Row buildRecord() {
-            return new Row(getStartingLineNumber(), cells);
+            return new Row(getStartingLineNumber(), cells, hasQuotes);
         }
     }
 }
