@@ -178,7 +178,6 @@ final class SqliteDialect {
         }
         // A name such as "user" or "end" is reserved only in Tarn.
         if (isKnown
-                && !token.startsWith("'")
                 && Character.isLetter(token.charAt(0))
                 && !tokens.isGroup(i + 1)
                 && (operand

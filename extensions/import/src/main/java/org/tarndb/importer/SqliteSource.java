@@ -75,7 +75,6 @@ final class SqliteSource extends Source {
 
     @Override
     List<Table> tables() throws SQLException {
-
         for (Definition definition : definitions) {
             if (definition.sql.is(1, "VIRTUAL")) {
                 steps.add(Step.unsupported("module of virtual table " + dialect.name(definition.name)));

@@ -55,10 +55,14 @@ SELECT format('trigger %I on %s', tgname, name),
 FROM pg_trigger t JOIN relation r ON r.oid = tgrelid
 WHERE NOT tgisinternal AND coalesce(to_jsonb(t) ->> 'tgparentid', '0') = '0' ORDER BY t.oid;
 
+SELECT format('statistics %s.%I', stxnamespace::regnamespace, stxname), pg_get_statisticsobjdef(oid)
+FROM pg_statistic_ext WHERE stxrelid IN (SELECT oid FROM relation) ORDER BY oid;
+
 SELECT format('comment on %s %s', o.type, identity),
     format('COMMENT ON %s %s IS %L', CASE WHEN objsubid > 0 THEN 'COLUMN' WHEN o.type ~ 'constraint' THEN 'CONSTRAINT'
-        ELSE o.type END, CASE o.type WHEN 'domain constraint' THEN replace(identity, ' on ', ' on domain ')
-        ELSE identity END, description)
+        WHEN o.type = 'statistics object' THEN 'STATISTICS' ELSE o.type END,
+        CASE o.type WHEN 'domain constraint' THEN replace(identity, ' on ', ' on domain ') ELSE identity END,
+        description)
 FROM pg_description, pg_identify_object(classoid, objoid, objsubid) o
 WHERE objoid >= 16384 AND objoid NOT IN (TABLE member) AND o.type NOT IN ('extension', 'schema')
     OR o.type = 'large object' OR o.type = 'schema' AND objoid IN (SELECT oid FROM namespace WHERE nspname <> 'public');
@@ -71,7 +75,6 @@ FROM (SELECT tableoid, oid FROM pg_policy
     UNION ALL SELECT tableoid, oid FROM pg_foreign_server
     UNION ALL SELECT tableoid, oid FROM pg_event_trigger
     UNION ALL SELECT tableoid, oid FROM pg_publication
-    UNION ALL SELECT tableoid, oid FROM pg_statistic_ext
     UNION ALL SELECT tableoid, oid FROM pg_operator
     UNION ALL SELECT tableoid, oid FROM pg_opclass
     UNION ALL SELECT tableoid, oid FROM pg_cast

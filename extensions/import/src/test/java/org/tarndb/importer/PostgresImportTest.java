@@ -53,6 +53,7 @@ class PostgresImportTest extends ImportFixture {
                 CREATE TABLE odd PARTITION OF recent FOR VALUES WITH (MODULUS 2, REMAINDER 1);
                 CREATE INDEX ON event (who);
                 INSERT INTO event (day, who) SELECT date '2023-12-25' + i, 5 FROM generate_series(1, 30) i;
+                CREATE STATISTICS "App".st (mcv) ON day, who FROM event; COMMENT ON STATISTICS "App".st IS 'related';
                 CREATE TABLE nothing (); INSERT INTO nothing DEFAULT VALUES;
                 DO 'BEGIN PERFORM lo_create(7), lo_put(lo_create(4294967295), 1500000, ''end''); END';
                 COMMENT ON LARGE OBJECT 7 IS 'empty';
@@ -73,6 +74,7 @@ class PostgresImportTest extends ImportFixture {
                     "SELECT oid, md5(lo_get(oid)), obj_description(oid, 'pg_largeobject') FROM pg_largeobject_metadata ORDER BY 1",
                     "SELECT * FROM mv, total() WHERE total.who = 5",
                     "SELECT count(*), product(2) FROM nothing",
+                    "SELECT stxname, stxkind, obj_description(oid, 'pg_statistic_ext') FROM pg_statistic_ext",
                     "SELECT enum_range(NULL::\"App\".mood)",
                     "SELECT description FROM pg_description WHERE objoid = '\"App\".\"Person\"'::regclass",
                     "SELECT indexdef FROM pg_indexes WHERE schemaname <> 'pg_catalog' ORDER BY indexname")) {
