@@ -21,8 +21,8 @@ public class ActiveTransaction {
     private final TransactionId startId;
     /** The ID that a client has been told, or null. */
     private volatile @Nullable TransactionId disclosedId;
-    /** Its numeric form if a client has been told that too, or 0. Written only by the transaction's thread. */
-    private long xid;
+    /** Whether a client has been told its numeric form too. Written only by the transaction's thread. */
+    private boolean isXidDisclosed;
 
     private final Cancellation abortSignal = new Cancellation();
     /** Written only by the transaction's thread. */
@@ -55,12 +55,12 @@ public class ActiveTransaction {
 
     /** Returns the numeric ID if it has been disclosed, and otherwise 0. */
     public final long xid() {
-        return xid;
+        return isXidDisclosed ? id().xid() : 0;
     }
 
     /** Makes snapshots report the end of this transaction, whose ID must have been disclosed. */
     public final void discloseXid() {
-        xid = id().xid();
+        isXidDisclosed = true;
     }
 
     /** Avoids an identity hash code, which the JVM is slow to create for each new transaction. */
