@@ -34,7 +34,7 @@ import org.tarndb.storage.type.TypeOids;
 
 /** The message loop of an authenticated connection, with the simple and the extended query protocol. */
 final class QueryProcessor {
-    static final String MESSAGE_TYPES = "BESDPQCHXFdcf";
+    private static final String MESSAGE_TYPES = "BESDPQCHXFdcf";
 
     private static final int UNKNOWN_OID = TypeOids.of(SqlType.UNKNOWN);
     private static final IntPredicate ALL_TEXT = column -> false;
@@ -46,7 +46,6 @@ final class QueryProcessor {
     private final RequestQueue.Permit permit;
     private final Notices notices;
     private final FastPath fastPath;
-    private final @Nullable ReplicationCommands replication;
     private final NotificationSender notifications;
     private boolean skipUntilSync;
 
@@ -64,13 +63,7 @@ final class QueryProcessor {
     private volatile boolean idleInTransaction;
 
     QueryProcessor(
-            RemoteSession remote,
-            Transport transport,
-            RequestQueue.Permit permit,
-            Notices notices,
-            Executor threads,
-            @Nullable ReplicationCommands replication) {
-        this.replication = replication;
+            RemoteSession remote, Transport transport, RequestQueue.Permit permit, Notices notices, Executor threads) {
         this.notifications = new NotificationSender(remote.session().notifications(), transport, threads);
         this.remote = remote;
         this.session = remote.session();
@@ -87,15 +80,12 @@ final class QueryProcessor {
             processMessages();
         } finally {
             notifications.close();
-            if (replication != null) {
-                replication.withdrawSnapshot();
-            }
         }
     }
 
     private void processMessages() throws IOException {
         ready();
-        for (char type; (type = replication == null ? in.next(MESSAGE_TYPES) : replication.nextMessage()) != 'X'; ) {
+        for (char type; (type = in.next(MESSAGE_TYPES)) != 'X'; ) {
             notifications.pause();
             if (idleTimeoutNanos != 0) {
                 idleTimeoutNanos = 0;
@@ -176,7 +166,7 @@ final class QueryProcessor {
     }
 
     private void fail(TarnException error) throws IOException {
-        boolean fatal = (in.isBroken() && (replication == null || !replication.isReading())) || !session.isOpen();
+        boolean fatal = in.isBroken() || !session.isOpen();
         // The reason for a termination must not hide that a commit may have succeeded.
         if (fatal && !error.code().sqlState().equals(ErrorCode.OUTCOME_UNKNOWN.sqlState())) {
             throw error;
@@ -243,9 +233,6 @@ final class QueryProcessor {
     private void simpleQuery() throws IOException {
         query = in.string();
         in.requireEnd();
-        if (replication != null && replication.tryRun(query)) {
-            return;
-        }
         String tag = "";
         List<StatementText> texts = remote.split(query);
         // Check the syntax first, because a later syntax error cannot undo a COMMIT.

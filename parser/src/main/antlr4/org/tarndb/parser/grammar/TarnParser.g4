@@ -100,7 +100,6 @@ statement
     | createPublication
     | alterPublication
     | dropPublication
-    | changePublication
     | showSnapshots
     | createTag
     | dropTag

@@ -36,9 +36,11 @@ import org.tarndb.parser.grammar.TarnParserBaseVisitor;
 
 /** Builder for the statements on users, databases and privileges. CURRENT_USER and its synonyms become identifiers. */
 final class UserBuilder extends TarnParserBaseVisitor<Statement> {
+    /** PostgreSQL's attributes that a user can only lack. */
+    private static final Set<String> UNSUPPORTED = Set.of("replication");
 
     private static final Set<String> SUPPORTED =
-            Set.of("superuser", "login", "inherit", "createdb", "createrole", "bypassrls", "replication");
+            Set.of("superuser", "login", "inherit", "createdb", "createrole", "bypassrls");
 
     private final AstBuilder builders;
     private final NameBuilder names;
@@ -82,8 +84,9 @@ final class UserBuilder extends TarnParserBaseVisitor<Statement> {
             String attribute = word.replaceFirst("^no", "");
             if (option.PASSWORD() != null) {
                 password = option.STRING() == null ? "" : LiteralBuilder.unquote(option.STRING());
-
-            } else if (!SUPPORTED.contains(attribute)) {
+            } else if (UNSUPPORTED.contains(word)) {
+                throw source.unsupported(option, word.toUpperCase(Locale.ROOT));
+            } else if (!SUPPORTED.contains(attribute) && !UNSUPPORTED.contains(attribute)) {
                 throw source.error(option, "unrecognized role option \"" + word + "\"", null);
             }
             if (attributes.put(attribute, attribute.equals(word)) != null) {
@@ -98,7 +101,6 @@ final class UserBuilder extends TarnParserBaseVisitor<Statement> {
                 attributes.get("createrole"),
                 attributes.get("inherit"),
                 attributes.get("bypassrls"),
-                attributes.get("replication"),
                 position);
     }
 

@@ -74,8 +74,7 @@ public final class ValueEncoder {
         }
     }
 
-    /** An output in memory. */
-    public static final class ArrayOutput extends ByteArrayOutputStream implements Output {
+    private static final class ArrayOutput extends ByteArrayOutputStream implements Output {
         @Override
         public Output int8(int value) {
             write(value);

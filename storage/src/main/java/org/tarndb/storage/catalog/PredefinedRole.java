@@ -70,7 +70,6 @@ public enum PredefinedRole {
                 false,
                 false,
                 false,
-                false,
                 List.of(),
                 "");
     }

@@ -93,7 +93,6 @@ final class Restore {
                 }
                 checkpoints.write(checkpoint.version(), checkpoint.properties());
                 Recovery recovery = new Recovery(maintenance, sorts, false);
-                recovery.ignoreSlots();
                 boolean reached = replay(backup, target, recovery, maintenance, sorts);
                 CommitPoint point = CommitPoint.of(recovery.version());
                 if (!reached && (target.micros() == null || hasBackupAfter(point))) {

@@ -59,9 +59,7 @@ final class CallBinder {
         }
         List<String> names = new ArrayList<>();
         for (Expression argument : node.arguments()) {
-            // As in PostgreSQL, VARIADIC selects the overload that takes the array.
-            if (argument instanceof NamedArgument named
-                    && !(kind == CallKind.SET_RETURNING && named.name() == null && named.variadic())) {
+            if (argument instanceof NamedArgument named) {
                 if (kind != CallKind.SET_RETURNING || named.name() == null || named.variadic()) {
                     throw StatementErrors.unsupported("a named argument of this function", named);
                 }

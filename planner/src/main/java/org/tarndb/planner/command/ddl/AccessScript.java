@@ -124,7 +124,6 @@ final class AccessScript {
                 + (user.administrator() ? " SUPERUSER" : "") + (user.canLogIn() ? "" : " NOLOGIN")
                 + (user.createsDatabases() ? " CREATEDB" : "") + (user.createsRoles() ? " CREATEROLE" : "")
                 + (user.noInherit() ? " NOINHERIT" : "") + (user.bypassesRowSecurity() ? " BYPASSRLS" : "")
-                + (user.replicates() ? " REPLICATION" : "")
                 + (user.verifier() == null ? "" : " PASSWORD '" + user.verifier() + "'"));
     }
 

@@ -313,10 +313,7 @@ public final class SnapshotCommandPlanner {
                 finishPendingCommits(name, session, publication, catalog);
             }
             session.write(scope -> {
-                if (scope.schema().publications().lockLogical(name) != null) {
-                    scope.schema().publications().putLogical(name, null);
-                } else if (!node.ifExists()
-                        || scope.view().catalog().publications().containsKey(name)) {
+                if (!node.ifExists() || scope.view().catalog().publications().containsKey(name)) {
                     scope.schema().publications().drop(name);
                 }
             });
