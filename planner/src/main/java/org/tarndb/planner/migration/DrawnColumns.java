@@ -48,7 +48,12 @@ final class DrawnColumns {
                 reference -> IntStream.range(0, reference.table.columns().size())
                         .anyMatch(ordinal -> reference.orders(ordinal) && contains(reference.table, ordinal)));
         values.forEach((ordinal, value) -> {
-            if ((value.isVolatile() && !TimeUses.isUuid(target, ordinal) && !value.readsTime())
+            // Random numbers and UUIDs have no order to keep, and times have rules of their own.
+            boolean mayBeDrawn = value.isVolatile()
+                    && links.callsChangingFunction()
+                    && !TimeUses.isUuid(target, ordinal)
+                    && !value.readsTime();
+            if (mayBeDrawn
                     || value.inputs().stream()
                             .anyMatch(input -> contains(input.reference().table, ((ColumnRef) input.expr()).index()))) {
                 TimeUses.columnsOf(catalog, target, ordinal).forEach(columns::add);

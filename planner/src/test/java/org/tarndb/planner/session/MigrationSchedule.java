@@ -330,7 +330,7 @@ final class MigrationSchedule {
      * another result, or an error, at some point during its last statement (invariant M4).
      */
     void replaySerially(UnaryOperator<String> connection) {
-        dropMissesOfOldSnapshots();
+        keepMissesOfOldSnapshots();
         windows.keySet()
                 .removeIf(attempt ->
                         prepared.contains(attempt) || (attempt.failure.startsWith("40") && !hasConflicted(attempt)));
@@ -375,7 +375,7 @@ final class MigrationSchedule {
     }
 
     /** A writer at REPEATABLE READ does not find the rows that a migration has committed after its snapshot. */
-    private void dropMissesOfOldSnapshots() {
+    private void keepMissesOfOldSnapshots() {
         List<Attempt> migrations = workload.programs().get(0).attempts;
         for (Program writer : workload.programs().subList(1, workload.programs().size())) {
             for (Attempt attempt : writer.attempts) {
@@ -384,11 +384,10 @@ final class MigrationSchedule {
                         && end >= 0
                         && prepared.subList(Math.min(windows.get(attempt)[0], end), end).stream()
                                 .anyMatch(migrations::contains)) {
-                    for (int i = attempt.outcomes.size() - 1; i >= 0; i--) {
-                        if (attempt.outcomes.get(i).equals("0")
-                                && attempt.statements.get(i).matches("(UPDATE|DELETE) .*")) {
-                            attempt.outcomes.remove(i);
-                            attempt.statements.remove(i);
+                    for (int i = 0; i < attempt.outcomes.size(); i++) {
+                        String sql = attempt.statements.get(i);
+                        if (attempt.outcomes.get(i).equals("0") && sql.matches("(UPDATE|DELETE) .* WHERE id = \\d+")) {
+                            attempt.statements.set(i, sql + " AND false"); // Its statement triggers still fire.
                         }
                     }
                 }
