@@ -151,10 +151,10 @@ class DirectoryLockTest {
             Files.delete(temporary.resolve("db/tarn.lock"));
             Files.delete(temporary.resolve("db/tarn.owner"));
             assertEquals("00000", runElsewhere("db", "INSERT INTO t VALUES (2)"));
-            assertThrows(SQLException.class, () -> Sql.run(owner, "INSERT INTO t VALUES (3)"));
             Sql.assertState("08001", query::executeQuery);
+            Sql.assertState("08001", () -> Sql.run(owner, "DELETE FROM t WHERE id = 2"));
             Sql.assertState("08001", () -> Sql.column(owner, "SELECT count(*) FROM t"));
-            Sql.run(owner, "SHUTDOWN");
+            assertThrows(SQLException.class, () -> Sql.run(owner, "SHUTDOWN")); // It cannot mark the journal as closed.
         }
         assertRows(1, 2);
     }

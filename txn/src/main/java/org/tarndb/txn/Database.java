@@ -426,7 +426,7 @@ public final class Database implements AutoCloseable {
     public void awaitCurrent(Cancellation cancellation) {
         if (runtime.log != null) {
             runtime.log.awaitCurrent(runtime.quorumTimeoutNanos, cancellation);
-        } else if (runtime.files != null && writeError() != null) {
+        } else if (runtime.files != null) {
             env().files().requireLock(runtime.files.directory()); // Another process may have committed since.
         }
     }

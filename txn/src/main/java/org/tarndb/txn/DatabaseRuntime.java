@@ -8,6 +8,7 @@ import java.util.UUID;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.checkpoint.DatabaseFiles;
+import org.tarndb.storage.checkpoint.DirectoryLineage;
 import org.tarndb.storage.checkpoint.Lineage;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.HeapReserve;
@@ -29,6 +30,7 @@ import org.tarndb.txn.backup.Archiver;
 import org.tarndb.txn.backup.Backups;
 import org.tarndb.txn.cluster.Peers;
 import org.tarndb.txn.commit.ActiveTransaction;
+import org.tarndb.txn.commit.ClusterLineage;
 import org.tarndb.txn.commit.CommitPipeline;
 import org.tarndb.txn.commit.ConfirmedState;
 import org.tarndb.txn.commit.LogPosition;
@@ -130,14 +132,15 @@ final class DatabaseRuntime {
         stores.addRoots(history::stores);
         RunningJobs running = new RunningJobs(version);
         Supplier<UUID> nodeId = files == null ? env.entropy().lazyUuid() : files::databaseId;
-        this.lineage = files == null ? Lineage.NONE : new Lineage(env, files.directory());
+        DirectoryLineage own = files == null ? null : new DirectoryLineage(env, files.directory());
+        this.lineage = log != null ? new ClusterLineage(this::confirmedVersion) : own != null ? own : Lineage.NONE;
         this.archiver = stored == null
                 ? null
                 : new Archiver(
                         env,
                         stored,
-                        lineage,
-                        log != null,
+                        Objects.requireNonNull(own),
+                        log == null ? null : lineage,
                         externalAccess,
                         this::backups,
                         main == null ? null : main.archiver);
@@ -224,7 +227,7 @@ final class DatabaseRuntime {
                 files == null || log != null
                         ? null
                         : files.directory().resolve(PublicationService.Source.STATE_FILE_NAME),
-                log == null ? lineage : Lineage.NONE,
+                lineage,
                 files == null ? Path.of(System.getProperty("java.io.tmpdir")) : files.temporaryDirectory(),
                 recoveredCsn,
                 this::confirmedVersion,

@@ -339,10 +339,12 @@ final class Bootstrap {
                 throw mismatch("cannot recover cluster " + lost + " because a peer is the leader");
             }
             // Any entry may have been committed and acknowledged without this node knowing.
-            new LogDirectory(config, position.clusterId())
-                    .readLog(position)
-                    .forEachEntry(entry -> ReplicaStateMachine.apply(replica, entry));
+            LogDirectory directory = new LogDirectory(config, position.clusterId());
+            directory.readLog(position).forEachEntry(entry -> ReplicaStateMachine.apply(replica, entry));
             found(List.of(config.self));
+            if (directory.isCopy()) {
+                replica.markCopied(0);
+            }
         } else if (!lost.isEmpty()
                 && !(lost.matches("[0-9a-f-]{36}") && Files.isDirectory(config.directory.resolve(lost)))) {
             throw mismatch("database has never belonged to cluster " + lost)

@@ -152,6 +152,7 @@ final class RatisLog implements ReplicatedLog {
                 if (id() == null || (damage() != null && !bootstrap.isAlone())) {
                     CopiedLog own = copied;
                     if (own != null && bootstrap.mustKeep(own)) {
+                        replica().markCopied(own.term());
                         directory().recordOrigin();
                     } else {
                         bootstrap.acquire(id() != null && logDamage == null);
@@ -217,6 +218,9 @@ final class RatisLog implements ReplicatedLog {
             members.forEach(member -> config.requireSecure(member.address()));
             replica().deleteDamagedFiles();
             directory.retireOthers(config);
+            if (directory.isCopy()) {
+                replica().markCopied(directory.readWatermark().term());
+            }
             directory.recordOrigin();
             directory.setDamageMarker(members.size() > 1 && replica().damage() != null);
             stopNode(problem);

@@ -290,6 +290,78 @@ class DiskFaultTest {
         }
     }
 
+    /** Only node a writes to the repository. Without origin files, a copy is like a snapshot of the volumes. */
+    @ParameterizedTest
+    @ValueSource(strings = {"original", "copy", "snapshot", "recovered copy"})
+    @Tag("slow")
+    void onlyTheOriginalClusterContinuesItsBackupsAndPublishedTables(String kind) throws Exception {
+        String allowed = ";allowed_locations=" + directory.resolve("out");
+        String backup = "BACKUP TO '" + directory.resolve("out/backups") + "'";
+        String publish = "PUBLISH TABLE t TO '" + directory.resolve("out/lake") + "'";
+        cluster.startAll("abc", allowed);
+        cluster.write("CREATE TABLE t AS SELECT 1 AS v");
+        cluster.write(publish);
+        cluster.run("a", backup);
+        String id = cluster.local("b", "cluster_id");
+        cluster.close();
+        for (String node : NODES) {
+            copy(node, node + "-copy");
+        }
+        if (kind.equals("snapshot")) {
+            cluster.startAll("abc", allowed);
+            cluster.write("UPDATE t SET v = 2");
+            cluster.write(publish);
+            cluster.run("a", backup);
+            cluster.close();
+        }
+        for (String node : kind.equals("original") ? List.<String>of() : NODES) {
+            replace(node, node + "-copy");
+            if (kind.equals("snapshot")) {
+                Files.delete(file(node, "origin"));
+            }
+        }
+        if (kind.equals("recovered copy")) {
+            cluster.start("b", "b", allowed + ";recover_cluster=" + id);
+        } else {
+            cluster.startAll("abc", allowed);
+        }
+        cluster.write("UPDATE t SET v = 3");
+
+        if (!kind.equals("original")) {
+            assertFails("42710", "another copy of this cluster", () -> cluster.run("b", backup));
+            assertFails("55000", "Another copy", () -> cluster.run(cluster.leader(), publish));
+            Files.move(directory.resolve("out/backups/nodes"), directory.resolve("deleted"));
+            cluster.write(publish + " WITH (takeover = true)");
+        }
+        cluster.run("b", backup);
+        cluster.write("UPDATE t SET v = 4");
+        cluster.run(cluster.leader(), publish);
+        cluster.run(cluster.leader(), backup);
+    }
+
+    @Test
+    @Tag("slow")
+    void clusterThatACopyHasFoundedLeavesTheRepositoryToTheOriginal() throws Exception {
+        String allowed = ";allowed_locations=" + directory.resolve("out");
+        String backup = "BACKUP TO '" + directory.resolve("out/backups") + "'";
+        String publish = "PUBLISH TABLE t TO '" + directory.resolve("out/lake") + "'";
+        String original = "jdbc:tarn:" + directory.resolve("original") + allowed;
+        try (Connection connection = DriverManager.getConnection(original)) {
+            TestCluster.run(connection, "CREATE TABLE t AS SELECT 1 AS v");
+            TestCluster.run(connection, backup);
+            TestCluster.run(connection, publish);
+        }
+        copy("original", "a");
+        cluster.startAll("ab", allowed);
+        cluster.write("UPDATE t SET v = 2");
+        assertFails("42710", "belongs to", () -> cluster.run("a", backup));
+        assertFails("42710", "another copy", () -> cluster.run("b", backup));
+        assertFails("55000", "Another copy", () -> cluster.run(cluster.leader(), publish));
+        try (Connection connection = DriverManager.getConnection(original)) {
+            TestCluster.run(connection, backup);
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     @Tag("slow")

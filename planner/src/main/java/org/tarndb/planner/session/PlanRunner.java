@@ -96,9 +96,7 @@ record PlanRunner(
         if (mode.isReadOnly() && (plan != prepared.planned().plan() || !(plan instanceof QueryPlan))) {
             throw notReadOnly(prepared);
         }
-        if ((transaction.database().isReplicated() || transaction.database().writeError() != null)
-                && context.view() == null
-                && needsCurrentState(prepared, plan)) {
+        if (context.view() == null && needsCurrentState(prepared, plan)) {
             transaction.views().awaitCurrent(context.cancellation());
         }
         if (context.view() == null && !(plan instanceof CommandPlan)) {

@@ -20,6 +20,7 @@ import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.DatabaseProperty;
 import org.tarndb.storage.checkpoint.Checkpoint;
 import org.tarndb.storage.checkpoint.DatabaseFiles;
+import org.tarndb.storage.checkpoint.DirectoryLineage;
 import org.tarndb.storage.checkpoint.Lineage;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.FileSystem;
@@ -55,7 +56,10 @@ public final class Archiver implements AutoCloseable {
 
     final ExternalAccess access;
     final DatabaseFiles database;
-    final Lineage lineage;
+    public final DirectoryLineage lineage;
+
+    /** The lineage that all nodes share, or null if the database is not replicated. */
+    final @Nullable Lineage cluster;
 
     private final Env env;
     private final FileSystem files;
@@ -126,12 +130,13 @@ public final class Archiver implements AutoCloseable {
     public Archiver(
             Env env,
             RecoveredDatabase stored,
-            Lineage lineage,
-            boolean replicated,
+            DirectoryLineage lineage,
+            @Nullable Lineage cluster,
             ExternalAccess access,
             Supplier<Backups> backups,
             @Nullable Archiver main) {
         this.lineage = lineage;
+        this.cluster = cluster;
         this.main = main;
         this.env = env;
         this.files = env.files();
@@ -142,7 +147,7 @@ public final class Archiver implements AutoCloseable {
         this.confirmed = stored.recovered().state().version();
         this.enabled = hasArchive(confirmed);
         this.established = BackupLocation.ofArchive(confirmed.catalog());
-        this.journalEndCsn = replicated ? confirmed.csn() : Long.MAX_VALUE;
+        this.journalEndCsn = cluster != null ? confirmed.csn() : Long.MAX_VALUE;
         this.sealed = CommitPoint.of(
                 stored.checkpoints().latest().map(Checkpoint::version).orElseGet(DatabaseVersion::empty));
         for (Path path : files.list(database.archiveDirectory())) {
@@ -244,16 +249,9 @@ public final class Archiver implements AutoCloseable {
         return commit.csn() != sealed.csn() || commit.equals(sealed);
     }
 
-    /** Returns whether this is a cluster node that archives, but whose own records do not show a commit. */
-    synchronized boolean cannotContinue(CommitPoint commit) {
-        return journalEndCsn != Long.MAX_VALUE
-                && enabled
-                && !(mayHave(commit)
-                        && (commit.csn() == confirmed.csn()
-                                || commit.csn() == sealed.csn()
-                                || pending.keySet().stream()
-                                        .anyMatch(file -> file.spans(commit.csn())
-                                                || file.previous().equals(commit))));
+    /** Returns whether this node archives, and has not applied the commit that a cluster's stamp names. */
+    boolean archivesBefore(String stamp) {
+        return enabled && Lineage.numberOf(stamp) > confirmed.csn();
     }
 
     /** Returns why this database cannot archive to a repository, or null if it can or does not try to. */
@@ -263,7 +261,7 @@ public final class Archiver implements AutoCloseable {
             if (repository.isAt(location)) {
                 try {
                     location.authorize(accessTo(location), files);
-                    repository.requireAvailable(backups.get().ownerId(), this);
+                    backups.get().requireAvailable(repository);
                     Long csn = archivedCsn();
                     // A node of a cluster also counts the records that it leaves to the others.
                     if (csn != null && journalEndCsn == Long.MAX_VALUE && csn > repository.lastCsn()) {

@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -198,18 +199,24 @@ final class BackupRepository implements AutoCloseable {
             }
             throw inUse(owners);
         }
+        // A copy that is rejected must not have moved the fence.
+        boolean isRecorded = node != null && checkDirectory(node, position);
         fence(position);
         if (node != null) {
-            boolean isRecorded = checkDirectory(node);
+            UUID nodeId = node.database.databaseId();
             if (!isRecorded) {
-                stampsOf(node).stream()
-                        .filter(stamp -> !node.lineage.hasIssued(stamp))
-                        .forEach(stamp -> store.delete(stampKey(node, stamp)));
+                deleteStampsExcept(nodeId, node.lineage::hasIssued);
                 completed(UNGUARDED).forEach(name -> store.delete(UNGUARDED + "/" + name));
             } else if (!isGuarded()) {
                 lastArchived().ifPresent(last -> store.put(UNGUARDED + "/" + last.name(), new byte[0]));
             }
-            stamp(node);
+            if (position != null && node.cluster != null) {
+                if (!isRecorded && completed(NODES).isEmpty()) {
+                    deleteStampsExcept(position.clusterId(), node.cluster::hasIssued);
+                }
+                stamp(position.clusterId(), node.cluster, clusterStamps(node, isRecorded), this::otherCluster);
+            }
+            stamp(nodeId, node.lineage, node.lineage::hasIssued, () -> otherCopy(node));
             if (!isRecorded) {
                 store.put(nodeKey(node), realPath(node).getBytes(StandardCharsets.UTF_8));
             }
@@ -232,21 +239,37 @@ final class BackupRepository implements AutoCloseable {
         }
     }
 
-    /** Replaces the node's stamp. If two clones do so at once, at least one sees the other's stamp and withdraws. */
-    private void stamp(Archiver node) {
-        String own = node.lineage.issue();
+    /**
+     * Replaces the stamp of a node or a cluster. If two clones do so at once, at least one sees the other's stamp and
+     * withdraws.
+     */
+    private void stamp(UUID issuer, Lineage lineage, Predicate<String> isOwn, Supplier<TarnException> otherwise) {
+        String own = lineage.issue();
         if (own.isEmpty()) {
             return;
         }
-        store.put(stampKey(node, own), new byte[0]);
-        List<String> stamps = stampsOf(node);
-        if (!stamps.stream().allMatch(node.lineage::hasIssued)) {
-            store.delete(stampKey(node, own));
-            throw otherCopy(node);
+        store.put(stampKey(issuer, own), new byte[0]);
+        List<String> stamps = stampsOf(issuer);
+        if (!stamps.stream().allMatch(isOwn)) {
+            store.delete(stampKey(issuer, own));
+            throw otherwise.get();
         }
         stamps.stream()
                 .filter(stamp -> Lineage.numberOf(stamp) < Lineage.numberOf(own))
-                .forEach(stamp -> store.delete(stampKey(node, stamp)));
+                .forEach(stamp -> store.delete(stampKey(issuer, stamp)));
+    }
+
+    private void deleteStampsExcept(UUID issuer, Predicate<String> isOwn) {
+        stampsOf(issuer).stream().filter(isOwn.negate()).forEach(stamp -> store.delete(stampKey(issuer, stamp)));
+    }
+
+    /**
+     * Returns the stamps that a node accepts as its cluster's. It may lag behind an election if it has archived here
+     * before, because the same node of a clone would then have replaced its own stamp too.
+     */
+    private static Predicate<String> clusterStamps(Archiver node, boolean isRecorded) {
+        return stamp ->
+                Objects.requireNonNull(node.cluster).hasIssued(stamp) || (isRecorded && node.archivesBefore(stamp));
     }
 
     /** Returns false if only releases without stamps have written here, and no cluster. */
@@ -260,16 +283,16 @@ final class BackupRepository implements AutoCloseable {
         return isGuarded() ? pointsIn(UNGUARDED).max(Comparator.naturalOrder()).orElse(new CommitPoint(0, 0)) : null;
     }
 
-    private List<String> stampsOf(Archiver node) {
-        String prefix = node.database.databaseId() + ".";
+    private List<String> stampsOf(UUID issuer) {
+        String prefix = issuer + ".";
         return completed(STAMPS).stream()
                 .filter(name -> name.startsWith(prefix))
                 .map(name -> name.substring(prefix.length()))
                 .toList();
     }
 
-    private static String stampKey(Archiver node, String stamp) {
-        return STAMPS + "/" + node.database.databaseId() + "." + stamp;
+    private static String stampKey(UUID issuer, String stamp) {
+        return STAMPS + "/" + issuer + "." + stamp;
     }
 
     private static String nodeKey(Archiver node) {
@@ -281,6 +304,16 @@ final class BackupRepository implements AutoCloseable {
                         ErrorCode.BACKUP_TARGET_NOT_EMPTY,
                         "backup location \"" + address + "\" belongs to another copy of this database")
                 .withHint("Specify a new location. If this copy replaces the original, delete \"" + nodeKey(node)
+                        + "\" in the backup location.");
+    }
+
+    private TarnException otherCluster() {
+        return new TarnException(
+                        ErrorCode.BACKUP_TARGET_NOT_EMPTY,
+                        "backup location \"" + address + "\" belongs to another copy of this cluster")
+                .withDetail("This error also occurs until the node has caught up with the leader, and in a founded or"
+                        + " recovered cluster until a node that has written there before does so again.")
+                .withHint("Specify a new location. If this cluster replaces the original, delete \"" + NODES
                         + "\" in the backup location.");
     }
 
@@ -308,13 +341,13 @@ final class BackupRepository implements AutoCloseable {
     }
 
     /** Throws BACKUP_TARGET_NOT_EMPTY unless the location is empty or belongs to this database. Writes nothing. */
-    void requireAvailable(UUID databaseId, Archiver node) {
+    void requireAvailable(UUID databaseId, Archiver node, @Nullable LogPosition position) {
         if (!isEmpty()) {
             Set<String> owners = owners();
             if (!owners.equals(Set.of(databaseId.toString()))) {
                 throw inUse(owners);
             }
-            checkDirectory(node);
+            checkDirectory(node, position);
         }
     }
 
@@ -331,21 +364,19 @@ final class BackupRepository implements AutoCloseable {
     }
 
     /** Rejects a copy of a database's files, which has the same ID. Returns false if no directory is recorded yet. */
-    private boolean checkDirectory(Archiver node) {
+    private boolean checkDirectory(Archiver node, @Nullable LogPosition position) {
         Set<String> nodes = completed(NODES);
-        if (!nodes.contains(node.database.databaseId().toString())) {
-            // A new node has no stamp that would show whether it has joined a copy of the cluster.
-            if (!nodes.isEmpty()
-                    && stampsOf(node).isEmpty()
-                    && lastArchived().filter(node::cannotContinue).isPresent()) {
-                throw new TarnException(
-                                ErrorCode.BACKUP_TARGET_NOT_EMPTY,
-                                "backup location \"" + address + "\" may belong to another copy of this cluster")
-                        .withDetail(
-                                "A new node can write there once another node has archived a commit that both have.")
-                        .withHint("If this cluster replaces the original, delete \"" + NODES
-                                + "\" in the backup location.");
+        UUID nodeId = node.database.databaseId();
+        boolean isRecorded = nodes.contains(nodeId.toString());
+        if (position != null && node.cluster != null && !nodes.isEmpty()) {
+            // Only a node that has written here can show that a new cluster continues the database.
+            boolean isAdmitted = isRecorded
+                    || completed(EPOCHS).stream().anyMatch(name -> name.endsWith("-" + position.clusterId()));
+            if (!isAdmitted || !stampsOf(position.clusterId()).stream().allMatch(clusterStamps(node, isRecorded))) {
+                throw otherCluster();
             }
+        }
+        if (!isRecorded) {
             return false;
         }
         String key = nodeKey(node);
@@ -358,7 +389,7 @@ final class BackupRepository implements AutoCloseable {
                     .withHint("If it was moved, delete \"" + key + "\" in the backup location.");
         }
         if (isGuarded()
-                ? !stampsOf(node).stream().allMatch(node.lineage::hasIssued)
+                ? !stampsOf(nodeId).stream().allMatch(node.lineage::hasIssued)
                 : !lastCommit().stream().allMatch(node::mayHave)) {
             throw otherCopy(node);
         }

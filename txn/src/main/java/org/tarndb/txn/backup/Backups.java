@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -131,7 +132,7 @@ public final class Backups {
             throw e.withDetail("Archiving runs with the properties of the connection that opened the database.");
         }
         try (BackupRepository repository = new BackupRepository(env, location, archiver.access, cancellation)) {
-            repository.requireAvailable(ownerId(), archiver);
+            requireAvailable(repository);
             return repository.address;
         }
     }
@@ -269,6 +270,11 @@ public final class Backups {
                 }
             }
         }
+    }
+
+    /** Throws BACKUP_TARGET_NOT_EMPTY unless this database in a directory could write to a repository. */
+    void requireAvailable(BackupRepository repository) {
+        repository.requireAvailable(ownerId(), Objects.requireNonNull(archiver), pipeline.position());
     }
 
     /** Prepares to write to a repository. Throws BACKUP_TARGET_NOT_EMPTY. */

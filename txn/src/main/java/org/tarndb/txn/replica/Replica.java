@@ -8,7 +8,9 @@ import java.util.UUID;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.JobDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.checkpoint.DatabaseFiles;
@@ -17,6 +19,7 @@ import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.format.FileErrors;
+import org.tarndb.storage.journal.Durability;
 import org.tarndb.storage.journal.RecordSpool;
 import org.tarndb.storage.run.Pin;
 import org.tarndb.storage.run.Run;
@@ -24,6 +27,8 @@ import org.tarndb.storage.store.StoreTransitions;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.NamedStore;
 import org.tarndb.txn.backup.Archiver;
+import org.tarndb.txn.commit.Changes;
+import org.tarndb.txn.commit.ClusterLineage;
 import org.tarndb.txn.commit.CommitPipeline;
 import org.tarndb.txn.commit.CommitRecord;
 import org.tarndb.txn.commit.ConfirmedState;
@@ -39,7 +44,7 @@ import org.tarndb.txn.shared.DatabaseContext;
 
 /**
  * One node's copy of the database, as its {@link ReplicatedLog} sees it. Thread-safe, except that calls to {@link
- * #apply}, {@link #found} and {@link #install} must not overlap.
+ * #apply}, {@link #found}, {@link #markCopied} and {@link #install} must not overlap.
  */
 public final class Replica {
     /** The epochs skipped after losing a majority, which may have used terms that this node never saw. */
@@ -345,6 +350,11 @@ public final class Replica {
                     spentTerm = term;
                     journal.setQueue(new SendQueue(position, csn(), encryption));
                     pipeline.promote(position.epoch());
+                    CatalogChange first = ClusterLineage.promotion(
+                            pipeline.tip(),
+                            position.epoch(),
+                            context.env.entropy().nextLong());
+                    pipeline.prepare(Changes.ofCatalog(first), Durability.DEFAULT, null);
                     TransientObjects.dropAll(pipeline);
                 }
             });
@@ -421,12 +431,29 @@ public final class Replica {
                         pipeline.confirmedState().outcomes().lastEpoch());
         LogPosition first = new LogPosition(
                 clusterId, old == null ? files.databaseId() : old.databaseId(), baseEpoch, 0, index, baseEpoch);
+        long lastStamp = old == null ? archiver.lineage.lastNumber() : Long.MAX_VALUE;
         fragments.close();
         pipeline.underLatch(() -> {
             spentTerm = 0;
+            changeLocally(catalog -> ClusterLineage.founded(catalog, baseEpoch, lastStamp));
             pipeline.setPosition(first);
         });
         applied = first;
+    }
+
+    /**
+     * Durably records that this node continues from copied files, whose log ends in a term. If it is elected next, the
+     * cluster is a copy, and loses the backup repositories and published tables of the original.
+     */
+    public void markCopied(long term) {
+        long epoch = Objects.requireNonNull(position()).baseEpoch() + term;
+        pipeline.underLatch(() -> changeLocally(catalog -> ClusterLineage.copied(catalog, epoch)));
+        checkpoint();
+    }
+
+    private void changeLocally(UnaryOperator<Catalog> change) {
+        DatabaseVersion version = pipeline.tip();
+        pipeline.applyCommitted(version.withCatalog(change.apply(version.catalog())), null);
     }
 
     /** Starts copying the confirmed state to another node, or throws the damage. The caller must close the result. */
