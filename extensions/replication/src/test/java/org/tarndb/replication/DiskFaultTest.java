@@ -339,6 +339,20 @@ class DiskFaultTest {
         cluster.run(cluster.leader(), backup);
     }
 
+    /** A new node cannot know whether it has joined the cluster that wrote there, or a copy. */
+    @Test
+    @Tag("slow")
+    void repositoryOfEarlierReleaseFirstNeedsNodeThatItKnows() throws Exception {
+        String backup = "BACKUP TO '" + directory.resolve("backups") + "'";
+        cluster.startAll("ab", ";allowed_locations=" + directory.resolve("backups"));
+        cluster.write("CREATE TABLE IF NOT EXISTS t (v int)");
+        cluster.run("a", backup);
+        DatabaseFiles.deleteTree(FileSystem.local(), directory.resolve("backups/stamps"));
+        assertFails("42710", "another copy of this cluster", () -> cluster.run("b", backup));
+        cluster.run("a", backup);
+        cluster.run("b", backup);
+    }
+
     @Test
     @Tag("slow")
     void clusterThatACopyHasFoundedLeavesTheRepositoryToTheOriginal() throws Exception {

@@ -48,6 +48,16 @@ public final class DirectoryLineage implements Lineage {
         return opens().isEmpty() ? 0 : opens().lastKey();
     }
 
+    /** Returns the family of all stamps, or {@link #FORGOTTEN} if there are none or an earlier release has mixed them. */
+    public synchronized long family() {
+        List<Long> families = opens().values().stream()
+                .filter(id -> id != FORGOTTEN)
+                .map(Lineage::familyOf)
+                .distinct()
+                .toList();
+        return families.size() == 1 ? families.get(0) : FORGOTTEN;
+    }
+
     @Override
     public synchronized boolean hasIssued(String stamp) {
         if (stamp.isEmpty()) {
@@ -65,7 +75,8 @@ public final class DirectoryLineage implements Lineage {
         Map.Entry<Long, Long> last = known.lastEntry();
         NavigableMap<Long, Long> next = new TreeMap<>(known);
         if (openId == FORGOTTEN) {
-            openId = env.entropy().nextLong() | 1;
+            openId = Lineage.nextId(
+                    last == null ? FORGOTTEN : last.getValue(), env.entropy().nextLong());
         }
         next.values().remove(openId);
         long number = lastNumber() + 1;

@@ -36,6 +36,16 @@ public interface Lineage {
     /** Returns a stamp that this database will recognize, also after a crash. */
     String issue();
 
+    /** Returns the upper half of an issuer's ID, which all issuers of a database share, but not those of a copy. */
+    static long familyOf(long id) {
+        return id & (-1L << Integer.SIZE);
+    }
+
+    /** Returns the ID of a new issuer. It starts a family if its predecessor is {@link #FORGOTTEN}. */
+    static long nextId(long previous, long random) {
+        return (previous == FORGOTTEN ? random : familyOf(previous) | (random >>> Integer.SIZE)) | 1;
+    }
+
     /** Returns the position of a stamp among those of its database, or 0 if it is empty or invalid. */
     static long numberOf(String stamp) {
         Matcher parts = STAMP.matcher(stamp);

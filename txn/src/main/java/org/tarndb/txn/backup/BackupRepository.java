@@ -311,8 +311,8 @@ final class BackupRepository implements AutoCloseable {
         return new TarnException(
                         ErrorCode.BACKUP_TARGET_NOT_EMPTY,
                         "backup location \"" + address + "\" belongs to another copy of this cluster")
-                .withDetail("This error also occurs until the node has caught up with the leader, and in a founded or"
-                        + " recovered cluster until a node that has written there before does so again.")
+                .withDetail("This error also occurs until the node has caught up with the leader, and in a founded,"
+                        + " recovered or upgraded cluster until a node that has written there before does so again.")
                 .withHint("Specify a new location. If this cluster replaces the original, delete \"" + NODES
                         + "\" in the backup location.");
     }
@@ -369,10 +369,9 @@ final class BackupRepository implements AutoCloseable {
         UUID nodeId = node.database.databaseId();
         boolean isRecorded = nodes.contains(nodeId.toString());
         if (position != null && node.cluster != null && !nodes.isEmpty()) {
-            // Only a node that has written here can show that a new cluster continues the database.
-            boolean isAdmitted = isRecorded
-                    || completed(EPOCHS).stream().anyMatch(name -> name.endsWith("-" + position.clusterId()));
-            if (!isAdmitted || !stampsOf(position.clusterId()).stream().allMatch(clusterStamps(node, isRecorded))) {
+            // Only a node that has written here can show that a cluster without stamps continues the database.
+            List<String> stamps = stampsOf(position.clusterId());
+            if (stamps.isEmpty() ? !isRecorded : !stamps.stream().allMatch(clusterStamps(node, isRecorded))) {
                 throw otherCluster();
             }
         }

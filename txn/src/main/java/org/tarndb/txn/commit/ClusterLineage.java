@@ -6,6 +6,7 @@ import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.stream.Collectors;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.checkpoint.DirectoryLineage;
 import org.tarndb.storage.checkpoint.Lineage;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.ddl.CatalogChange;
@@ -23,7 +24,10 @@ public final class ClusterLineage implements Lineage {
 
     private static final int MAX_LEADERS = 100;
 
-    /** A leadership and its last CSN. With the ID {@link #FORGOTTEN}, it also stands for all earlier ones. */
+    /**
+     * A leadership and its last CSN. If the ID is only a family, the entry stands for all its issuers up to the epoch.
+     * {@link #FORGOTTEN} stands for the standalone database, if its family is unknown.
+     */
     private record Leadership(long epoch, long id, long last) {
         static Leadership parse(String text) {
             String[] parts = text.split(":", -1);
@@ -38,15 +42,23 @@ public final class ClusterLineage implements Lineage {
             return csn + "-" + Long.toHexString(id) + "-" + epoch;
         }
 
+        boolean isFamily() {
+            return id == Lineage.familyOf(id);
+        }
+
         boolean hasIssued(String stamp) {
             Matcher parts = STAMP.matcher(stamp);
             long number = Lineage.numberOf(stamp);
             if (!parts.matches() || number > last) {
                 return false;
             }
-            return id == FORGOTTEN
-                    ? parts.group(3) == null || Long.parseLong(parts.group(3)) <= epoch
-                    : stamp.equals(stamp(number));
+            if (!isFamily()) {
+                return stamp.equals(stamp(number));
+            }
+            boolean isRelated = id == Lineage.familyOf(Long.parseUnsignedLong(parts.group(2), 16));
+            return parts.group(3) == null
+                    ? isRelated || id == FORGOTTEN
+                    : isRelated && Long.parseLong(parts.group(3)) <= epoch;
         }
     }
 
@@ -80,7 +92,7 @@ public final class ClusterLineage implements Lineage {
     public String issue() {
         DatabaseVersion version = confirmed.get();
         List<Leadership> leaders = leadersOf(version.catalog());
-        return leaders.isEmpty() || leaders.get(leaders.size() - 1).id == FORGOTTEN
+        return leaders.isEmpty() || leaders.get(leaders.size() - 1).isFamily()
                 ? ""
                 : leaders.get(leaders.size() - 1).stamp(version.csn());
     }
@@ -88,20 +100,38 @@ public final class ClusterLineage implements Lineage {
     /** Returns the change that a new leader must commit first. */
     public static CatalogChange promotion(DatabaseVersion tip, long epoch, long random) {
         List<Leadership> leaders = leadersOf(tip.catalog());
-        leaders.replaceAll(each ->
-                each.id == FORGOTTEN ? each : new Leadership(each.epoch, each.id, Math.min(each.last, tip.csn())));
-        leaders.add(new Leadership(epoch, random | 1, Long.MAX_VALUE));
-        if (leaders.size() > MAX_LEADERS) {
+        leaders.replaceAll(
+                each -> each.isFamily() ? each : new Leadership(each.epoch, each.id, Math.min(each.last, tip.csn())));
+        leaders.add(new Leadership(epoch, Lineage.nextId(familyOf(leaders), random), Long.MAX_VALUE));
+        while (leaders.size() > MAX_LEADERS) {
             leaders.remove(0);
-            leaders.set(0, new Leadership(leaders.get(0).epoch, FORGOTTEN, Long.MAX_VALUE));
+            leaders.set(0, new Leadership(leaders.get(0).epoch, familyOf(leaders), Long.MAX_VALUE));
         }
-        return new CatalogChange.SetProperty(
-                LEADERS, leaders.stream().map(Leadership::format).collect(Collectors.joining(",")));
+        return new CatalogChange.SetProperty(LEADERS, format(leaders));
     }
 
-    /** Returns the first catalog of a cluster that continues the stamps of earlier epochs, up to a number. */
-    public static Catalog founded(Catalog catalog, long baseEpoch, long lastNumber) {
-        return catalog.withProperty(LEADERS, new Leadership(baseEpoch, FORGOTTEN, lastNumber).format());
+    private static long familyOf(List<Leadership> leaders) {
+        return leaders.isEmpty() ? FORGOTTEN : Lineage.familyOf(leaders.get(leaders.size() - 1).id);
+    }
+
+    private static String format(List<Leadership> leaders) {
+        return leaders.stream().map(Leadership::format).collect(Collectors.joining(","));
+    }
+
+    /** Returns the first catalog of a cluster that continues the stamps of a standalone database. */
+    public static Catalog founded(Catalog catalog, DirectoryLineage founder) {
+        return catalog.withProperty(COPIED, null) // The database may have been restored from the backup of a copy.
+                .withProperty(LEADERS, new Leadership(0, founder.family(), founder.lastNumber()).format());
+    }
+
+    /** Returns the first catalog of a recovered cluster, which also continues the leaders that the survivor missed. */
+    public static Catalog recovered(Catalog catalog, long baseEpoch) {
+        List<Leadership> leaders = leadersOf(catalog);
+        if (familyOf(leaders) == FORGOTTEN) {
+            return catalog;
+        }
+        leaders.add(new Leadership(baseEpoch, familyOf(leaders), Long.MAX_VALUE));
+        return catalog.withProperty(LEADERS, format(leaders));
     }
 
     /** Returns a catalog that disowns all stamps, unless another node is elected after an epoch. */

@@ -431,11 +431,12 @@ public final class Replica {
                         pipeline.confirmedState().outcomes().lastEpoch());
         LogPosition first = new LogPosition(
                 clusterId, old == null ? files.databaseId() : old.databaseId(), baseEpoch, 0, index, baseEpoch);
-        long lastStamp = old == null ? archiver.lineage.lastNumber() : Long.MAX_VALUE;
         fragments.close();
         pipeline.underLatch(() -> {
             spentTerm = 0;
-            changeLocally(catalog -> ClusterLineage.founded(catalog, baseEpoch, lastStamp));
+            changeLocally(catalog -> old == null
+                    ? ClusterLineage.founded(catalog, archiver.lineage)
+                    : ClusterLineage.recovered(catalog, baseEpoch));
             pipeline.setPosition(first);
         });
         applied = first;
