@@ -193,6 +193,52 @@ class MigrationSessionsTest {
         }
     }
 
+    /** Each migration fails if it runs alone, and would pass if its statements had different times. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "UPDATE t SET b = now(); ALTER TABLE t ADD CHECK (b > a)",
+                "ALTER TABLE t ADD CHECK (b > a); UPDATE t SET b = now()",
+                "ALTER TABLE t ADD CHECK (a < now())",
+                "ALTER TABLE t ADD CHECK (a < now() OR id > 0); UPDATE t SET id = 0",
+                "ALTER TABLE t ADD ms numeric UNIQUE; UPDATE t SET ms = extract(epoch FROM now());"
+                        + " ALTER TABLE v ADD n int; INSERT INTO t (ms) VALUES (extract(epoch FROM now()))"
+            })
+    void constraintSeesOneTime(String sql) throws SQLException {
+        try (TestServer server = new TestServer();
+                Connection migration = server.connect("options=-c%20online_ddl=prefer")) {
+            server.run("CREATE TABLE t AS SELECT 1 AS id; CREATE TABLE u (id int); CREATE TABLE v (id int)");
+            TestServer.run(
+                    migration, "BEGIN; ALTER TABLE t ADD a timestamptz, ADD b timestamptz; UPDATE t SET a = now()");
+            server.run("INSERT INTO u VALUES (1)");
+            TestServer.run(migration, "ALTER TABLE u ADD n int");
+            server.run("INSERT INTO v VALUES (1)");
+            TestServer.assertState(
+                    sql.contains("UNIQUE") ? "23505" : "23514", () -> TestServer.run(migration, sql + "; COMMIT"));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "ALTER TABLE t ADD n int; SELECT count(*) FROM t",
+                "ALTER TABLE t ADD n int; SELECT pg_total_relation_size('t')",
+                "ALTER TABLE t ADD n int; REINDEX TABLE t",
+                "UPDATE t SET id = 2; CREATE TYPE e AS ENUM ('a'); ALTER TABLE t ADD n e",
+                "UPDATE t SET id = 2; SELECT 1; ALTER TABLE t ADD n int"
+            })
+    void warnsOnceWhenWritersOfAnAlteredTableWait(String sql) throws SQLException {
+        try (TestServer server = new TestServer();
+                Connection migration = server.connect("options=-c%20online_ddl=prefer");
+                Statement statement = migration.createStatement()) {
+            server.run("CREATE TABLE t AS SELECT 1 AS id; SET lock_timeout = '1ms'");
+            statement.execute("BEGIN;" + sql + "; SELECT count(*) FROM t");
+            assertTrue(statement.getWarnings().getMessage().contains("blocks writers: "));
+            assertNull(statement.getWarnings().getNextWarning());
+            TestServer.assertState("55P03", () -> server.run("INSERT INTO t VALUES (3)"));
+        }
+    }
+
     @Test
     void validationAcceptsNewerRows() throws SQLException {
         try (TestServer server = new TestServer();

@@ -16,6 +16,7 @@ import org.tarndb.planner.collect.Lists;
 import org.tarndb.planner.exec.modify.RowAssembler;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.function.EvaluationContext;
+import org.tarndb.planner.function.StoredTimes;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.IndexDef;
@@ -41,7 +42,7 @@ import org.tarndb.txn.view.TableView;
  */
 public final class TableChecks {
     /** @param condition null for a NOT NULL constraint */
-    private record Check(CheckDef def, @Nullable CompiledRowExpression condition) {}
+    private record Check(CheckDef def, @Nullable CompiledRowExpression condition, boolean readsTime) {}
 
     /** An expression of a unique index that names a time zone, for the rows that satisfy a predicate, if any. */
     private record ZonedKey(
@@ -80,7 +81,8 @@ public final class TableChecks {
                 ? new WeakReference<>(catalogOf(context))
                 : null;
         for (CheckDef check : table.rowChecks()) {
-            checks.add(new Check(check, check.notNull() ? null : compile(check.condition(), table, context)));
+            CompiledRowExpression condition = check.notNull() ? null : compile(check.condition(), table, context);
+            checks.add(new Check(check, condition, condition != null && condition.mayReadTime()));
         }
         // As in PostgreSQL, NOT NULL constraints are tested in column order, and then the others in name order.
         if (checks.size() > 1) {
@@ -150,8 +152,7 @@ public final class TableChecks {
 
     /** Returns whether a check constraint of a table depends on the current time. */
     public static boolean readsTime(TableDef table, EvaluationContext context) {
-        return new TableChecks(table, context)
-                .checks.stream().anyMatch(check -> check.condition != null && check.condition.mayReadTime());
+        return new TableChecks(table, context).checks.stream().anyMatch(Check::readsTime);
     }
 
     /** Returns the row validator of a table. All sessions share the compiled constraints. */
@@ -175,6 +176,10 @@ public final class TableChecks {
                             ? table.layout().isNull(row, check.def.column(table))
                             : !check.condition.isSatisfiedBy(table.layout(), row, context)) {
                         throw violation(table, check, row);
+                    }
+                    if (check.readsTime && check.condition != null) {
+                        StoredTimes times = context.session().services().storedTimes();
+                        check.condition.columns().forEach(ordinal -> times.onChecked(table, ordinal));
                     }
                 }
                 if (!zonedKeys.isEmpty()

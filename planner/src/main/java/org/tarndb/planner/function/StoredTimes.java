@@ -33,6 +33,9 @@ public interface StoredTimes {
     /** Reports that a value or a row's existence depends on a column in another way than by copying it. */
     default void onCompared(TableDef table, int ordinal) {}
 
+    /** Reports that a check constraint has used a column together with the latest time. */
+    default void onChecked(TableDef table, int ordinal) {}
+
     /** Reports that the BEFORE triggers of a row are about to fire, and the columns that the statement changes. */
     default void beforeTriggers(IntPredicate isChanged) {}
 

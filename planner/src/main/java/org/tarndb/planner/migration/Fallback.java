@@ -40,9 +40,8 @@ final class Fallback {
         RESTAGE,
         /** All statements run again, as stages where possible. */
         ONLINE,
-        /** The statements since the last cut-over run in their blocking form. */
-        BLOCK_RECENT,
-        BLOCK_ALL
+        /** All statements run again in their blocking form. */
+        BLOCKING
     }
 
     private final MigrationHost host;
@@ -186,26 +185,24 @@ final class Fallback {
         }
         boolean mayBlock = host.onlineDdl() != OnlineDdl.REQUIRE;
         if (CONFLICTS.contains(error.code()) || (error.isDeferred() && names.findChanged() != null)) {
-            return mayBlock && (isBlocking || previous == Replay.ONLINE) ? Replay.BLOCK_ALL : Replay.ONLINE;
+            return mayBlock && (isBlocking || previous == Replay.ONLINE) ? Replay.BLOCKING : Replay.ONLINE;
         }
         if (error.code() == ErrorCode.UNIQUE_VIOLATION
                 && error.isDeferred()
                 && previous == null
                 && log.hasSharedDraws()
                 && !isDoubtful(error, open)) {
-            log.forgetDraws(); // A writer may have stored a value that a stage has drawn, and moved the counter
-            // past it.
+            // A writer may have stored a value that a stage has drawn, and moved the counter past it.
+            log.forgetDraws();
             return Replay.ONLINE;
         }
         boolean isUnrepairable = error.code() == ErrorCode.OUT_OF_MEMORY
                 ? !isBlocking && open != null && open.migrations().hasStages()
-                : error.code() == ErrorCode.FEATURE_NOT_SUPPORTED && error.isDeferred();
+                : needsLocks(error);
         if (!mayBlock || !(isUnrepairable || isDoubtful(error, open))) {
             return previous != Replay.ONLINE && isDoubtful(error, open) ? Replay.ONLINE : null;
         }
-        return times.hasAny() || drawnColumns.areOrdered() || isBlocking || log.recent() == null
-                ? Replay.BLOCK_ALL
-                : Replay.BLOCK_RECENT;
+        return Replay.BLOCKING;
     }
 
     /** Returns whether a row that has failed may be valid with one time and dense sequences, or be handled. */
@@ -224,10 +221,17 @@ final class Fallback {
     private TarnException giveUp(TarnException cause, Cancellation cancellation) {
         isRetrying = false;
         Transaction open = host.open();
-        TarnException error = host.onlineDdl() == OnlineDdl.REQUIRE && host.isMigration() && isDoubtful(cause, open)
-                ? Migration.mustBlock(
-                        "Only a run while writers wait can confirm this error: " + cause.primaryMessage() + ".")
-                : cause;
+        TarnException abort = open == null ? null : open.state().abortSignal().reason();
+        boolean isRequired = host.onlineDdl() == OnlineDdl.REQUIRE;
+        TarnException error = cause;
+        if (isRequired && host.isMigration() && isDoubtful(cause, open)) {
+            error = Migration.mustBlock(
+                    "Only a run while writers wait can confirm this error: " + cause.primaryMessage() + ".");
+        } else if (!isRequired && needsLocks(cause)) { // Report why the replay is impossible instead.
+            error = abort != null
+                    ? abort.wrap(abort.code(), abort.primaryMessage())
+                    : conflict(cause, "The migration cannot run again while writers wait.");
+        }
         if (open != null && open.pendingConflict() != null) {
             open.rollBackIfFailed(cancellation);
         }
@@ -238,8 +242,7 @@ final class Fallback {
         Cancellation cancellation = context.cancellation();
         Transaction transaction = host.join(context);
         Migration migration = transaction.migrations().migration();
-        Position from = Objects.requireNonNull(
-                kind == Replay.RESTAGE || kind == Replay.BLOCK_RECENT ? log.recent() : log.start());
+        Position from = Objects.requireNonNull(kind == Replay.RESTAGE ? log.recent() : log.start());
         boolean yields = kind == Replay.RESTAGE || isDeadlock(cause);
         // An online replay keeps the row locks of the statements before the migration, and so their results.
         int keptLocks = yields ? 0 : kind == Replay.ONLINE ? migration.guard().earlierLocks() : Integer.MAX_VALUE;
@@ -250,7 +253,7 @@ final class Fallback {
                         && !isRewound
                         && !transaction.migrations().hasChangedSchema());
         wantsRestage = false;
-        if (kind == Replay.BLOCK_RECENT || kind == Replay.BLOCK_ALL) {
+        if (kind == Replay.BLOCKING) {
             StatementLog.Entry entry = log.running();
             String sql = cause.isDeferred() ? migration.stages().failedSql() : null;
             warn(
@@ -262,18 +265,16 @@ final class Fallback {
             if (!yields) {
                 migration.lockDeferred(cancellation);
             }
-            if (migration.hasDrawsOutOfOrder()) {
-                log.forgetDraws();
-            }
         } else if (kind == Replay.RESTAGE && !host.onlineDml()) {
             log.writtenIds().forEach(counts::tolerate);
+        }
+        if (migration.hasDrawsOutOfOrder()) {
+            log.forgetDraws();
         }
         isRewound = true;
         hasStarted = true;
         names.clear();
-        if (from == log.start()) {
-            drawnColumns.clear();
-        }
+        drawnColumns.clear();
         times.truncate(from.timeUses());
         log.rewind(from);
         if (releasesReads) {
@@ -289,19 +290,30 @@ final class Fallback {
         }
         if (changed[0] != null) {
             isRetrying = false; // Another replay would have the same result.
-            throw new TarnException(
-                            ErrorCode.SERIALIZATION_FAILURE,
-                            "could not serialize access due to concurrent update",
-                            cause)
-                    .withDetail("Another transaction has changed the result of an earlier statement: "
-                            + quote(changed[0]) + ".")
-                    .withHint(MigrationGuard.RETRY_HINT);
+            throw conflict(
+                    cause,
+                    "Another transaction has changed the result of an earlier statement: " + quote(changed[0]) + ".");
         }
         isRewound = false;
     }
 
+    private static TarnException conflict(TarnException cause, String detail) {
+        return new TarnException(
+                        ErrorCode.SERIALIZATION_FAILURE, "could not serialize access due to concurrent update", cause)
+                .withDetail(detail)
+                .withHint(MigrationGuard.RETRY_HINT);
+    }
+
+    private static boolean needsLocks(TarnException error) {
+        return error.code() == ErrorCode.FEATURE_NOT_SUPPORTED && error.isDeferred();
+    }
+
     private static boolean isDeadlock(TarnException error) {
         return error.code() == ErrorCode.DEADLOCK_DETECTED || error.code() == ErrorCode.MIGRATION_CONFLICT;
+    }
+
+    boolean hasWarned() {
+        return !warnings.isEmpty();
     }
 
     /** Tells the client and the administrator that a statement makes writers wait. */

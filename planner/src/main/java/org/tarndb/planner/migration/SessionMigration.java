@@ -8,6 +8,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.statement.Explain;
+import org.tarndb.parser.ast.statement.LockTables;
 import org.tarndb.parser.ast.statement.ShowVariable;
 import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.planner.api.Parameters;
@@ -29,7 +30,6 @@ import org.tarndb.txn.ddl.BlockingRequiredException;
 import org.tarndb.txn.migration.Migration;
 import org.tarndb.txn.migration.MigrationSession;
 import org.tarndb.txn.schema.OnlineDdl;
-import org.tarndb.txn.statement.OpenedObjects;
 import org.tarndb.txn.statement.Sandbox;
 
 /**
@@ -64,7 +64,7 @@ public final class SessionMigration implements MigrationSession {
     public SessionMigration(MigrationHost host) {
         this.host = host;
         this.log = new StatementLog(host);
-        this.times = new TimeUses(host::catalog);
+        this.times = new TimeUses(host::catalog, drawnColumns);
         this.names = new UsedNames(host.database());
         this.fallback = new Fallback(host, log, times, names, counts, drawnColumns);
         this.rules = new BlockingChecks(host, this::mode);
@@ -138,8 +138,7 @@ public final class SessionMigration implements MigrationSession {
         }
         boolean autoCommits = host.commitsEachStatement();
         Transaction before = host.open();
-        boolean couldBlock =
-                isTimeFixed && traits.isCommand && host.blockedTableIds().isEmpty();
+        Set<Long> blocked = traits.isPlain && !host.isMigration() ? null : host.blockedTableIds();
         long progress = before == null ? 0 : before.migrations().progress();
         if (log.start() != null && traits.isQuery && !host.isMigration()) {
             log.forgetRecent(); // No replay starts at such a query.
@@ -160,12 +159,11 @@ public final class SessionMigration implements MigrationSession {
                 return attempt(statement, attempt);
             });
             Transaction open = host.open();
-            if (couldBlock
+            if (blocked != null
                     && open != null
                     && open.migrations().hasChangedSchema()
-                    && !host.blockedTableIds().isEmpty()) {
-                onFallback(
-                        statement.sql(), "The transaction has already used now(), so it needs that time for all rows.");
+                    && !(node instanceof LockTables)) {
+                warnIfBlocking(statement.sql(), blocked, open.migrations().migration());
             }
             entry.readsSetting = hasEffects;
             if (open == null
@@ -304,6 +302,7 @@ public final class SessionMigration implements MigrationSession {
             if (host.onlineDdl() != OnlineDdl.REQUIRE) {
                 times.onLogEnd();
             }
+            drawnColumns.onEscape();
             open.migrations().cutOverToRead(cancellation);
             requireNoConflict();
         }
@@ -378,6 +377,20 @@ public final class SessionMigration implements MigrationSession {
         fallback.warn(sql, reason);
     }
 
+    /** Warns if a statement is the first to stop the writers of an altered table, and no reason has been given. */
+    private void warnIfBlocking(String sql, Set<Long> blockedBefore, Migration migration) {
+        if (!fallback.hasWarned()
+                && host.onlineDdl() != OnlineDdl.OFF
+                && host.blockedTableIds().stream()
+                        .anyMatch(id -> !blockedBefore.contains(id) && migration.redefines(id))) {
+            onFallback(
+                    sql,
+                    isTimeFixed
+                            ? "The transaction has already used now(), so it needs that time for all rows."
+                            : "The transaction both alters a table and uses its rows. Move that use to the end.");
+        }
+    }
+
     /** Throws if the migration needs a replay, even though no statement has failed. */
     private void requireNoConflict() {
         Transaction open = host.open();
@@ -428,7 +441,14 @@ public final class SessionMigration implements MigrationSession {
 
     @Override
     public void beforeStart(long objectId) {
-        if (wouldRestage(Set.of(objectId))) {
+        Transaction open = host.writing();
+        // As in PostgreSQL, pending checks must keep DDL from altering their table.
+        if (open != null
+                && !log.writtenIds().isEmpty()
+                && (host.onlineDml() || log.writtenIds().equals(Set.of(objectId)))
+                && log.writtenIds().stream()
+                        .map(open.catalog()::table)
+                        .noneMatch(table -> table != null && open.migrations().hasDeferredReferences(table))) {
             restage();
         }
         fallback.onStart();
@@ -437,27 +457,6 @@ public final class SessionMigration implements MigrationSession {
     /** See {@link Fallback#restage}. */
     void restage() {
         fallback.restage();
-    }
-
-    /** Returns whether the latest writes would run again as stages if DDL on some objects started the migration. */
-    private boolean wouldRestage(Set<Long> objectIds) {
-        Transaction open = host.writing();
-        // As in PostgreSQL, pending checks must keep DDL from altering their table.
-        return open != null
-                && log.recent() != null
-                && !log.writtenIds().isEmpty()
-                && (host.onlineDml() || objectIds.containsAll(log.writtenIds()))
-                && log.writtenIds().stream()
-                        .map(open.catalog()::table)
-                        .noneMatch(table -> table != null && open.migrations().hasDeferredReferences(table));
-    }
-
-    /** Returns the reads that a migration would lock if it started now, with DDL on some objects. */
-    OpenedObjects.Mark earlierReads(Transaction open, Set<Long> objectIds) {
-        Position recent = log.recent();
-        return recent != null && log.continuesWrites && wouldRestage(objectIds)
-                ? recent.transaction().reads()
-                : open.state().opened().mark();
     }
 
     /** Returns an object that has changed since a statement before the latest writes has read it, or null. */
@@ -555,11 +554,16 @@ public final class SessionMigration implements MigrationSession {
         Transaction open = host.open();
         Sandbox sandbox = open == null ? null : open.state().sandbox();
         if (sandbox == null) {
-            return log.draw(sequence, next);
+            return log.draw(sequence, false, next);
         }
         choice.stages().beforeDraw();
         onLookup(sequence.name().toString());
-        return sandbox.listener().draw(sequence, isRepairing() ? next : () -> log.draw(sequence, next));
+        return sandbox.listener().draw(sequence, isRepairing() ? next : () -> log.draw(sequence, true, next));
+    }
+
+    /** Reports that a statement is about to read the value that the session has last drawn. */
+    public void beforeCurrentValue() {
+        drawnColumns.onEscape();
     }
 
     /** Returns a random UUID, which a replay takes from the statement's earlier run, since the client may have it. */

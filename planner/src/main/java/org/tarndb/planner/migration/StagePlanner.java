@@ -242,7 +242,14 @@ final class StagePlanner {
             body.isReproducible = !links.callsChangingFunction();
             if (runs) {
                 body.use = times.addStage(plan, links, repairs.values());
-                migration.drawnColumns().addStage(session.catalog(), plan.table(), links, repairs.values());
+                migration
+                        .drawnColumns()
+                        .addStage(
+                                session.catalog(),
+                                plan,
+                                links,
+                                repairs.values(),
+                                !triggersOf(plan).isEmpty());
             }
             return data;
         } finally {

@@ -50,8 +50,12 @@ final class StatementLog {
     /** The state of the session and its transaction before an entry. */
     record Position(int index, MigrationRunner.Position transaction, Runnable restoreSettings, int timeUses) {}
 
-    /** The values that a statement has drawn from a shared counter, and the counter's number of rewinds until then. */
-    private record Draws(SequenceDef sequence, Deque<Long> values, long rewinds) {}
+    /**
+     * The values that a statement has drawn from a shared counter, and the counter's number of rewinds until then.
+     *
+     * @param isStaged whether a stage has first drawn them, so that {@link DrawnColumns} has followed them
+     */
+    private record Draws(SequenceDef sequence, Deque<Long> values, long rewinds, boolean isStaged) {}
 
     /** A call of {@code setval}. */
     private record Move(Entry entry, long counterId, SequencePosition position) {}
@@ -116,7 +120,7 @@ final class StatementLog {
     /** The first position, or null if the log has not started. */
     private @Nullable Position start;
 
-    /** The latest position at which nothing was deferred, or the start of the writes that precede the migration. */
+    /** The start of the writes that precede the migration, or null. */
     private @Nullable Position recent;
 
     /** Whether the next statement continues those writes. */
@@ -157,13 +161,9 @@ final class StatementLog {
 
     /** Records the position before the next entry, if a replay may have to start there. */
     void markPosition(@Nullable Transaction open, int timeUses) {
-        boolean startsOver = start == null
-                || ((open == null || open.migrations().deferredObjectIds().isEmpty())
-                        && (host.isMigration()
-                                || !continuesWrites
-                                || recent == null
-                                || entries.size() - recent.index() >= MAX_RESTAGED));
-        if (startsOver) {
+        if (start == null
+                || (!host.isMigration()
+                        && (!continuesWrites || recent == null || entries.size() - recent.index() >= MAX_RESTAGED))) {
             recent = new Position(
                     entries.size(),
                     open == null
@@ -312,7 +312,7 @@ final class StatementLog {
     }
 
     /** Returns the next value of a sequence. A replay draws the same ones from a counter that it cannot set back. */
-    long draw(SequenceDef sequence, LongSupplier next) {
+    long draw(SequenceDef sequence, boolean isInStage, LongSupplier next) {
         Entry entry = running;
         Sequences counters = host.database().sequences();
         if (entry == null || !counters.isCommitted(sequence)) {
@@ -325,7 +325,11 @@ final class StatementLog {
         entry.drawn = entry.drawn.isEmpty() ? new HashMap<>(2) : entry.drawn;
         Deque<Long> values = entry.drawn.computeIfAbsent(
                         sequence.counterId(),
-                        id -> new Draws(sequence, new ArrayDeque<>(1), counters.rewindCount(sequence)))
+                        id -> new Draws(
+                                sequence,
+                                new ArrayDeque<>(1),
+                                counters.rewindCount(sequence),
+                                earlier == null ? isInStage : earlier.isStaged))
                 .values;
         if (values.size() < MAX_DRAWS) {
             values.add(value);
@@ -339,13 +343,21 @@ final class StatementLog {
         return !drawnIds.isEmpty();
     }
 
-    /** Makes the next replay draw new values, except those that a result may have shown to the client. */
+    /** Makes the next replay draw new values, from those of a stage on, and after the last result that may show any. */
     void forgetDraws() {
-        for (int i = entries.size() - 1; i >= 0 && entries.get(i).rows == null; i--) {
-            entries.get(i).drawn = Map.of();
+        List<Entry> all =
+                Stream.concat(entries.stream(), Stream.ofNullable(running)).toList();
+        Set<Long> stagedIds = new HashSet<>();
+        for (Entry entry : all) {
+            entry.drawn.values().stream()
+                    .filter(Draws::isStaged)
+                    .forEach(draws -> stagedIds.add(draws.sequence.counterId()));
+            if (!entry.drawn.isEmpty()) {
+                entry.drawn.keySet().removeAll(stagedIds);
+            }
         }
-        if (running != null) {
-            running.drawn = Map.of();
+        for (int i = all.size() - 1; i >= 0 && all.get(i).rows == null; i--) {
+            all.get(i).drawn = Map.of();
         }
     }
 

@@ -37,9 +37,9 @@ import org.tarndb.storage.type.TypeKind;
 /**
  * The uses of {@code now()} in a transaction. A migration takes a new time whenever it meets newer rows, so different
  * rows and statements may see different times. That is harmless unless the migration compares a stored time, or several
- * references select rows by time (invariant M6). A time counts as compared
- * unless it is known to have gone only into certain columns, and those are known to be only copied. {@link #addStage},
- * {@link #afterStatement} and {@link #onTriggerRead} have these proofs. Not thread-safe.
+ * references select rows by time (invariant M6). A time counts as compared unless it is known to have gone only into
+ * certain columns, and those are known to be only copied. {@link #addStage}, {@link #afterStatement} and {@link
+ * #onTriggerRead} have these proofs. Not thread-safe.
  */
 final class TimeUses implements StoredTimes {
     /** The reads of one stage, or of other statements at one time. */
@@ -60,6 +60,7 @@ final class TimeUses implements StoredTimes {
     }
 
     private final Supplier<Catalog> catalog;
+    private final DrawnColumns drawnColumns;
 
     private final List<Use> uses = new ArrayList<>();
     /** The uses whose times a column may hold. A row may move, so a table counts with all its partitions. */
@@ -72,6 +73,7 @@ final class TimeUses implements StoredTimes {
 
     private @Nullable Use ordinary;
     private long reads;
+    private @Nullable Instant lastRead;
 
     // The client's running statement, apart from its stages
     private @Nullable StatementTraits firstPlan;
@@ -96,7 +98,8 @@ final class TimeUses implements StoredTimes {
     /** The columns that the statement changes in that row, or null unless these triggers are running. */
     private @Nullable IntPredicate isChanged;
 
-    TimeUses(Supplier<Catalog> catalog) {
+    TimeUses(Supplier<Catalog> catalog, DrawnColumns drawnColumns) {
+        this.drawnColumns = drawnColumns;
         this.catalog = catalog;
     }
 
@@ -202,6 +205,18 @@ final class TimeUses implements StoredTimes {
 
     @Override
     public void onCompared(TableDef table, int ordinal) {
+        compare(table, ordinal);
+        drawnColumns.onOrdered(table, ordinal);
+    }
+
+    @Override
+    public void onChecked(TableDef table, int ordinal) {
+        for (Use source : stored.getOrDefault(ObjectAddress.column(table, ordinal), Set.of())) {
+            source.isCompared |= isStale(source, lastRead) && (stage == null || source.index < stage.index);
+        }
+    }
+
+    private void compare(TableDef table, int ordinal) {
         storedIn(table, ordinal).forEach(use -> use.isCompared = true);
     }
 
@@ -211,7 +226,7 @@ final class TimeUses implements StoredTimes {
                 plan.onConflict() != null && ordinal < plan.table().columns().size();
                 ordinal++) {
             if (isInKey(plan.table(), ordinal) && !isUuid(plan.table(), ordinal)) {
-                onCompared(plan.table(), ordinal);
+                compare(plan.table(), ordinal);
             }
         }
     }
@@ -223,6 +238,7 @@ final class TimeUses implements StoredTimes {
      */
     void onRead(Instant now, boolean isInSandbox, boolean isInTrigger, boolean isInWrite) {
         reads++;
+        lastRead = now;
         if (stage != null) {
             stage.time = stage.time == null ? now : stage.time;
             stage.hasSeveralTimes |= !now.equals(stage.time);
@@ -394,7 +410,7 @@ final class TimeUses implements StoredTimes {
                     storedIn(reference.table, ordinal).forEach(source -> source.isCompared |= source.dependsOnRows);
                 }
                 if (isUuid(reference.table, ordinal) ? reference.orders(ordinal) : reference.compares(ordinal)) {
-                    onCompared(reference.table, ordinal);
+                    compare(reference.table, ordinal);
                 }
             }
         }
@@ -402,12 +418,12 @@ final class TimeUses implements StoredTimes {
         List<ColumnValue> updated =
                 conflict == null ? List.of() : conflict.action().values();
         if (!updated.isEmpty()) { // The links do not describe DO UPDATE.
-            IntStream.range(0, plan.table().columns().size()).forEach(ordinal -> onCompared(plan.table(), ordinal));
+            IntStream.range(0, plan.table().columns().size()).forEach(ordinal -> compare(plan.table(), ordinal));
             links.references()
                     .forEach(reference -> IntStream.range(
                                     0, reference.table.columns().size())
                             .filter(reference::reads)
-                            .forEach(ordinal -> onCompared(reference.table, ordinal)));
+                            .forEach(ordinal -> compare(reference.table, ordinal)));
             updated.stream()
                     .map(ColumnValue::ordinal)
                     .filter(ordinal -> plan.mayStoreTime(ordinal, true))
@@ -465,21 +481,33 @@ final class TimeUses implements StoredTimes {
         return uses.stream().anyMatch(use -> use.time != null);
     }
 
-    /** Returns whether a key has several times, which would have collided if they were one. */
-    private boolean isMixedKey(ObjectAddress column, Set<Use> sources, @Nullable Instant now) {
+    /**
+     * Returns whether a constraint sees several times: a key in one column, where they would have collided if they were
+     * one, or a check in two.
+     */
+    private boolean isMixedInConstraint(ObjectAddress column, Set<Use> sources, @Nullable Instant now) {
         TableDef table = catalog.get().table(column.id());
         int ordinal = table == null ? -1 : table.ordinalOfNumber(column.part());
-        return table != null
-                && ordinal >= 0
-                && sources.stream().anyMatch(use -> isStale(use, now) && (use.hasSeveralTimes || sources.size() > 1))
-                && table.columns().get(ordinal).type().kind().isDateTime()
-                && isInKey(table, ordinal);
+        if (table == null || ordinal < 0 || sources.stream().noneMatch(use -> isStale(use, now))) {
+            return false;
+        }
+        ColumnDef own = table.columns().get(ordinal);
+        return ((sources.size() > 1 || sources.iterator().next().hasSeveralTimes)
+                        && !isUuid(table, ordinal)
+                        && isInKey(table, ordinal))
+                || table.rowChecks().stream()
+                        .map(check -> check.condition().columns(table))
+                        .filter(inputs -> inputs.contains(own))
+                        .flatMap(inputs -> inputs.stream().filter(input -> !input.equals(own)))
+                        .flatMap(input -> storedIn(table, table.ordinalOf(input.name())).stream())
+                        .anyMatch(use -> use.time != null && !sources.equals(Set.of(use)));
     }
 
     /** Returns whether the result may differ from one with a single time. */
     boolean areMixed(@Nullable Instant now) {
         return Lists.anyMatch(uses, use -> use.isCompared && isStale(use, now))
-                || stored.entrySet().stream().anyMatch(column -> isMixedKey(column.getKey(), column.getValue(), now))
+                || stored.entrySet().stream()
+                        .anyMatch(column -> isMixedInConstraint(column.getKey(), column.getValue(), now))
                 || (Lists.anyMatch(uses, use -> use.selections > 0 && isStale(use, now))
                         && uses.stream()
                                         .filter(use -> use.time != null)

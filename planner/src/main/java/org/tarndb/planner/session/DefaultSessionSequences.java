@@ -144,7 +144,9 @@ final class DefaultSessionSequences implements SessionSequences {
         if (sequence != null) {
             authorize(sequence, Privilege.USAGE, Privilege.SELECT);
         }
-        if (sequence instanceof SequenceDef used && migrationInUse.get() != null) {
+        SessionMigration migration = migrationInUse.get();
+        if (sequence instanceof SequenceDef used && migration != null) {
+            migration.beforeCurrentValue();
             // The statement that has drawn the value must not run again once the value has been seen.
             open(used, SequenceAccess.READ, stack.currentContext().cancellation());
         }

@@ -169,10 +169,8 @@ record MigrationAdapter(DefaultSession session) implements MigrationHost {
     }
 
     @Override
-    public SessionControl control(HostStatement statement, StatementContext context, Set<Long> assumedReadLocks) {
-        CommandSession control = new CommandSession(session, (DefaultPreparedSql) statement, context);
-        control.assumeReadLocks(assumedReadLocks);
-        return control;
+    public SessionControl control(HostStatement statement, StatementContext context) {
+        return new CommandSession(session, (DefaultPreparedSql) statement, context);
     }
 
     @Override

@@ -63,8 +63,9 @@ class DataMigrationOracleTest {
         LongStream seeds = LongStream.range(first, first + Integer.getInteger("schedules", Sweep.count(16, 120)));
         // In seed 15990, a replay with a savepoint meets 0A000. In 18263, a streamed query reads the time.
         // In 1009199, it reads the time of a migration whose DDL has been undone.
-        for (long seed :
-                LongStream.concat(seeds, LongStream.of(15990, 18263, 1009199)).toArray()) {
+        // In 1038367, a migration needs a replay after it has been aborted.
+        for (long seed : LongStream.concat(seeds, LongStream.of(15990, 18263, 1009199, 1038367))
+                .toArray()) {
             MigrationSchedule schedule = withFallbacks(seed);
             try {
                 schedule.run();

@@ -283,8 +283,12 @@ public final class Migration implements MigrationHooks {
     @Override
     public void runDdl(RunningStatement statement, Runnable work) {
         history.run(statement, () -> {
+            int earlierChanges = transaction.changes().catalogChanges().size();
             work.run();
-            if (!statement.definesTemporaryObject()) {
+            // DDL that does nothing must not make earlier reads fail.
+            if (!statement.definesTemporaryObject()
+                    && (transaction.changes().catalogChanges().size() != earlierChanges
+                            || transaction.opened().mark().newest() == null)) {
                 beforeLock(CatalogChange.NO_TABLE, statement.cancellation());
             }
         });

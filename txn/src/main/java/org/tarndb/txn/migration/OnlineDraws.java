@@ -52,12 +52,13 @@ final class OnlineDraws {
 
         /** The number of stages that have drawn. */
         int stages;
-        /** The number of new values that they have drawn, and the rank of the last one. */
+        /** The number of values that they have drawn since the last cut-over, and the ranks of the first and last. */
         private long stageDraws;
 
+        private long firstRank;
         private long lastRank;
-        /** Whether a repair has drawn a value that may be higher than those of a later stage. */
-        private boolean hasLateDraws;
+        /** Whether one of their values may precede that of a writer, or follow that of a later stage. */
+        private boolean isOutOfOrder;
 
         private Range(SequenceDef sequence) {
             this.sequence = sequence;
@@ -66,7 +67,6 @@ final class OnlineDraws {
             startCount = counters().changeCount(sequence);
             rewinds = counters().rewindCount(sequence);
             endBeforeMove = start;
-            lastRank = rank(start.value()) - (start.called() ? 0 : 1);
         }
 
         /** Converts a value to a number that grows with each draw, or back. */
@@ -78,12 +78,22 @@ final class OnlineDraws {
         long take(LongSupplier next, boolean isRepair) {
             Long rank = free.pollFirst();
             long value = rank == null ? next.getAsLong() : rank(rank);
-            hasLateDraws |= isRepair && stages > 1;
-            if (rank(value) > lastRank) {
+            isOutOfOrder |= isRepair && stages > 1;
+            firstRank = stageDraws == 0 ? rank(value) : firstRank;
+            if (stageDraws == 0 || rank(value) > lastRank) {
                 lastRank = rank(value);
                 stageDraws++;
             }
             return value;
+        }
+
+        private boolean isOutOfOrder() {
+            return isOutOfOrder
+                    || (!isDense
+                            && stageDraws > 0
+                            && (rank(counters().position(sequence).value()) - firstRank)
+                                            / Math.abs(sequence.options().increment())
+                                    >= stageDraws);
         }
 
         /** Receives a value that no row holds any more. */
@@ -241,11 +251,7 @@ final class OnlineDraws {
 
     /** Returns whether a stage's values may precede those of a writer, or follow those of a later stage. */
     boolean areOutOfOrder() {
-        return ranges.values().stream()
-                .anyMatch(range -> range.hasLateDraws
-                        || (range.isUsedByStage
-                                && !range.isDense
-                                && counters().changeCount(range.sequence) - range.startCount > range.stageDraws));
+        return ranges.values().stream().anyMatch(Range::isOutOfOrder);
     }
 
     /** Throws if a counter of the migration's own has gaps that no repair can close. */
@@ -276,6 +282,8 @@ final class OnlineDraws {
                 range.free.clear();
             }
             range.isRepaired = false;
+            range.isOutOfOrder = range.isOutOfOrder();
+            range.stageDraws = 0; // Whoever draws next follows the stages.
         }
         for (Restart restart : restarts) {
             if (restart.range.isSplitBy(restart.move)
@@ -319,7 +327,8 @@ final class OnlineDraws {
         for (Range range : ranges.values()) {
             range.hasGaps = true;
             range.isUsedByStage = false;
-            range.hasLateDraws = false;
+            range.isOutOfOrder = false;
+            range.stageDraws = 0;
             range.stages = 0;
             range.rewinds = counters().rewindCount(range.sequence);
         }
