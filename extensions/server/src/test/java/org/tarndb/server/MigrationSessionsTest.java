@@ -183,6 +183,20 @@ class MigrationSessionsTest {
     }
 
     @Test
+    void partialKeySeesOneTime() throws SQLException {
+        try (TestServer server = new TestServer();
+                Connection migration = server.connect("options=-c%20online_ddl=prefer")) {
+            server.run("CREATE TABLE t (k int); INSERT INTO t VALUES (1), (1); CREATE TABLE u (id int)");
+            TestServer.run(
+                    migration, "BEGIN; ALTER TABLE t ADD a timestamptz, ADD b timestamptz; UPDATE t SET a = now()");
+            server.run("INSERT INTO u VALUES (1)");
+            TestServer.run(migration, "ALTER TABLE u ADD n int; UPDATE t SET b = now()");
+            TestServer.assertState(
+                    "23505", () -> TestServer.run(migration, "CREATE UNIQUE INDEX ON t (k) WHERE a = b; COMMIT"));
+        }
+    }
+
+    @Test
     void uniqueKeyRejectsEqualTimes() throws SQLException {
         try (TestServer server = new TestServer();
                 Connection migration = server.connect("options=-c%20online_ddl=prefer")) {

@@ -84,7 +84,10 @@ final class DrawnColumns {
 
     /** Reports a statement that is not a stage. The usual {@code setval} with {@code max(id)} suits any order. */
     void beforeOrdinary(PlannedStatement planned) {
-        if (!columns.isEmpty() && !(planned.plan() instanceof EagerQueryPlan)) {
+        if (!columns.isEmpty()
+                && !(planned.plan() instanceof EagerQueryPlan query
+                        && query.columns().size() == 1
+                        && !planned.privileges().callsRoutines())) {
             areOrdered |= planned.privileges().requirements().stream()
                     .filter(required -> required.privilege() == Privilege.SELECT)
                     .flatMap(required -> required.addresses())

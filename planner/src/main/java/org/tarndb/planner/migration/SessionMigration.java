@@ -1,10 +1,12 @@
 package org.tarndb.planner.migration;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.statement.Explain;
@@ -97,7 +99,7 @@ public final class SessionMigration implements MigrationSession {
     // The log
 
     /** Returns whether a statement is a whole transaction that cannot become a migration, as most of an application's are. */
-    public boolean needsNoLog(HostStatement statement) {
+    public boolean staysOrdinary(HostStatement statement) {
         if (log.start() != null || host.open() != null || !host.commitsEachStatement()) {
             return false;
         }
@@ -138,7 +140,9 @@ public final class SessionMigration implements MigrationSession {
         }
         boolean autoCommits = host.commitsEachStatement();
         Transaction before = host.open();
-        Set<Long> blocked = traits.isPlain && !host.isMigration() ? null : host.blockedTableIds();
+        boolean hasDdl = before != null && before.migrations().hasChangedSchema();
+        Set<Long> blocked = hasDdl || traits.isCommand ? host.blockedTableIds() : Set.of();
+        Set<Long> deferred = before != null && hasDdl ? before.migrations().deferredObjectIds() : Set.of();
         long progress = before == null ? 0 : before.migrations().progress();
         if (log.start() != null && traits.isQuery && !host.isMigration()) {
             log.forgetRecent(); // No replay starts at such a query.
@@ -159,11 +163,11 @@ public final class SessionMigration implements MigrationSession {
                 return attempt(statement, attempt);
             });
             Transaction open = host.open();
-            if (blocked != null
-                    && open != null
-                    && open.migrations().hasChangedSchema()
-                    && !(node instanceof LockTables)) {
-                warnIfBlocking(statement.sql(), blocked, open.migrations().migration());
+            if (open != null && open.migrations().hasChangedSchema() && !(node instanceof LockTables)) {
+                Migration migration = open.migrations().migration();
+                warnIfBlocking(
+                        statement.sql(),
+                        id -> !blocked.contains(id) && (deferred.contains(id) || migration.redefines(id)));
             }
             entry.readsSetting = hasEffects;
             if (open == null
@@ -265,6 +269,7 @@ public final class SessionMigration implements MigrationSession {
             throw new BlockingRequiredException("A function or trigger changes the session, takes a lock or notifies.");
         }
         hasEffects |= !isLasting;
+        drawnColumns.onEscape();
         times.onEscape();
         StatementLog.Entry entry = log.running();
         if (isLasting && entry != null && !fallback.isReplaying() && !entry.isUnrepeatable) {
@@ -377,17 +382,16 @@ public final class SessionMigration implements MigrationSession {
         fallback.warn(sql, reason);
     }
 
-    /** Warns if a statement is the first to stop the writers of an altered table, and no reason has been given. */
-    private void warnIfBlocking(String sql, Set<Long> blockedBefore, Migration migration) {
+    /** Warns if writers wait for one of some tables, unless the transaction has already been warned. */
+    private void warnIfBlocking(String sql, Predicate<Long> tableIds) {
         if (!fallback.hasWarned()
                 && host.onlineDdl() != OnlineDdl.OFF
-                && host.blockedTableIds().stream()
-                        .anyMatch(id -> !blockedBefore.contains(id) && migration.redefines(id))) {
+                && host.blockedTableIds().stream().anyMatch(tableIds)) {
             onFallback(
                     sql,
                     isTimeFixed
                             ? "The transaction has already used now(), so it needs that time for all rows."
-                            : "The transaction both alters a table and uses its rows. Move that use to the end.");
+                            : "The transaction now holds the locks of its changes until it commits.");
         }
     }
 
@@ -432,7 +436,10 @@ public final class SessionMigration implements MigrationSession {
         if (entry != null && !host.isInRoutine()) {
             entry.tableId = target.id();
         }
-        if (isOrdinary && !target.name().isTemporary()) {
+        if (isOrdinary
+                && !host.isMigration()
+                && !target.name().isTemporary()
+                && !log.writtenIds().contains(target.id())) {
             log.writtenIds().add(target.id());
         }
     }
@@ -445,7 +452,7 @@ public final class SessionMigration implements MigrationSession {
         // As in PostgreSQL, pending checks must keep DDL from altering their table.
         if (open != null
                 && !log.writtenIds().isEmpty()
-                && (host.onlineDml() || log.writtenIds().equals(Set.of(objectId)))
+                && (host.onlineDml() || log.writtenIds().equals(List.of(objectId)))
                 && log.writtenIds().stream()
                         .map(open.catalog()::table)
                         .noneMatch(table -> table != null && open.migrations().hasDeferredReferences(table))) {

@@ -127,7 +127,7 @@ final class StatementLog {
     boolean continuesWrites;
 
     /** The shared tables that they have written. */
-    private final Set<Long> writtenIds = new HashSet<>();
+    private final List<Long> writtenIds = new ArrayList<>();
 
     private long bytes;
     private long reservedBytes;
@@ -146,7 +146,7 @@ final class StatementLog {
         return recent;
     }
 
-    Set<Long> writtenIds() {
+    List<Long> writtenIds() {
         return writtenIds;
     }
 

@@ -1,6 +1,5 @@
 package org.tarndb.planner.migration;
 
-import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.statement.CallProcedure;
 import org.tarndb.parser.ast.statement.Commit;
@@ -55,7 +54,7 @@ public final class StatementTraits {
 
     final ResultValues values;
 
-    private StatementTraits(ParsedStatement parsed, PlannedStatement planned) {
+    public StatementTraits(ParsedStatement parsed, PlannedStatement planned) {
         Statement node = parsed.statement();
         this.planned = planned;
         boolean onlyReads =
@@ -108,11 +107,8 @@ public final class StatementTraits {
         return plan.table().triggers().isEmpty() && (onlyInserts || !plan.mayChangeKeys());
     }
 
-    /** Returns the traits of a statement, which are the earlier ones unless its plan has changed. */
-    public static StatementTraits of(HostStatement statement, @Nullable StatementTraits earlier) {
-        return earlier != null && earlier.planned == statement.planned()
-                ? earlier
-                : new StatementTraits(statement.parsed(), statement.planned());
+    public boolean describes(PlannedStatement current) {
+        return planned == current;
     }
 
     PlannedStatement planned() {

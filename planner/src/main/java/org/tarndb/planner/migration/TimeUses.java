@@ -27,7 +27,6 @@ import org.tarndb.planner.function.StoredTimes;
 import org.tarndb.planner.prepare.PlannedStatement;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
-import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.Privilege;
@@ -190,17 +189,15 @@ final class TimeUses implements StoredTimes {
         return table.columns().get(ordinal).type().kind() == TypeKind.UUID;
     }
 
-    /** Returns whether a unique key or an exclusion constraint compares a column, or an expression that uses it. */
+    /** Returns the columns that each unique key or exclusion constraint uses, also in an expression or its predicate. */
+    private static Stream<IntPredicate> keysOf(TableDef table) {
+        return Stream.concat(
+                Stream.of(table.primaryKey()::contains),
+                table.entries().stream().filter(key -> key.index().unique()).<IntPredicate>map(key -> key::usesColumn));
+    }
+
     private static boolean isInKey(TableDef table, int ordinal) {
-        return table.primaryKey().contains(ordinal)
-                || table.indexes().stream()
-                        .filter(IndexDef::unique)
-                        .flatMap(index -> index.columns().stream())
-                        .anyMatch(part -> part.sql() == null
-                                ? part.ordinal() == ordinal
-                                : part.sql()
-                                        .columns(table)
-                                        .contains(table.columns().get(ordinal)));
+        return !isUuid(table, ordinal) && keysOf(table).anyMatch(key -> key.test(ordinal));
     }
 
     @Override
@@ -225,7 +222,7 @@ final class TimeUses implements StoredTimes {
         for (int ordinal = 0;
                 plan.onConflict() != null && ordinal < plan.table().columns().size();
                 ordinal++) {
-            if (isInKey(plan.table(), ordinal) && !isUuid(plan.table(), ordinal)) {
+            if (isInKey(plan.table(), ordinal)) {
                 compare(plan.table(), ordinal);
             }
         }
@@ -483,7 +480,7 @@ final class TimeUses implements StoredTimes {
 
     /**
      * Returns whether a constraint sees several times: a key in one column, where they would have collided if they were
-     * one, or a check in two.
+     * one, or any constraint in two.
      */
     private boolean isMixedInConstraint(ObjectAddress column, Set<Use> sources, @Nullable Instant now) {
         TableDef table = catalog.get().table(column.id());
@@ -491,15 +488,18 @@ final class TimeUses implements StoredTimes {
         if (table == null || ordinal < 0 || sources.stream().noneMatch(use -> isStale(use, now))) {
             return false;
         }
-        ColumnDef own = table.columns().get(ordinal);
-        return ((sources.size() > 1 || sources.iterator().next().hasSeveralTimes)
-                        && !isUuid(table, ordinal)
-                        && isInKey(table, ordinal))
-                || table.rowChecks().stream()
-                        .map(check -> check.condition().columns(table))
-                        .filter(inputs -> inputs.contains(own))
-                        .flatMap(inputs -> inputs.stream().filter(input -> !input.equals(own)))
-                        .flatMap(input -> storedIn(table, table.ordinalOf(input.name())).stream())
+        Stream<IntPredicate> checks = table.rowChecks().stream()
+                .map(check -> check.condition().columns(table))
+                .map(inputs -> input -> inputs.contains(table.columns().get(input)));
+        boolean isInKey = isInKey(table, ordinal);
+        return (isInKey && (sources.size() > 1 || sources.iterator().next().hasSeveralTimes))
+                || Stream.concat(checks, keysOf(table).filter(key -> isInKey))
+                        .filter(constraint -> constraint.test(ordinal))
+                        .flatMapToInt(constraint ->
+                                IntStream.range(0, table.columns().size()).filter(constraint))
+                        .filter(other -> other != ordinal)
+                        .mapToObj(other -> storedIn(table, other))
+                        .flatMap(Set::stream)
                         .anyMatch(use -> use.time != null && !sources.equals(Set.of(use)));
     }
 

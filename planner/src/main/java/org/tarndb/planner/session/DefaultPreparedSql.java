@@ -514,7 +514,9 @@ final class DefaultPreparedSql implements PreparedSql, HostStatement {
 
     @Override
     public StatementTraits traits() {
-        traits = StatementTraits.of(this, traits);
+        if (traits == null || !traits.describes(planned)) {
+            traits = new StatementTraits(parsed, planned);
+        }
         return traits;
     }
 

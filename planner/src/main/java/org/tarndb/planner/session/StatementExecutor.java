@@ -152,7 +152,8 @@ final class StatementExecutor {
                 transaction.beforeStatement(context);
 
                 // 3. Run the plan. Each branch validates it against the data that it reads.
-                outcome = migration == null || caller != null || migration.needsNoLog(prepared)
+                migration = migration != null && caller == null && migration.staysOrdinary(prepared) ? null : migration;
+                outcome = migration == null || caller != null
                         ? runner.run(prepared, context, mode, wantedRows, migration)
                         : runLogged(statement, prepared, parameters, context, mode, migration);
 
