@@ -101,7 +101,7 @@ public interface MigrationHost {
     /** Returns whether a running routine can act on the error or the row count of the running statement. */
     boolean dependsOnOutcome();
 
-    SessionControl control(HostStatement statement, StatementContext context);
+    SessionControl control(HostStatement statement, StatementContext context, Set<Long> assumedReadLocks);
 
     /** Gives a statement the plan whose estimates are those for its parameter values. */
     void chooseVariant(HostStatement statement, StatementContext context);

@@ -1,7 +1,6 @@
 package org.tarndb.planner.migration;
 
 import java.time.Instant;
-import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
@@ -32,6 +31,7 @@ import org.tarndb.txn.ddl.BlockingRequiredException;
 import org.tarndb.txn.migration.Migration;
 import org.tarndb.txn.migration.MigrationSession;
 import org.tarndb.txn.schema.OnlineDdl;
+import org.tarndb.txn.statement.OpenedObjects;
 import org.tarndb.txn.statement.Sandbox;
 
 /**
@@ -448,14 +448,7 @@ public final class SessionMigration implements MigrationSession {
 
     @Override
     public void beforeStart(long objectId) {
-        Transaction open = host.writing();
-        // As in PostgreSQL, pending checks must keep DDL from altering their table.
-        if (open != null
-                && !log.writtenIds().isEmpty()
-                && (host.onlineDml() || log.writtenIds().equals(List.of(objectId)))
-                && log.writtenIds().stream()
-                        .map(open.catalog()::table)
-                        .noneMatch(table -> table != null && open.migrations().hasDeferredReferences(table))) {
+        if (wouldRestage(Set.of(objectId))) {
             restage();
         }
         fallback.onStart();
@@ -464,6 +457,27 @@ public final class SessionMigration implements MigrationSession {
     /** See {@link Fallback#restage}. */
     void restage() {
         fallback.restage();
+    }
+
+    /** Returns whether the latest writes would run again as stages if DDL on some objects started the migration. */
+    private boolean wouldRestage(Set<Long> objectIds) {
+        Transaction open = host.writing();
+        // As in PostgreSQL, pending checks must keep DDL from altering their table.
+        return open != null
+                && log.recent() != null
+                && !log.writtenIds().isEmpty()
+                && (host.onlineDml() || objectIds.containsAll(log.writtenIds()))
+                && log.writtenIds().stream()
+                        .map(open.catalog()::table)
+                        .noneMatch(table -> table != null && open.migrations().hasDeferredReferences(table));
+    }
+
+    /** Returns the reads that a migration would lock if it started now, with DDL on some objects. */
+    OpenedObjects.Mark earlierReads(Transaction open, Set<Long> objectIds) {
+        Position recent = log.recent();
+        return recent != null && log.continuesWrites && wouldRestage(objectIds)
+                ? recent.transaction().reads()
+                : open.state().opened().mark();
     }
 
     /** Returns an object that has changed since a statement before the latest writes has read it, or null. */

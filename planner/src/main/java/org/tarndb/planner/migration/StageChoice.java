@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.statement.Insert;
@@ -17,6 +18,7 @@ import org.tarndb.planner.collect.Lists;
 import org.tarndb.planner.command.ExplainPlan;
 import org.tarndb.planner.command.ddl.CreateTableAsPlan;
 import org.tarndb.planner.command.ddl.CreateTableAsPlan.Fill;
+import org.tarndb.planner.command.ddl.DdlCommand;
 import org.tarndb.planner.command.ddl.OnlineDmlPlan;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.modify.TableModify;
@@ -261,6 +263,7 @@ public final class StageChoice {
 
     /** Runs CREATE TABLE AS or CREATE MATERIALIZED VIEW as a stage that fills the new table, or returns null. */
     public @Nullable Result createTableAs(HostStatement prepared, StatementContext context, CreateTableAsPlan plan) {
+
         if (!locksSources(plan, prepared.planned()) || !isRepeatable() || !needsStage(prepared.planned())) {
             return null;
         }
@@ -268,7 +271,7 @@ public final class StageChoice {
         Savepoint start = current.savepoint();
         boolean done = false;
         try {
-            SessionControl command = session.control(prepared, context);
+            SessionControl command = session.control(prepared, context, Set.of());
             AtomicReference<@Nullable Fill> created = new AtomicReference<>();
             command.writeProvisionally(
                     JobSettings.DEFAULT, scope -> created.set(plan.createEmpty(command, scope, tableIds(prepared))));
@@ -374,6 +377,37 @@ public final class StageChoice {
         }
     }
 
+    /** Runs EXPLAIN without ANALYZE. A statement that starts a migration would also lock the tables read so far. */
+    public Result explain(ExplainPlan plan, HostStatement prepared, StatementContext context) {
+        Transaction current = session.writing();
+        SessionControl command = session.control(prepared, context, Set.of());
+        if (current != null && !session.isMigration() && startsMigration(plan, prepared, command)) {
+            Set<Long> altered = plan.explained() instanceof DdlCommand ddl ? ddl.lockedIds(command) : Set.of();
+            command = session.control(
+                    prepared,
+                    context,
+                    migration
+                            .earlierReads(current, altered)
+                            .tablesAndSequences()
+                            .map(SchemaObject::id)
+                            .collect(Collectors.toSet()));
+        }
+        return plan.execute(command);
+    }
+
+    private boolean startsMigration(ExplainPlan plan, HostStatement prepared, SessionControl command) {
+        if (plan.explained() instanceof CreateTableAsPlan copy) {
+            return command.onlineDdl() != OnlineDdl.OFF && !copy.isTemporary();
+        }
+        return command.onlineDdl() != OnlineDdl.OFF
+                && (plan.explained() instanceof DdlCommand ddl
+                        ? ddl.startsMigration(command)
+                        : plan.explained() instanceof TableModify
+                                && session.onlineDml()
+                                && changesManyRows(prepared.planned())
+                                && isLarge(prepared.planned()));
+    }
+
     private static boolean changesManyRows(PlannedStatement planned) {
         Plan source = planned.plan().operators();
         return source != null && source.estimatedRows() > FEW_ROWS;
@@ -420,7 +454,8 @@ public final class StageChoice {
         AtomicBoolean exists = new AtomicBoolean();
         String reason = blockingReason(
                 scope -> {
-                    Fill fill = plan.createEmpty(session.control(prepared, context), scope, tableIds(prepared));
+                    Fill fill =
+                            plan.createEmpty(session.control(prepared, context, Set.of()), scope, tableIds(prepared));
                     if (fill == null) {
                         exists.set(true);
                         throw new BlockingRequiredException("There is nothing to plan.");

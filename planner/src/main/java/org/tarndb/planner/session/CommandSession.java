@@ -56,6 +56,7 @@ final class CommandSession implements SessionControl {
     private final DefaultPreparedSql prepared;
     private final ParsedStatement parsed;
     private final StatementContext context;
+    private Set<Long> assumedReadLocks = Set.of();
 
     CommandSession(DefaultSession session, DefaultPreparedSql prepared, StatementContext context) {
         this.session = session;
@@ -266,15 +267,25 @@ final class CommandSession implements SessionControl {
         return session.transaction().relationLocks().blockedTableIds();
     }
 
+    /** Makes {@link #readLockedTableIds} include the tables that an explained statement would lock. */
+    void assumeReadLocks(Set<Long> objectIds) {
+        assumedReadLocks = objectIds;
+    }
+
     @Override
     public List<Long> readLockedTableIds() {
         Transaction current = session.transaction().writing();
-        return current == null || !current.migrations().isMigration()
+        return current == null
                 ? List.of()
                 : database().confirmedVersion().catalog().tables().stream()
                         .filter(table -> table.query() == null)
                         .map(TableDef::id)
-                        .filter(current.migrations().migration().guard()::hasLocked)
+                        .filter(id -> (current.migrations().isMigration()
+                                        && current.migrations()
+                                                .migration()
+                                                .guard()
+                                                .hasLocked(id))
+                                || assumedReadLocks.contains(id))
                         .toList();
     }
 

@@ -169,8 +169,10 @@ record MigrationAdapter(DefaultSession session) implements MigrationHost {
     }
 
     @Override
-    public SessionControl control(HostStatement statement, StatementContext context) {
-        return new CommandSession(session, (DefaultPreparedSql) statement, context);
+    public SessionControl control(HostStatement statement, StatementContext context, Set<Long> assumedReadLocks) {
+        CommandSession control = new CommandSession(session, (DefaultPreparedSql) statement, context);
+        control.assumeReadLocks(assumedReadLocks);
+        return control;
     }
 
     @Override

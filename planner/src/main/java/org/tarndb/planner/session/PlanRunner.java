@@ -14,6 +14,7 @@ import org.tarndb.planner.api.ForwardingRows;
 import org.tarndb.planner.api.Result;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.command.CallPlan;
+import org.tarndb.planner.command.ExplainPlan;
 import org.tarndb.planner.command.ddl.CreateTableAsPlan;
 import org.tarndb.planner.command.ddl.DdlCommand;
 import org.tarndb.planner.command.ddl.OnlineDmlPlan;
@@ -301,6 +302,10 @@ record PlanRunner(
                 return staged;
             }
             migration.beforeOrdinary(prepared, context);
+        } else if (migration != null
+                && plan instanceof ExplainPlan explain
+                && !explain.options().analyze()) {
+            return migration.choice().explain(explain, prepared, context);
         }
         return plan.execute(commands.apply(prepared, context));
     }

@@ -13,12 +13,14 @@ import org.tarndb.txn.lock.LockMode;
  * @param work the passes over all rows that the blocking form makes, in order
  * @param catalog the catalog after the statement
  * @param blockingReason why the work cannot be done online, or null
+ * @param isTemporary whether the statement concerns a temporary object
  */
 public record DdlPlan(
         SortedMap<Long, LockMode> locks,
         List<Work> work,
         Catalog catalog,
-        @Nullable String blockingReason) {
+        @Nullable String blockingReason,
+        boolean isTemporary) {
     /**
      * A pass over all rows of a table.
      *

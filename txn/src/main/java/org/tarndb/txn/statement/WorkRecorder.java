@@ -224,6 +224,6 @@ public final class WorkRecorder {
     }
 
     public DdlPlan plan() {
-        return new DdlPlan(locks, work, statement.catalog(), blockingReason);
+        return new DdlPlan(locks, work, statement.catalog(), blockingReason, statement.definesTemporaryObject());
     }
 }

@@ -169,6 +169,11 @@ public abstract class DdlCommand implements CommandPlan {
         return false;
     }
 
+    /** Returns false if the statement concerns a temporary object. Throws the errors that need no rows. */
+    public boolean startsMigration(SessionControl session) {
+        return online == null && !dryRun(session).isTemporary();
+    }
+
     /** Returns the IDs of the objects that the statement would lock. */
     public Set<Long> lockedIds(SessionControl session) {
         return dryRun(session).locks().keySet();
