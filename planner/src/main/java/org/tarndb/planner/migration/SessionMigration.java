@@ -5,9 +5,11 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.statement.Explain;
+import org.tarndb.parser.ast.statement.LockTables;
 import org.tarndb.parser.ast.statement.ShowVariable;
 import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.planner.api.Parameters;
@@ -64,7 +66,7 @@ public final class SessionMigration implements MigrationSession {
     public SessionMigration(MigrationHost host) {
         this.host = host;
         this.log = new StatementLog(host);
-        this.times = new TimeUses(host::catalog);
+        this.times = new TimeUses(host::catalog, drawnColumns);
         this.names = new UsedNames(host.database());
         this.fallback = new Fallback(host, log, times, names, counts, drawnColumns);
         this.rules = new BlockingChecks(host, this::mode);
@@ -97,7 +99,7 @@ public final class SessionMigration implements MigrationSession {
     // The log
 
     /** Returns whether a statement is a whole transaction that cannot become a migration, as most of an application's are. */
-    public boolean needsNoLog(HostStatement statement) {
+    public boolean staysOrdinary(HostStatement statement) {
         if (log.start() != null || host.open() != null || !host.commitsEachStatement()) {
             return false;
         }
@@ -138,8 +140,9 @@ public final class SessionMigration implements MigrationSession {
         }
         boolean autoCommits = host.commitsEachStatement();
         Transaction before = host.open();
-        boolean couldBlock =
-                isTimeFixed && traits.isCommand && host.blockedTableIds().isEmpty();
+        boolean hasDdl = before != null && before.migrations().hasChangedSchema();
+        Set<Long> blocked = hasDdl || traits.isCommand ? host.blockedTableIds() : Set.of();
+        Set<Long> deferred = before != null && hasDdl ? before.migrations().deferredObjectIds() : Set.of();
         long progress = before == null ? 0 : before.migrations().progress();
         if (log.start() != null && traits.isQuery && !host.isMigration()) {
             log.forgetRecent(); // No replay starts at such a query.
@@ -160,12 +163,11 @@ public final class SessionMigration implements MigrationSession {
                 return attempt(statement, attempt);
             });
             Transaction open = host.open();
-            if (couldBlock
-                    && open != null
-                    && open.migrations().hasChangedSchema()
-                    && !host.blockedTableIds().isEmpty()) {
-                onFallback(
-                        statement.sql(), "The transaction has already used now(), so it needs that time for all rows.");
+            if (open != null && open.migrations().hasChangedSchema() && !(node instanceof LockTables)) {
+                Migration migration = open.migrations().migration();
+                warnIfBlocking(
+                        statement.sql(),
+                        id -> !blocked.contains(id) && (deferred.contains(id) || migration.redefines(id)));
             }
             entry.readsSetting = hasEffects;
             if (open == null
@@ -267,6 +269,7 @@ public final class SessionMigration implements MigrationSession {
             throw new BlockingRequiredException("A function or trigger changes the session, takes a lock or notifies.");
         }
         hasEffects |= !isLasting;
+        drawnColumns.onEscape();
         times.onEscape();
         StatementLog.Entry entry = log.running();
         if (isLasting && entry != null && !fallback.isReplaying() && !entry.isUnrepeatable) {
@@ -304,6 +307,7 @@ public final class SessionMigration implements MigrationSession {
             if (host.onlineDdl() != OnlineDdl.REQUIRE) {
                 times.onLogEnd();
             }
+            drawnColumns.onEscape();
             open.migrations().cutOverToRead(cancellation);
             requireNoConflict();
         }
@@ -378,6 +382,19 @@ public final class SessionMigration implements MigrationSession {
         fallback.warn(sql, reason);
     }
 
+    /** Warns if writers wait for one of some tables, unless the transaction has already been warned. */
+    private void warnIfBlocking(String sql, Predicate<Long> tableIds) {
+        if (!fallback.hasWarned()
+                && host.onlineDdl() != OnlineDdl.OFF
+                && host.blockedTableIds().stream().anyMatch(tableIds)) {
+            onFallback(
+                    sql,
+                    isTimeFixed
+                            ? "The transaction has already used now(), so it needs that time for all rows."
+                            : "The transaction now holds the locks of its changes until it commits.");
+        }
+    }
+
     /** Throws if the migration needs a replay, even though no statement has failed. */
     private void requireNoConflict() {
         Transaction open = host.open();
@@ -419,7 +436,10 @@ public final class SessionMigration implements MigrationSession {
         if (entry != null && !host.isInRoutine()) {
             entry.tableId = target.id();
         }
-        if (isOrdinary && !target.name().isTemporary()) {
+        if (isOrdinary
+                && !host.isMigration()
+                && !target.name().isTemporary()
+                && !log.writtenIds().contains(target.id())) {
             log.writtenIds().add(target.id());
         }
     }
@@ -555,11 +575,16 @@ public final class SessionMigration implements MigrationSession {
         Transaction open = host.open();
         Sandbox sandbox = open == null ? null : open.state().sandbox();
         if (sandbox == null) {
-            return log.draw(sequence, next);
+            return log.draw(sequence, false, next);
         }
         choice.stages().beforeDraw();
         onLookup(sequence.name().toString());
-        return sandbox.listener().draw(sequence, isRepairing() ? next : () -> log.draw(sequence, next));
+        return sandbox.listener().draw(sequence, isRepairing() ? next : () -> log.draw(sequence, true, next));
+    }
+
+    /** Reports that a statement is about to read the value that the session has last drawn. */
+    public void beforeCurrentValue() {
+        drawnColumns.onEscape();
     }
 
     /** Returns a random UUID, which a replay takes from the statement's earlier run, since the client may have it. */
