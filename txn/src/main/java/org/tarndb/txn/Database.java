@@ -11,6 +11,7 @@ import org.tarndb.storage.catalog.IndexEvaluator;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.env.Env;
+import org.tarndb.storage.env.WorkerPool;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -326,6 +327,11 @@ public final class Database implements AutoCloseable {
     /** Creates the memory accounting for the statements of a session. The caller must close it. */
     public SessionMemory newSessionMemory() {
         return new SessionMemory(runtime.memory, runtime.context.sorts.files());
+    }
+
+    /** Returns the threads for parallel work, which the databases of one directory share. */
+    public WorkerPool workers() {
+        return runtime.workers;
     }
 
     /** Returns the manager of online jobs. */

@@ -12,6 +12,7 @@ import org.tarndb.storage.checkpoint.Lineage;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.HeapReserve;
 import org.tarndb.storage.env.Waits;
+import org.tarndb.storage.env.WorkerPool;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.journal.FileJournal;
@@ -67,6 +68,8 @@ final class DatabaseRuntime {
     final Metrics metrics = new Metrics();
     final DatabaseActivity activity;
     final MemoryAccount memory;
+    final WorkerPool workers;
+    private final boolean ownsWorkers;
     final VersionHistory history;
     final CommitPipeline pipeline;
     final DatabaseContext context;
@@ -119,6 +122,8 @@ final class DatabaseRuntime {
         this.files = stored == null ? null : stored.files();
         this.recoveryWarnings = stored == null ? List.of() : stored.warnings();
         this.memory = main == null ? new MemoryAccount(options.memoryLimitBytes()) : new MemoryAccount(main.memory);
+        this.workers = main == null ? new WorkerPool(env) : main.workers;
+        this.ownsWorkers = main == null;
         this.history = new VersionHistory(version, env.clock(), memory, VersionHistory::retentionMicros);
 
         this.stores = stored == null
@@ -145,6 +150,7 @@ final class DatabaseRuntime {
                 ? new LeaderPublications(id -> attachPublications(() -> id, tipCsn()))
                 : attachPublications(nodeId, version.csn());
         this.pipeline = new CommitPipeline(initial, journal, env.clock(), epoch, quorumTimeoutNanos, confirmed -> {
+            workers.onCommit();
             history.onConfirmed(confirmed);
             running.onConfirmed(confirmed);
             publications.onConfirmed(confirmed);
@@ -353,6 +359,9 @@ final class DatabaseRuntime {
             closeCheckpointer(journalHealthy);
         } finally {
             try (files) {
+                if (ownsWorkers) {
+                    workers.close();
+                }
                 closeJournal(journalHealthy);
             } finally {
                 memory.close();
