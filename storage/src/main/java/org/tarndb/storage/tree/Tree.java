@@ -1,6 +1,7 @@
 package org.tarndb.storage.tree;
 
 import java.util.Objects;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -161,6 +162,24 @@ public final class Tree<V> {
             node = inner.children[child];
         }
         return rank + node.countBelow(key, orEqual);
+    }
+
+    /** Reports the keys of a range that end a group of {@code n}, except for the last key. Each takes O(log n) time. */
+    public void forEveryNthKey(KeyRange range, long n, Consumer<byte[]> action) {
+        byte[] from = range.from();
+        long first = from == null ? 0 : rank(from, !range.fromInclusive());
+        for (long end = first + n, limit = first + count(range); end < limit; end += n) {
+            long rank = end - 1;
+            Node node = root;
+            while (node instanceof InnerNode inner) {
+                int child = 0;
+                while (rank >= inner.counts[child]) {
+                    rank -= inner.counts[child++];
+                }
+                node = inner.children[child];
+            }
+            action.accept(node.key((int) rank));
+        }
     }
 
     /** Returns the number of keys in the range. Takes O(log n) time. */
