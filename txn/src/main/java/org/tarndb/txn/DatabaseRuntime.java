@@ -129,6 +129,9 @@ final class DatabaseRuntime {
         this.stores = stored == null
                 ? StoreManager.inMemory(env, options.storage())
                 : stored.maintenance().stores();
+        if (stores.hasDirectory()) {
+            stores.directory().setWorkers(workers);
+        }
         this.maintenance = stored != null
                 ? stored.maintenance()
                 : stores.hasDirectory() ? new StoreMaintenance(stores, null) : null;
@@ -168,7 +171,8 @@ final class DatabaseRuntime {
                         ? SortFiles.inSystemDirectory(env.files(), env.entropy()::nextUuid)
                         : SortFiles.in(env.files(), files.temporaryDirectory(), sortPrefix),
                 memory,
-                stores);
+                stores,
+                workers);
         this.backups = new Backups(env, pipeline, sorts, nodeId, archiver); // The first checkpoint may need it.
 
         if (journal != null) {

@@ -262,6 +262,14 @@ public final class RowWriter {
         }
     }
 
+    /** Announces that the statement will insert a row into a table for each row of a source. */
+    public void expectInserts(TableDef table, TableDef source) {
+        long count = transaction.baseIn(view.version(), source.id()).rows().size();
+        if (table.hasPrimaryKey() && count > 0) {
+            statement.locks().expectRowLocks(lockTable(table), count, LockMode.WRITE);
+        }
+    }
+
     /** Runs a data-modifying statement in WITH. Each part sees the keys that the others have written. */
     public <R> R runPart(Supplier<R> part) {
         reinsertMovedRows();

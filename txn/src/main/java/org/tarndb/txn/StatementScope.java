@@ -8,6 +8,7 @@ import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.env.WorkerPool;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.schema.SchemaEditor;
@@ -45,6 +46,10 @@ public final class StatementScope {
     public @Nullable ScanGate scanGate() {
         Sandbox sandbox = statement.transaction().sandbox();
         return sandbox == null ? null : sandbox.gate();
+    }
+
+    public WorkerPool workers() {
+        return statement.transaction().sorts().workers();
     }
 
     /** Returns the operations that insert, update, delete and lock rows. */

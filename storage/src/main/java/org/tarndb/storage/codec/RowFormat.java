@@ -55,9 +55,7 @@ final class RowFormat implements RowReader {
 
     private static final byte[] EMPTY = new byte[0];
 
-    /** The bytes of a variable-width value, which {@link #encode} copies without decoding them. */
-    @SuppressWarnings("ArrayRecordComponent") // equals() is not used.
-    private record Encoded(byte[] bytes) {}
+    private static final int[] NO_COLUMNS = {};
 
     private final SqlType[] types;
     /** The byte offset of each fixed-width column, or {@code ~i} for the i-th variable-width column. */
@@ -170,17 +168,6 @@ final class RowFormat implements RowReader {
         return positions[column] >= 0 || isReference(row, column)
                 ? 0
                 : variableEnd(row, column) - variableStart(row, column);
-    }
-
-    /** Returns a value that only {@link #encode} can use, for a column of the specified type. */
-    @Nullable
-    Object getToCopy(byte[] row, int column, SqlType target) {
-        if (isReference(row, column)) {
-            return largeValue(row, column);
-        }
-        return positions[column] >= 0 || isNull(row, column) || !types[column].equals(target)
-                ? get(row, column)
-                : new Encoded(Arrays.copyOfRange(row, variableStart(row, column), variableEnd(row, column)));
     }
 
     /** Returns the start offset of a variable-width column. */
@@ -350,24 +337,37 @@ final class RowFormat implements RowReader {
 
     /** Encodes a row. See {@link RowLayout#encode}. */
     byte[] encode(int schemaId, @Nullable Object[] values, int stampBytes) {
+        return encode(schemaId, values, stampBytes, this, EMPTY, NO_COLUMNS);
+    }
+
+    /**
+     * Encodes a row that takes its {@link RowLayout#UNCHANGED} values from a source row.
+     *
+     * @param sources for each such value, a column of the source that has the same type and is not a reference
+     */
+    byte[] encode(
+            int schemaId, @Nullable Object[] values, int stampBytes, RowFormat from, byte[] source, int[] sources) {
         byte[][] variable = new byte[variableColumns][];
         long variableBytes = 0;
         long largeBytes = 0;
         for (int i = 0; i < types.length; i++) {
-            if (positions[i] < 0) {
-                Object value = values[i];
-                byte[] bytes;
-                if (value instanceof LargeValue large) {
-                    bytes = large.reference;
-                    largeBytes += large.sizeBytes();
-                } else if (value instanceof Encoded copied) {
-                    bytes = copied.bytes;
-                } else {
-                    bytes = value == null ? EMPTY : types[i].encode(value);
-                }
-                variable[~positions[i]] = bytes;
-                variableBytes += bytes.length;
+            Object value = values[i];
+            if (positions[i] >= 0 || value == null) {
+                continue;
             }
+            if (value == RowLayout.UNCHANGED) {
+                variableBytes += from.inlineBytes(source, sources[i]);
+                continue;
+            }
+            byte[] bytes;
+            if (value instanceof LargeValue large) {
+                bytes = large.reference;
+                largeBytes += large.sizeBytes();
+            } else {
+                bytes = types[i].encode(value);
+            }
+            variable[~positions[i]] = bytes;
+            variableBytes += bytes.length;
         }
         if (variableBytes + largeBytes > SqlType.MAX_LENGTH) {
             throw new TarnException(
@@ -375,45 +375,57 @@ final class RowFormat implements RowReader {
                     "row is too big: size " + (variableBytes + largeBytes) + ", maximum size " + SqlType.MAX_LENGTH);
         }
         int width = largeBytes > 0 || variableBytes >= 1 << 16 ? 4 : variableBytes >= 1 << 8 ? 2 : 1;
-        byte[] row = new byte[fixedEnd + width * variable.length + (int) variableBytes + stampBytes];
+        int start = fixedEnd + width * variableColumns;
+        byte[] row = new byte[start + (int) variableBytes + stampBytes];
         row[WIDTH_OFFSET] = (byte) width;
         BigEndian.putShort(row, SCHEMA_OFFSET, (short) schemaId);
-        for (int i = 0; i < types.length; i++) {
+        for (int i = 0, end = 0; i < types.length; i++) {
             Object value = values[i];
+            int position = positions[i];
             if (value == null) {
                 row[NULLS_OFFSET + (i >> 3)] |= (byte) (1 << (i & 7));
-            } else if (positions[i] >= 0) {
+            } else if (position >= 0 && value == RowLayout.UNCHANGED) {
+                System.arraycopy(source, from.positions[sources[i]], row, position, widths[i]);
+            } else if (position >= 0) {
                 putFixed(row, i, value);
+            } else if (value == RowLayout.UNCHANGED) {
+                int length = from.inlineBytes(source, sources[i]);
+                System.arraycopy(source, from.variableStart(source, sources[i]), row, start + end, length);
+                end += length;
+            } else {
+                byte[] bytes = variable[~position];
+                System.arraycopy(bytes, 0, row, start + end, bytes.length);
+                end += bytes.length;
+            }
+            if (position < 0) {
+                putEnd(row, fixedEnd + width * ~position, width, end);
             }
         }
-        putVariable(row, fixedEnd, width, variable);
         return largeBytes == 0 ? row : markReferences(row, values);
     }
 
-    /** Encodes the changed {@link RowLayout#valuesToUpdate} of a row. */
-    byte[] update(byte[] row, @Nullable Object[] values, int stampBytes) {
-        byte[] updated = new byte[valuesEnd(row) + stampBytes];
-        System.arraycopy(row, 0, updated, 0, updated.length - stampBytes);
+    /**
+     * Returns a copy of a row without large values in which some values are replaced, or null unless all of these have a
+     * fixed width. The others are {@link RowLayout#UNCHANGED}, or null if they remain NULL.
+     */
+    byte @Nullable [] patch(int schemaId, byte[] row, @Nullable Object[] values, int stampBytes) {
         for (int i = 0; i < types.length; i++) {
             Object value = values[i];
-            if (value == RowLayout.UNCHANGED || (value == null && isNull(row, i))) {
-                continue;
+            if (value == null ? !isNull(row, i) : value != RowLayout.UNCHANGED && positions[i] < 0) {
+                return null;
             }
-            if (value == null || positions[i] < 0) {
-                return encode(RowLayout.schemaId(row), withUnchanged(row, values), stampBytes);
+        }
+        byte[] patched = new byte[valuesEnd(row) + stampBytes];
+        System.arraycopy(row, 0, patched, 0, patched.length - stampBytes);
+        BigEndian.putShort(patched, SCHEMA_OFFSET, (short) schemaId);
+        for (int i = 0; i < types.length; i++) {
+            Object value = values[i];
+            if (value != null && value != RowLayout.UNCHANGED) {
+                patched[NULLS_OFFSET + (i >> 3)] &= (byte) ~(1 << (i & 7));
+                putFixed(patched, i, value);
             }
-            updated[NULLS_OFFSET + (i >> 3)] &= (byte) ~(1 << (i & 7));
-            putFixed(updated, i, value);
         }
-        return updated;
-    }
-
-    private @Nullable Object[] withUnchanged(byte[] row, @Nullable Object[] values) {
-        @Nullable Object[] all = values.clone();
-        for (int i = 0; i < all.length; i++) {
-            all[i] = all[i] == RowLayout.UNCHANGED ? getToCopy(row, i, types[i]) : all[i];
-        }
-        return all;
+        return patched;
     }
 
     private byte[] markReferences(byte[] row, @Nullable Object[] values) {
@@ -428,16 +440,6 @@ final class RowFormat implements RowReader {
             }
         }
         return LargeValue.attachAll(row, attached);
-    }
-
-    private static void putVariable(byte[] row, int fixedEnd, int width, byte[][] variable) {
-        int start = fixedEnd + width * variable.length;
-        int end = 0;
-        for (int i = 0; i < variable.length; i++) {
-            System.arraycopy(variable[i], 0, row, start + end, variable[i].length);
-            end += variable[i].length;
-            putEnd(row, fixedEnd + width * i, width, end);
-        }
     }
 
     private static void putEnd(byte[] row, int offset, int width, int end) {

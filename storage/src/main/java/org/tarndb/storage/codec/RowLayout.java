@@ -42,6 +42,9 @@ public final class RowLayout implements RowReader {
 
     private final boolean hasDroppedColumns;
 
+    /** Created for the first update. A race only creates it twice. */
+    private @Nullable RowCopier updater;
+
     /** Creates the layout of a table that has never been altered. */
     public RowLayout(List<SqlType> types) {
         this(new RowFormat(types), 0, NONE);
@@ -88,21 +91,27 @@ public final class RowLayout implements RowReader {
      * @param oldRow the row of which the values are the changed {@link #valuesToUpdate}, or null
      */
     public byte[] encode(@Nullable Object[] values, byte @Nullable [] oldRow, int stampBytes) {
-        return oldRow != null && isUpdatable(oldRow)
-                ? current.update(oldRow, values, stampBytes)
-                : current.encode(schemaId, values, stampBytes);
+        return oldRow == null
+                ? current.encode(schemaId, values, stampBytes)
+                : updater().encode(values, oldRow, stampBytes);
     }
 
     /** Returns the values of a row like {@link #decodeInline}, but with {@link #UNCHANGED} where that saves decoding. */
     public @Nullable Object[] valuesToUpdate(byte[] row) {
-        if (!isUpdatable(row)) {
-            return decodeInline(row);
+        return updater().values(row);
+    }
+
+    private RowCopier updater() {
+        RowCopier copier = updater;
+        if (copier == null) {
+            copier = RowCopier.except(-1, this, this);
+            updater = copier;
         }
-        @Nullable Object[] values = new @Nullable Object[columns()];
-        for (int i = 0; i < values.length; i++) {
-            values[i] = current.isNull(row, i) ? null : UNCHANGED;
-        }
-        return values;
+        return copier;
+    }
+
+    RowFormat currentFormat() {
+        return current;
     }
 
     private boolean isUpdatable(byte[] row) {
@@ -378,11 +387,11 @@ public final class RowLayout implements RowReader {
                 : old.sources[column] < 0 || old.stored().sameValue(row, other, old.sources[column]);
     }
 
-    private int storedColumn(byte[] row, int column) {
+    int storedColumn(byte[] row, int column) {
         return schemaId(row) == schemaId ? column : oldSchemaReader(row).sources[column];
     }
 
-    private RowFormat format(byte[] row) {
+    RowFormat format(byte[] row) {
         return schemaId(row) == schemaId ? current : oldSchemaReader(row).stored();
     }
 
@@ -423,31 +432,17 @@ public final class RowLayout implements RowReader {
      */
     public BiFunction<byte[], @Nullable Object, byte[]> copierTo(RowLayout target, int column) {
         boolean splices = column >= 0 && target.current.canSplice(current, column);
+        RowCopier copier = RowCopier.except(column, this, target);
         return (row, value) -> {
             if (splices && value != null && isUpdatable(row)) {
                 return target.current.splice(target.schemaId, current, row, column, value);
             }
-            @Nullable Object[] values = valuesToCopy(row, target);
+            @Nullable Object[] values = copier.values(row);
             if (column >= 0) {
                 values[column] = value;
             }
-            return target.encode(values);
+            return copier.encode(values, row, 0);
         };
-    }
-
-    /** Returns values that only {@link #encode} can use, because those of variable width may not be decoded. */
-    private @Nullable Object[] valuesToCopy(byte[] row, RowLayout target) {
-        OldSchemaReader old = schemaId(row) == schemaId ? null : oldSchemaReader(row);
-        @Nullable Object[] values = new @Nullable Object[columns()];
-        for (int i = 0; i < values.length; i++) {
-            if (old == null) {
-                values[i] = current.getToCopy(row, i, target.type(i));
-            } else {
-                int source = old.sources[i];
-                values[i] = source < 0 ? old.missingValues[i] : old.stored.getToCopy(row, source, target.type(i));
-            }
-        }
-        return values;
     }
 
     /**

@@ -27,4 +27,8 @@ public record Env(FileSystem files, Clock clock, Waits waits, Threads threads, E
     public Env withFiles(FileSystem other) {
         return new Env(other, clock, waits, threads, entropy, processors);
     }
+
+    Env withProcessors(Processors other) {
+        return new Env(files, clock, waits, threads, entropy, other);
+    }
 }

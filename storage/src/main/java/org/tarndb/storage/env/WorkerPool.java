@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 public final class WorkerPool implements AutoCloseable {
     static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+    /** A pool without workers. */
+    public static final WorkerPool NONE = new WorkerPool(Env.system().withProcessors(Processors.idle()));
+
     private final Env env;
     private final ThreadScope threads;
 
@@ -114,6 +117,14 @@ public final class WorkerPool implements AutoCloseable {
         public int window() {
             int others = Math.min(maxWorkers, size());
             return others <= 0 ? 1 : 2 * (others + 1);
+        }
+
+        /** Returns whether the commits of other transactions currently leave a processor for a worker. */
+        public boolean hasWorker() {
+            Capacity capacity = capacity();
+            synchronized (WorkerPool.this) {
+                return !closed && maxWorkers > 0 && limit(capacity, active) > 0;
+            }
         }
 
         /** Returns the number of tasks whose results have not been taken. */

@@ -30,8 +30,14 @@ public final class KeyDictionary {
 
     /** Returns the number of the key {@code key[0, length)}, which is added if it is new. */
     public int add(byte[] key, int length) {
-        int hash = hash(key, 0, length);
-        int slot = find(key, 0, length, hash);
+        return add(key, 0, length);
+    }
+
+    /** Returns the number of the key {@code key[from, to)}, which is added if it is new. */
+    public int add(byte[] key, int from, int to) {
+        int length = to - from;
+        int hash = hash(key, from, to);
+        int slot = find(key, from, to, hash);
         if (slots[slot] != 0) {
             return (int) slots[slot] - 1;
         }
@@ -39,7 +45,7 @@ public final class KeyDictionary {
         if (end > bytes.length) {
             bytes = Arrays.copyOf(bytes, Math.addExact(end, end / 2));
         }
-        System.arraycopy(key, 0, bytes, offsets[size], length);
+        System.arraycopy(key, from, bytes, offsets[size], length);
         offsets[++size] = end;
         slots[slot] = (long) hash << Integer.SIZE | size;
         if (size == offsets.length - 1) {

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
@@ -18,7 +18,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.env.FileSystem;
-import org.tarndb.storage.env.HelperThread;
+import org.tarndb.storage.env.WorkerPool;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.format.FileErrors;
@@ -46,7 +46,10 @@ public final class RunDirectory {
     final LongAdder blockReads = new LongAdder();
     final List<BlockCounter> counters = new CopyOnWriteArrayList<>();
     final LongAdder writtenBytes = new LongAdder();
-    final AtomicBoolean helperTaken = new AtomicBoolean();
+    /** The number of writers whose batches are large enough for a worker. */
+    final AtomicInteger parallelWriters = new AtomicInteger();
+
+    volatile WorkerPool workers = WorkerPool.NONE;
     volatile boolean hasReadErrors;
 
     private final FileSystem files;
@@ -56,7 +59,7 @@ public final class RunDirectory {
     private final Map<Long, RunFile> registered = new ConcurrentHashMap<>();
     private final Epochs epochs = new Epochs(this::requestSweep);
     private volatile Runnable sweeper = () -> {};
-    private volatile Supplier<HelperThread> helpers = () -> new HelperThread(null, () -> 0);
+
     private volatile boolean closed;
 
     /**
@@ -203,13 +206,9 @@ public final class RunDirectory {
         sweeper = callback;
     }
 
-    /** Lets the writers of runs use a second thread. */
-    public void setHelpers(Supplier<HelperThread> factory) {
-        helpers = factory;
-    }
-
-    HelperThread newHelper() {
-        return helpers.get();
+    /** Lets the writers of runs use workers. */
+    public void setWorkers(WorkerPool pool) {
+        workers = pool;
     }
 
     /** Reports that some runs may have become obsolete. Does not wait for their deletion. */

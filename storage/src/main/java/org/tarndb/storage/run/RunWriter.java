@@ -1,15 +1,16 @@
 package org.tarndb.storage.run;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.codec.KeyCodec;
-import org.tarndb.storage.env.HelperThread;
+import org.tarndb.storage.env.WorkerPool;
 
 /**
- * A writer that splits sorted entries into runs of bounded size. It collects them in batches, which a second thread
- * encodes, compresses and writes while a processor is idle. Methods throw DISK_FULL or IO_ERROR, possibly for an
+ * A writer that splits sorted entries into runs of bounded size. It collects them in batches, which a worker
+ * encodes, compresses and writes if one is available. Methods throw DISK_FULL or IO_ERROR, possibly for an
  * earlier entry, after which {@link #finish} throws the same error. Not thread-safe.
  */
 public final class RunWriter implements AutoCloseable {
@@ -17,17 +18,18 @@ public final class RunWriter implements AutoCloseable {
     private static final int BATCH_BYTES = 32 << 10;
 
     /** Enough work to be worth waking a thread. */
-    private static final int HELPER_BATCH_BYTES = 1 << 20;
+    private static final int WORKER_BATCH_BYTES = 1 << 20;
 
     private final RunDirectory directory;
     private final @Nullable KeyCodec indexKey;
     private final byte[] tombstone;
     private final LongSupplier targetBytes;
-    private final HelperThread helper;
+    private final WorkerPool.Tasks<Boolean> tasks;
     private EntryBatch batch = new EntryBatch();
-    private boolean usesHelper;
+    private boolean usesWorker;
+    private @Nullable Throwable failure;
 
-    // These belong to the helper while it has a task.
+    // These belong to the pending task, of which there is at most one.
     private EntryBatch submitted = new EntryBatch();
     private final PageCompressor compressor = new PageCompressor();
     private final List<Run> finished = new ArrayList<>();
@@ -46,7 +48,7 @@ public final class RunWriter implements AutoCloseable {
         this.directory = directory;
         this.indexKey = indexKey;
         this.targetBytes = targetBytes;
-        this.helper = directory.newHelper();
+        this.tasks = directory.workers.newTasks(1);
     }
 
     /**
@@ -55,35 +57,58 @@ public final class RunWriter implements AutoCloseable {
      */
     public void add(byte[] key, int start, int end, byte[] value) {
         batch.add(key, start, end, value == tombstone ? Run.TOMBSTONE : value);
-        if (batch.heapBytes >= (usesHelper ? HELPER_BATCH_BYTES : BATCH_BYTES)) {
-            boolean isAvailable = helper.isAvailable();
-            submit(usesHelper && isAvailable);
-            setUsesHelper(isAvailable);
+        if (batch.heapBytes >= (usesWorker ? WORKER_BATCH_BYTES : BATCH_BYTES)) {
+            boolean isAvailable = tasks.hasWorker();
+            submit(usesWorker && isAvailable);
+            setUsesWorker(isAvailable);
         }
     }
 
-    /** Only one writer of a database at a time gets a helper, which bounds the threads and the large batches. */
-    private void setUsesHelper(boolean wanted) {
-        if (wanted && !usesHelper) {
-            usesHelper = directory.helperTaken.compareAndSet(false, true);
-        } else if (!wanted && usesHelper) {
-            helper.stop();
-            usesHelper = false;
-            directory.helperTaken.set(false);
+    /** At most one writer for each worker has large batches, which bounds their memory. */
+    private void setUsesWorker(boolean wanted) {
+        if (wanted && !usesWorker) {
+            int limit = directory.workers.size();
+            usesWorker = directory.parallelWriters.getAndUpdate(count -> count < limit ? count + 1 : count) < limit;
+        } else if (!wanted && usesWorker) {
+            usesWorker = false;
+            directory.parallelWriters.decrementAndGet();
         }
     }
 
     private void submit(boolean inBackground) {
-        helper.join();
+        join();
         EntryBatch full = batch;
         batch = submitted;
         submitted = full;
         long nextTargetBytes = targetBytes.getAsLong();
-        Runnable task = () -> write(full, nextTargetBytes);
         if (inBackground) {
-            helper.start(task);
+            tasks.submit(() -> attempt(() -> write(full, nextTargetBytes)));
         } else {
-            helper.run(task);
+            attempt(() -> write(full, nextTargetBytes));
+            join();
+        }
+    }
+
+    @CanIgnoreReturnValue
+    private boolean attempt(Runnable step) {
+        try {
+            step.run();
+        } catch (RuntimeException | Error e) {
+            failure = e;
+        }
+        return failure == null;
+    }
+
+    /** Waits for the pending task. Throws the exception of any earlier step, because the runs then lack entries. */
+    private void join() {
+        if (tasks.pendingCount() > 0) {
+            tasks.take();
+        }
+        if (failure instanceof Error error) {
+            throw error;
+        }
+        if (failure != null) {
+            throw (RuntimeException) failure;
         }
     }
 
@@ -117,8 +142,9 @@ public final class RunWriter implements AutoCloseable {
     /** Ends the current run, so that the next entry starts a new one. */
     public void endRun() {
         submit(false);
-        setUsesHelper(false);
-        helper.run(this::finishCurrent);
+        setUsesWorker(false);
+        attempt(this::finishCurrent);
+        join();
     }
 
     /**
@@ -137,7 +163,8 @@ public final class RunWriter implements AutoCloseable {
     /** Deletes the files that {@link #finish} has not returned. */
     @Override
     public void close() {
-        setUsesHelper(false);
+        tasks.close();
+        setUsesWorker(false);
         finished.forEach(run -> directory.delete(run.file));
         finished.clear();
         RunFileWriter unfinished = current;

@@ -72,7 +72,7 @@ public final class EntrySorter implements AutoCloseable {
     public SortedEntries sort() {
         SortBuffer current = requireBuffer();
         if (runs.isEmpty()) {
-            PrefixSort.sort(current, options.cancellationCheck());
+            PrefixSort.sort(current, options.cancellationCheck(), options.workers());
             buffer = null;
             return new BufferEntries(current);
         }
@@ -86,7 +86,7 @@ public final class EntrySorter implements AutoCloseable {
     }
 
     private void spill(SortBuffer full) {
-        PrefixSort.sort(full, options.cancellationCheck());
+        PrefixSort.sort(full, options.cancellationCheck(), options.workers());
         write(new BufferEntries(full));
         full.clear();
     }

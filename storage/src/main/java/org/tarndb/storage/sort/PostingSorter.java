@@ -34,9 +34,9 @@ public final class PostingSorter {
         this.cancellationCheck = cancellationCheck;
     }
 
-    /** Adds the key {@code key[0, length)} to the current row, unless the row has it already. */
-    public void addKey(byte[] key, int length) {
-        buffer.addKey(key, length);
+    /** Adds the key {@code key[start, end)} to the current row, unless the row has it already. */
+    public void addKey(byte[] key, int start, int end) {
+        buffer.addKey(key, start, end);
     }
 
     /** Ends the current row. Its key must follow those of the earlier rows. */
@@ -98,8 +98,8 @@ public final class PostingSorter {
         private int[] rowKeyOffsets = new int[INITIAL_CAPACITY];
         private int rows;
 
-        void addKey(byte[] key, int length) {
-            int number = keys.add(key, length);
+        void addKey(byte[] key, int start, int end) {
+            int number = keys.add(key, start, end);
             if (number == lastRows.length) {
                 lastRows = reserve(lastRows, number);
             }

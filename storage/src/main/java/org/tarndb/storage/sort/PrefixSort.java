@@ -1,13 +1,19 @@
 package org.tarndb.storage.sort;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.util.Arrays;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.env.WorkerPool;
+import org.tarndb.storage.error.TarnException;
 
 /**
  * An in-place MSD radix sort of the entry addresses in a {@link SortBuffer} ("American flag sort": McIlroy, Bostic and
  * McIlroy, <i>Engineering Radix Sort</i>, 1993).
  *
  * <p>Each round caches an 8-byte prefix of every entry and sorts by it. Entries with equal prefixes go through another
- * round that starts where they first differ. Small buckets use insertion sort.  Not thread-safe.
+ * round that starts where they first differ. Small buckets use insertion sort. The caller partitions large ranges,
+ * and workers help it to load the prefixes and to sort the buckets. Not thread-safe.
  */
 final class PrefixSort {
     private static final int INSERTION_LIMIT = 24;
@@ -21,35 +27,102 @@ final class PrefixSort {
     /** The number of compared bytes that count as one move. */
     private static final int BYTES_PER_MOVE = 256;
 
+    /** The number of entries that a worker sorts in a few milliseconds. */
+    private static final int TASK_ENTRIES = 1 << 14;
+
     private final SortBuffer buffer;
     private final int[] addresses;
     private final long[] prefixes;
     private final Runnable cancellationCheck;
 
+    /** The work on disjoint ranges, each of which returns varying bits or 0. Null within a task and in a small sort. */
+    private final WorkerPool.@Nullable Tasks<Long> tasks;
+
+    private volatile boolean isAbandoned;
     private int moves;
 
-    private PrefixSort(SortBuffer buffer, Runnable cancellationCheck) {
+    private PrefixSort(
+            SortBuffer buffer, long[] prefixes, Runnable cancellationCheck, WorkerPool.@Nullable Tasks<Long> tasks) {
         this.buffer = buffer;
         this.addresses = buffer.addresses();
-        this.prefixes = new long[buffer.count()];
+        this.prefixes = prefixes;
         this.cancellationCheck = cancellationCheck;
+        this.tasks = tasks;
     }
 
-    /** Sorts the buffer. Periodically runs the cancellation check, which can throw to abort the sort. */
-    static void sort(SortBuffer buffer, Runnable cancellationCheck) {
-        if (buffer.count() > 1) {
-            PrefixSort sort = new PrefixSort(buffer, cancellationCheck);
-            sort.sortFrom(buffer.commonLength(), 0, buffer.count(), 0);
+    /** Sorts the buffer. The calling thread periodically runs the cancellation check, which can throw to abort the sort. */
+    static void sort(SortBuffer buffer, Runnable cancellationCheck, WorkerPool workers) {
+        int count = buffer.count();
+        if (count <= 1) {
+            return;
         }
+        try (WorkerPool.Tasks<Long> tasks =
+                count > 2 * TASK_ENTRIES && workers.size() > 0 ? workers.newTasks(Integer.MAX_VALUE) : null) {
+            PrefixSort sort = new PrefixSort(buffer, new long[count], cancellationCheck, tasks);
+            try {
+                sort.sortFrom(buffer.commonLength(), 0, count, 0);
+                sort.awaitTasks(0);
+            } finally {
+                sort.isAbandoned = true;
+            }
+        }
+    }
+
+    /** Passes work to any thread, and returns the union of the results that had to be awaited first. */
+    @CanIgnoreReturnValue
+    private long submit(WorkerPool.Tasks<Long> queue, ToLongFunction<PrefixSort> work) {
+        long bits = awaitTasks(queue.window() - 1);
+        Thread caller = Thread.currentThread();
+        PrefixSort part = new PrefixSort(
+                buffer,
+                prefixes,
+                () -> {
+                    if (Thread.currentThread() == caller) {
+                        cancellationCheck.run();
+                    } else if (isAbandoned) {
+                        throw TarnException.internal("sort was abandoned");
+                    }
+                },
+                null);
+        queue.submit(() -> work.applyAsLong(part));
+        return bits;
+    }
+
+    @CanIgnoreReturnValue
+    private long awaitTasks(int maxPending) {
+        long bits = 0;
+        while (tasks != null && tasks.pendingCount() > maxPending) {
+            bits |= tasks.take();
+            cancellationCheck.run();
+        }
+        return bits;
     }
 
     /** Sorts a range of entries whose first {@code offset} bytes are equal. */
     private void sortFrom(int offset, int from, int to, int round) {
+        long first = buffer.prefix(addresses[from], offset);
         long varyingBits = 0;
-        for (int i = from; i < to; i += CHUNK) {
-            varyingBits |= loadPrefixes(offset, from, i, endOfChunk(i, to));
+        if (tasks == null) {
+            varyingBits = loadPrefixes(offset, first, from, to);
+        } else {
+            awaitTasks(0);
+            for (int i = from; i < to; i += Math.min(TASK_ENTRIES, to - i)) {
+                int start = i;
+                int end = i + Math.min(TASK_ENTRIES, to - i);
+                varyingBits |= submit(tasks, part -> part.loadPrefixes(offset, first, start, end));
+            }
+            varyingBits |= awaitTasks(0);
         }
         sortBits(varyingBits, offset, from, to, round);
+    }
+
+    /** Caches the prefixes of a range, and returns the bits in which they differ from another. */
+    private long loadPrefixes(int offset, long other, int from, int to) {
+        long varyingBits = 0;
+        for (int i = from; i < to; i += CHUNK) {
+            varyingBits |= loadChunk(offset, other, i, endOfChunk(i, to));
+        }
+        return varyingBits;
     }
 
     /** Returns the end of the chunk at a position, and counts its moves. */
@@ -60,12 +133,11 @@ final class PrefixSort {
         return start + length;
     }
 
-    /** Caches the prefixes of a chunk, and returns the bits in which they differ from that of the first entry. */
-    private long loadPrefixes(int offset, int first, int from, int to) {
+    private long loadChunk(int offset, long other, int from, int to) {
         long varyingBits = 0;
         for (int i = from; i < to; i++) {
             prefixes[i] = buffer.prefix(addresses[i], offset);
-            varyingBits |= prefixes[i] ^ prefixes[first];
+            varyingBits |= prefixes[i] ^ other;
         }
         return varyingBits;
     }
@@ -84,9 +156,33 @@ final class PrefixSort {
         int maxBits = Math.min(MAX_DIGIT_BITS, Integer.SIZE - Integer.numberOfLeadingZeros(to - from));
         int shift = Long.numberOfTrailingZeros(varyingBits & (-1L << Math.max(0, top - maxBits)));
         int[] end = partition(new int[1 << (top - shift)], shift, from, to);
-        for (int bucket = sortSmallBuckets(end, 0, from);
-                bucket < end.length;
-                bucket = sortSmallBuckets(end, bucket + 1, from)) {
+        if (tasks == null) {
+            sortBuckets(end, 0, end.length, offset, from, round);
+            return;
+        }
+        // Each task takes adjacent buckets. The caller partitions a bucket that is too large for a task.
+        for (int next = 0, start = from; next < end.length; start = end[next - 1]) {
+            int first = next++;
+            while (next < end.length && end[next] - start <= TASK_ENTRIES) {
+                next++;
+            }
+            int limit = next;
+            if (end[first] - start > TASK_ENTRIES) {
+                sortBuckets(end, first, limit, offset, from, round);
+            } else {
+                submit(tasks, part -> {
+                    part.sortBuckets(end, first, limit, offset, from, round);
+                    return 0;
+                });
+            }
+        }
+    }
+
+    /** Sorts the buckets from {@code first} to just before {@code limit}, of a range that starts at {@code from}. */
+    private void sortBuckets(int[] end, int first, int limit, int offset, int from, int round) {
+        for (int bucket = sortSmallBuckets(end, first, limit, from);
+                bucket < limit;
+                bucket = sortSmallBuckets(end, bucket + 1, limit, from)) {
             int start = bucket == 0 ? from : end[bucket - 1];
             sortBits(varyingBits(start, end[bucket]), offset, start, end[bucket], round);
         }
@@ -101,10 +197,10 @@ final class PrefixSort {
     }
 
     /** Sorts the buckets before the next large one, whose number it returns. This keeps the recursion off the hot path. */
-    private int sortSmallBuckets(int[] end, int firstBucket, int from) {
+    private int sortSmallBuckets(int[] end, int firstBucket, int limit, int from) {
         int bucket = firstBucket;
         int start = bucket == 0 ? from : end[bucket - 1];
-        for (; bucket < end.length && end[bucket] - start <= INSERTION_LIMIT; start = end[bucket++]) {
+        for (; bucket < limit && end[bucket] - start <= INSERTION_LIMIT; start = end[bucket++]) {
             if (end[bucket] - start > 1) {
                 insertionSort(start, end[bucket]);
             }

@@ -32,10 +32,10 @@ import org.tarndb.storage.codec.KeyPart;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.FileHandle;
 import org.tarndb.storage.env.FileSystem;
-import org.tarndb.storage.env.HelperThread;
 import org.tarndb.storage.env.Processors;
 import org.tarndb.storage.env.SimulatedFileSystem;
 import org.tarndb.storage.env.Threads;
+import org.tarndb.storage.env.WorkerPool;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.store.StoreFixture;
@@ -254,8 +254,10 @@ class RunTest {
                 assertThrows(TarnException.class, () -> run.get(key(0))).code());
     }
 
+    private WorkerPool workers = WorkerPool.NONE;
+
     /** Lets writers use real threads, and returns the list that receives them. */
-    private List<Threads.Handle> useHelpers(int processorCount, double currentLoad, long lastCommitMicros) {
+    private List<Threads.Handle> useWorkers(int processorCount) {
         List<Threads.Handle> started = new ArrayList<>();
         Threads threads = (name, body) -> {
             started.add(Threads.daemon().start(name, body));
@@ -269,41 +271,45 @@ class RunTest {
 
             @Override
             public double load() {
-                return currentLoad;
+                return 0;
             }
         };
         Env system = Env.system();
         Env env = new Env(files, system.clock(), system.waits(), threads, system.entropy(), processors);
-        directory.setHelpers(() -> new HelperThread(env, () -> lastCommitMicros));
+        workers = new WorkerPool(env);
+        directory.setWorkers(workers);
         return started;
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "2, 0.5, false, true",
-        "1, 0, false, false",
-        "2, 1, false, false",
-        "2, 0.1, true, false",
-        "8, 0.5, true, true"
-    })
-    void writesSameFilesInSecondThreadIfProcessorIsIdle(int count, double load, boolean hasWriters, boolean expected) {
+    @CsvSource({"2, false, true", "1, false, false", "2, true, false", "8, true, true"})
+    void writesSameFilesInSecondThreadIfProcessorIsFree(int count, boolean hasWriters, boolean expected) {
         List<Integer> checksums =
                 evenKeys(50_000, 100_000).stream().map(Run::checksum).toList();
-        List<Threads.Handle> started = useHelpers(count, load, hasWriters ? Long.MAX_VALUE : 0);
-        assertEquals(
-                checksums, evenKeys(50_000, 100_000).stream().map(Run::checksum).toList());
+        List<Threads.Handle> started = useWorkers(count);
+        try (RunWriter writer = new RunWriter(directory, null, Run.TOMBSTONE, () -> 100_000)) {
+            for (int i = 0; i < 50_000; i++) {
+                if (hasWriters) {
+                    workers.onCommit();
+                }
+                writer.add(key(2 * i), 0, key(2 * i).length, new byte[i % 50]);
+            }
+            assertEquals(checksums, writer.finish().stream().map(Run::checksum).toList());
+        }
+        workers.close();
         assertEquals(expected, !started.isEmpty());
-        assertTrue(started.stream().allMatch(thread -> thread.ended().isSet()));
+        assertEquals(0, directory.parallelWriters.get());
     }
 
     @Test
     void reportsErrorOfSecondThreadAndDeletesFiles() {
-        List<Threads.Handle> started = useHelpers(2, 0, 0);
+        List<Threads.Handle> started = useWorkers(2);
         files.fail(SimulatedFileSystem.Operation.WRITE, "**", 2, 1, SimulatedFileSystem.Fault.DISK_FULL);
         assertEquals(
                 ErrorCode.DISK_FULL,
                 assertThrows(TarnException.class, () -> evenKeys(50_000, 20_000))
                         .code());
+        workers.close();
         assertEquals(1, started.size());
         assertTrue(started.get(0).ended().isSet());
         assertFalse(files.allFiles().toString().contains(".run"));

@@ -7,7 +7,6 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.sort.EntrySorter;
-import org.tarndb.storage.sort.SortOptions;
 import org.tarndb.storage.sort.SortedEntries;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.store.StoreLoader;
@@ -33,8 +32,8 @@ public final class EntryChangeSorter implements AutoCloseable {
         this.cancellationCheck = cancellationCheck;
         this.memory = space.reserve(index.isSorted() ? 0 : rows, 2 * space.spillBytes());
         try {
-            this.sorter = new EntrySorter(
-                    new SortOptions(memory.bytes(), space.files(), cancellationCheck, bytes -> {}), 2 * rows, true);
+            this.sorter =
+                    new EntrySorter(space.options(memory.bytes(), cancellationCheck, bytes -> {}), 2 * rows, true);
         } catch (RuntimeException | Error e) {
             memory.close();
             throw e;

@@ -7,16 +7,12 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexEntries;
-import org.tarndb.storage.catalog.KeyLengths;
 import org.tarndb.storage.catalog.RowText;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.codec.KeyWriter;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
-import org.tarndb.storage.index.KeyDictionary;
 import org.tarndb.storage.sort.EntrySorter;
 import org.tarndb.storage.sort.PostingSorter;
-import org.tarndb.storage.sort.SortOptions;
 import org.tarndb.storage.sort.SortedEntries;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.store.StoreLoader;
@@ -50,57 +46,56 @@ public final class IndexLoader implements AutoCloseable {
 
     /** One pass over rows that feeds the loaders of several indexes. Closing it closes them. */
     public static final class Scan implements AutoCloseable {
-        private static final int BATCH_ROWS = 256;
-
         private final List<IndexLoader> loaders = new ArrayList<>();
-        private byte[][] rowKeys = {};
-        private Object[] rows = {};
         private byte @Nullable [] lastRowKey;
         private long rowsRead;
         private boolean exhausted;
 
         private Scan() {}
 
-        private void read(Cursor<byte[]> cursor, long maxRows, RowGate gate) {
+        private void read(
+                DerivedEntries.Rules rules,
+                SortedStore rows,
+                KeyRange range,
+                long maxRows,
+                SortSpace space,
+                RowGate gate) {
             IndexLoader[] targets = loaders.toArray(new IndexLoader[0]);
-            boolean readsOnlyColumns = true;
-            for (IndexLoader loader : targets) {
-                readsOnlyColumns &= loader.index.readsOnlyColumns();
-            }
-            if (readsOnlyColumns) {
-                cursor.reuseArrays();
-            }
-            rowKeys = new byte[(int) Math.min(BATCH_ROWS, maxRows)][];
-            rows = new Object[rowKeys.length];
-            long admitted = 0;
-            while (rowsRead < maxRows) {
-                if (rowsRead == admitted) {
-                    admitted += gate.admit(rowsRead);
+            try (EntryScan entries = new EntryScan(rules, rows, range, gate.allowsReadAhead() ? maxRows : 0, space)) {
+                for (long admitted = 0; rowsRead < maxRows; ) {
+                    if (rowsRead == admitted) {
+                        admitted += gate.admit(rowsRead);
+                    }
+                    if (rowsRead == admitted) {
+                        break;
+                    }
+                    long wanted = Math.min(admitted, maxRows) - rowsRead;
+                    DerivedEntries derived = entries.next(wanted);
+                    if (derived == null) {
+                        exhausted = true;
+                        return;
+                    }
+                    add(targets, derived, (int) Math.min(Math.min(wanted, CHUNK_ENTRIES), derived.available()));
                 }
-                if (rowsRead == admitted) {
-                    break;
-                }
-                int count = cursor.readSome(
-                        rowKeys, rows, 0, (int) Math.min(BATCH_ROWS, Math.min(admitted, maxRows) - rowsRead));
-                if (count == 0) {
-                    exhausted = true;
-                    return;
-                }
-                add(targets, count);
             }
-            exhausted = !cursor.next();
+            KeyRange rest =
+                    lastRowKey == null ? range : new KeyRange(lastRowKey, false, range.to(), range.toInclusive());
+            exhausted = !rows.uncachedCursor(rest).next();
         }
 
-        /** Goes row by row, because the tasks of a job convert the same array only once. */
-        private void add(IndexLoader[] targets, int count) {
+        private void add(IndexLoader[] targets, DerivedEntries derived, int count) {
+            int keyStart = 0;
+            int keyEnd = 0;
             for (int row = 0; row < count; row++) {
+                derived.nextRow();
+                keyStart = derived.start();
+                keyEnd = derived.end();
                 for (IndexLoader loader : targets) {
-                    loader.add(rowKeys[row], (byte[]) rows[row]);
+                    loader.add(derived, keyStart, keyEnd);
                 }
             }
             rowsRead += count;
-            lastRowKey = rowKeys[count - 1].clone();
-            rows[0] = IndexEntries.NO_VALUE; // Only the first row can be large.
+            lastRowKey = Arrays.copyOfRange(derived.bytes(), keyStart, keyEnd);
         }
 
         /** Returns the loaders, in the order of their indexes. */
@@ -127,8 +122,6 @@ public final class IndexLoader implements AutoCloseable {
     private final IndexEntries index;
     private final boolean withValues;
     private final Runnable cancellationCheck;
-    /** The rows that are replaced before the index becomes visible. Expression errors in them are ignored. */
-    private final SortedStore changed;
 
     private final SortMemory memory;
     private final EntrySorter sorter;
@@ -140,23 +133,16 @@ public final class IndexLoader implements AutoCloseable {
     /** Precedes the sorter for an inverted index. */
     private final @Nullable PostingSorter postings;
 
-    private final KeyWriter writer = new KeyWriter();
     private long entriesRead;
     private int maxRowKeyLength;
-    private boolean limitsKeys = true;
+
     private @Nullable KeyHints hints;
     private @Nullable Duplicate duplicate;
 
     private IndexLoader(
-            IndexEntries index,
-            SortedStore changed,
-            SortSpace space,
-            long rows,
-            long sortBytes,
-            RowGate gate,
-            Runnable cancellationCheck) {
+            IndexEntries index, SortSpace space, long rows, long sortBytes, RowGate gate, Runnable cancellationCheck) {
         this.index = index;
-        this.changed = changed;
+
         this.target = space.stores().space(index);
         this.withValues = index.hasValues();
         this.cancellationCheck = cancellationCheck;
@@ -166,9 +152,7 @@ public final class IndexLoader implements AutoCloseable {
         long recordBytes = groups ? memory.bytes() / 4 + 1 : memory.bytes();
         try {
             this.sorter = new EntrySorter(
-                    new SortOptions(recordBytes, space.files(), cancellationCheck, gate::onSpill),
-                    rows,
-                    withValues || groups);
+                    space.options(recordBytes, cancellationCheck, gate::onSpill), rows, withValues || groups);
             this.postings = groups ? new PostingSorter(sorter, memory.bytes() - recordBytes, cancellationCheck) : null;
         } catch (RuntimeException | Error e) {
             memory.close();
@@ -195,7 +179,8 @@ public final class IndexLoader implements AutoCloseable {
     public static Scan read(
             List<IndexEntries> indexes,
             Map<Long, KeyHints> hints,
-            Cursor<byte[]> cursor,
+            SortedStore rows,
+            KeyRange range,
             long maxRows,
             SortSpace space,
             long sortBytes,
@@ -207,12 +192,11 @@ public final class IndexLoader implements AutoCloseable {
         Scan scan = new Scan();
         try {
             for (IndexEntries index : indexes) {
-                IndexLoader loader =
-                        new IndexLoader(index, SortedStore.empty(), space, maxRows, share, gate, cancellationCheck);
+                IndexLoader loader = new IndexLoader(index, space, maxRows, share, gate, cancellationCheck);
                 loader.hints = hints.get(index.index().id());
                 scan.loaders.add(loader);
             }
-            scan.read(cursor, maxRows, gate);
+            scan.read(new DerivedEntries.Rules(indexes, SortedStore.empty(), true), rows, range, maxRows, space, gate);
             return scan;
         } catch (RuntimeException | Error e) {
             scan.close();
@@ -259,73 +243,53 @@ public final class IndexLoader implements AutoCloseable {
             SortSpace space,
             long sortBytes,
             Runnable cancellationCheck) {
-        Cursor<byte[]> cursor = rows.uncachedCursor(new KeyRange(built.cursor().key(), false, null, false));
+        KeyRange range = new KeyRange(built.cursor().key(), false, null, false);
         RowGate gate = RowGate.reporting(read -> cancellationCheck.run());
-        IndexLoader loader = new IndexLoader(index, changed, space, rows.size(), sortBytes, gate, cancellationCheck);
-        loader.limitsKeys = limitsKeys;
+        IndexLoader loader = new IndexLoader(index, space, rows.size(), sortBytes, gate, cancellationCheck);
+
         try (Scan scan = new Scan()) {
             scan.loaders.add(loader);
-            scan.read(cursor, rows.size(), gate);
+            scan.read(
+                    new DerivedEntries.Rules(List.of(index), changed, limitsKeys),
+                    rows,
+                    range,
+                    rows.size(),
+                    space,
+                    gate);
             return Objects.requireNonNull(loader.mergeInto(built.entries(), false));
         } catch (UncomputableKeyException e) {
             throw UncomputableKeyException.buildError(index, e.rowKey(), e.reason());
         }
     }
 
-    private void add(byte[] rowKey, byte[] row) {
-        boolean written = write(rowKey, row);
-        byte[] entry = writer.buffer();
-        int length = writer.length();
-        if (rowKey.length > maxRowKeyLength) {
-            maxRowKeyLength = rowKey.length;
-        }
-        if (hints != null) {
-            hints.addScanned(
-                    rowKey.clone(), written ? entry : null, length - (index.endsWithRowKey() ? rowKey.length : 0));
-        }
-        if (!written) {
+    /** Takes this index's items of the current row, whose key is at the specified positions of the queue's bytes. */
+    private void add(DerivedEntries derived, int keyStart, int keyEnd) {
+        byte[] bytes = derived.bytes();
+        maxRowKeyLength = Math.max(maxRowKeyLength, keyEnd - keyStart);
+        if (postings != null) {
+            while (derived.nextItem()) {
+                postings.addKey(bytes, derived.start(), derived.end());
+            }
+            postings.endRow(Arrays.copyOfRange(bytes, keyStart, keyEnd));
+            entriesRead = postings.size();
             return;
         }
-        if (length > StoreSpace.MAX_KEY_BYTES && limitsKeys && changed.get(rowKey) == null) {
-            KeyLengths.check(index.table(), length);
+        boolean hasEntry = derived.nextItem();
+        if (hints != null) {
+            hints.addScanned(
+                    Arrays.copyOfRange(bytes, keyStart, keyEnd),
+                    hasEntry ? bytes : null,
+                    derived.start(),
+                    derived.end() - (index.endsWithRowKey() ? keyEnd - keyStart : 0));
         }
-        if (presorted != null) {
-            presorted.add(entry, 0, length, index.value(row, rowKey));
-        } else {
-            sorter.add(entry, 0, length, withValues ? index.value(row, rowKey) : null);
-        }
-        entriesRead++;
-    }
-
-    private void addInverted(byte[] rowKey, byte[] row) {
-        PostingSorter groups = postings;
-        if (groups == null) {
-            KeyDictionary entries = index.keys(row);
-            entries.forEach(entry -> sorter.add(entry, 0, entry.length, null));
-            entriesRead += entries.size();
-        } else {
-            index.forEachKey(row, key -> groups.addKey(key.buffer(), key.length()));
-            groups.endRow(rowKey);
-            entriesRead = groups.size();
-        }
-    }
-
-    /** Returns whether the writer holds an entry that remains to be added. */
-    private boolean write(byte[] rowKey, byte[] row) {
-        try {
-            if (index.isInverted()) {
-                addInverted(rowKey, row);
-                return false;
+        for (; hasEntry; hasEntry = derived.nextItem()) {
+            byte[] value = withValues ? derived.takeValue() : IndexEntries.NO_VALUE;
+            if (presorted != null) {
+                presorted.add(bytes, derived.start(), derived.end(), value);
+            } else {
+                sorter.add(bytes, derived.start(), derived.end(), withValues ? value : null);
             }
-            return index.write(writer, row, rowKey);
-        } catch (TarnException e) {
-            if (!index.isEvaluationError(e)) {
-                throw e;
-            }
-            if (changed.get(rowKey) != null) {
-                return false;
-            }
-            throw new UncomputableKeyException(index.index(), rowKey, e);
+            entriesRead++;
         }
     }
 

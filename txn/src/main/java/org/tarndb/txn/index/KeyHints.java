@@ -107,7 +107,7 @@ public final class KeyHints implements AutoCloseable {
             }
             byte[] key = index.expectedKey(row.value());
             collectedFrom = row.key();
-            addRow(row.key(), key, key == null ? 0 : key.length);
+            addRow(row.key(), key, 0, key == null ? 0 : key.length);
         }
         endRange();
         rowsLeft = 0;
@@ -118,11 +118,11 @@ public final class KeyHints implements AutoCloseable {
         return fitsAllRows && scannedTo == null && collectedFrom == null;
     }
 
-    /** Adds the next row of that scan, with the first bytes of an array as its index key, or null if it has none. */
-    void addScanned(byte[] rowKey, byte @Nullable [] key, int length) {
+    /** Adds the next row of that scan, with the index key {@code key[start, end)}, or with null if it has none. */
+    void addScanned(byte[] rowKey, byte @Nullable [] key, int start, int end) {
         if (!isFull()) {
             scannedTo = rowKey;
-            addRow(rowKey, key, length);
+            addRow(rowKey, key, start, end);
         }
     }
 
@@ -130,12 +130,12 @@ public final class KeyHints implements AutoCloseable {
         return rowsLeft == 0 || bytes > limitBytes;
     }
 
-    private void addRow(byte[] rowKey, byte @Nullable [] key, int length) {
+    private void addRow(byte[] rowKey, byte @Nullable [] key, int start, int end) {
         firstRowKey = firstRowKey == null ? rowKey : firstRowKey;
         lastRowKey = rowKey;
         rowsLeft--;
         if (key != null) {
-            hashes[hashCount++] = BloomFilter.hash(key, 0, length);
+            hashes[hashCount++] = BloomFilter.hash(key, start, end);
         }
         if (++rowCount == rangeRows) {
             endRange();

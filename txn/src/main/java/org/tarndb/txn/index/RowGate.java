@@ -16,6 +16,11 @@ public interface RowGate {
      */
     long admit(long read);
 
+    /** Returns whether workers may read rows before the gate has admitted them. */
+    default boolean allowsReadAhead() {
+        return true;
+    }
+
     /** Reports the number of bytes written to temporary files since the previous call. */
     default void onSpill(long bytes) {}
 

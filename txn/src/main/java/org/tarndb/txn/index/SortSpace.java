@@ -1,16 +1,19 @@
 package org.tarndb.txn.index;
 
+import java.util.function.LongConsumer;
+import org.tarndb.storage.env.WorkerPool;
 import org.tarndb.storage.journal.RecordSpool;
 import org.tarndb.storage.lsm.StoreManager;
 import org.tarndb.storage.sort.SortFiles;
+import org.tarndb.storage.sort.SortOptions;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.store.StoreEditor;
 import org.tarndb.storage.store.StoreSpace;
 import org.tarndb.txn.memory.MemoryAccount;
 import org.tarndb.txn.memory.SortMemory;
 
-/** The temporary files and the memory account that index sorts use. Thread-safe. */
-public record SortSpace(SortFiles files, MemoryAccount memory, StoreManager stores) {
+/** The temporary files, the memory account and the workers that index sorts use. Thread-safe. */
+public record SortSpace(SortFiles files, MemoryAccount memory, StoreManager stores, WorkerPool workers) {
     private static final int HEAP_DIVISOR = 32;
 
     private static final long MIN_DEFAULT_BYTES = 16L << 20;
@@ -31,6 +34,16 @@ public record SortSpace(SortFiles files, MemoryAccount memory, StoreManager stor
     /** Sorts entirely on the heap, without spilling or a memory limit. */
     public static final SortSpace HEAP =
             new SortSpace(SortFiles.NONE, new MemoryAccount(Long.MAX_VALUE), StoreManager.HEAP);
+
+    /** Creates a space without workers. */
+    public SortSpace(SortFiles files, MemoryAccount memory, StoreManager stores) {
+        this(files, memory, stores, WorkerPool.NONE);
+    }
+
+    /** Returns the options for a sort in this space. */
+    public SortOptions options(long memoryBytes, Runnable cancellationCheck, LongConsumer onSpill) {
+        return new SortOptions(memoryBytes, files, cancellationCheck, onSpill, workers);
+    }
 
     /** Returns the default sort budget: 1/32 of the maximum heap, clamped to between 16 MiB and 1 GiB. */
     public static long defaultBytes() {

@@ -7,7 +7,6 @@ import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.store.SortedStore;
-import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.version.BuildCursor;
 import org.tarndb.storage.version.DatabaseVersion;
@@ -65,11 +64,14 @@ record BuildState(DatabaseVersion version, TableDef table, TableVersion tableVer
                 : rows().estimate(upTo(index.cursor()));
     }
 
-    /** Returns the rows after the build cursor, up to a later position, with the values that some indexes read. */
-    Cursor<byte[]> rowsUpTo(BuildCursor end, List<IndexEntries> indexes) {
-        return tableVersion
-                .rows(table, ordinal -> indexes.stream().anyMatch(entries -> entries.reads(ordinal)))
-                .uncachedCursor(new KeyRange(index.cursor().key(), false, end.key(), true));
+    /** Returns the rows with the large values that some indexes read. */
+    SortedStore rowsFor(List<IndexEntries> indexes) {
+        return tableVersion.rows(table, ordinal -> indexes.stream().anyMatch(entries -> entries.reads(ordinal)));
+    }
+
+    /** Returns the key range after the build cursor, up to a later position. */
+    KeyRange rangeUpTo(BuildCursor end) {
+        return new KeyRange(index.cursor().key(), false, end.key(), true);
     }
 
     /** Returns the key range from the start of the table to {@code end} (inclusive). */

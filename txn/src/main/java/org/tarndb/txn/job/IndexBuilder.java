@@ -163,7 +163,8 @@ final class IndexBuilder {
         try (IndexLoader.Scan scan = IndexLoader.read(
                 indexes,
                 hints,
-                first.rowsUpTo(limit, indexes),
+                first.rowsFor(indexes),
+                first.rangeUpTo(limit),
                 Math.min(Math.min(stepRows, maxRows), total),
                 sortSpace,
                 sortBytes,

@@ -205,6 +205,11 @@ class JobPacer implements RowGate {
         return rows;
     }
 
+    @Override
+    public boolean allowsReadAhead() {
+        return settings.maxRowsPerSecond() == 0;
+    }
+
     /** Returns the time after which the current scan ends. */
     private long scanNanos(long rowsRead) {
         if (rowsRead < CHECK_ROWS) {

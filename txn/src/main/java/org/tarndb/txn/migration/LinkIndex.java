@@ -9,7 +9,6 @@ import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.lsm.StoreManager;
 import org.tarndb.storage.sort.EntrySorter;
-import org.tarndb.storage.sort.SortOptions;
 import org.tarndb.storage.sort.SortedEntries;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.store.StoreEditor;
@@ -85,9 +84,7 @@ final class LinkIndex {
         long rows = data.size();
         try (SortMemory memory = sorts.reserve(rows, SortSpace.defaultBytes());
                 EntrySorter sorter = new EntrySorter(
-                        new SortOptions(memory.bytes(), sorts.files(), round::throwIfCancelled, bytes -> {}),
-                        rows,
-                        false);
+                        sorts.options(memory.bytes(), round::throwIfCancelled, bytes -> {}), rows, false);
                 StoreLoader loader = space(round).loader(sorts.scratchBytes())) {
             round.forEach(data, (key, row) -> {
                 byte[] value = link.valueOf(row);

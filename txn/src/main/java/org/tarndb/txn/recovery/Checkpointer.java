@@ -16,7 +16,6 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableEngine;
 import org.tarndb.storage.checkpoint.Checkpoint;
 import org.tarndb.storage.env.Env;
-import org.tarndb.storage.env.HelperThread;
 import org.tarndb.storage.env.Signal;
 import org.tarndb.storage.env.Threads;
 import org.tarndb.storage.env.TimeSlice;
@@ -152,10 +151,7 @@ public final class Checkpointer implements MaintenanceScheduler {
         journal.expectCheckpointAt(trigger.dueAtBytes());
         maintenance.follow(pipeline::openVersions);
         maintenance.stores().directory().onSweepDue(this::wake);
-        maintenance
-                .stores()
-                .directory()
-                .setHelpers(() -> new HelperThread(env, () -> pipeline.tip().commitMicros()));
+
         this.thread = env.threads().start("tarn-checkpoint", this::run);
     }
 

@@ -110,7 +110,8 @@ class IndexLoaderTest {
         try (IndexLoader.Scan scan = IndexLoader.read(
                 List.of(index),
                 Map.of(),
-                rows.cursor(range),
+                rows,
+                range,
                 rows.estimate(range),
                 space,
                 sortBytes,

@@ -92,7 +92,8 @@ class KeyHintsTest {
                 IndexLoader.read(
                                 List.of(INDEX),
                                 Map.of(INDEX.index().id(), hints),
-                                rows.cursor(KeyRange.all()),
+                                rows,
+                                KeyRange.all(),
                                 scanned,
                                 SortSpace.HEAP,
                                 1 << 20,

@@ -103,7 +103,8 @@ class StepCommitTest {
         try (IndexLoader.Scan scan = IndexLoader.read(
                 List.of(state.entries()),
                 Map.of(),
-                state.rows().cursor(range),
+                state.rows(),
+                range,
                 state.rows().estimate(range),
                 SortSpace.HEAP,
                 1 << 20,

@@ -3,10 +3,13 @@ package org.tarndb.planner.command.copy;
 import java.io.IOException;
 import java.io.Reader;
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.planner.api.CopyFormat;
 import org.tarndb.planner.api.Result;
+import org.tarndb.planner.command.copy.RecordReader.Fields;
 import org.tarndb.planner.exec.Explainer;
 import org.tarndb.planner.exec.modify.ColumnValue;
 import org.tarndb.planner.exec.modify.RowAssembler;
@@ -15,6 +18,8 @@ import org.tarndb.planner.exec.modify.TableModify;
 import org.tarndb.planner.exec.modify.TableWriter;
 import org.tarndb.planner.exec.statement.DmlPlan;
 import org.tarndb.planner.exec.statement.StatementContext;
+import org.tarndb.planner.expr.Literal;
+import org.tarndb.planner.function.SessionInfo;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.env.FileHandle;
 import org.tarndb.storage.error.ErrorCategory;
@@ -97,6 +102,9 @@ record CopyFromPlan(
         private final List<ColumnValue> omitted = defaults.stream()
                 .filter(value -> !ordinals.contains(value.ordinal()))
                 .toList();
+        /** The record that is being inserted, or null while the input is read. */
+        private @Nullable Fields current;
+
         /** The name of the column that is being converted, for errors. */
         private @Nullable String column;
 
@@ -111,13 +119,19 @@ record CopyFromPlan(
 
         Result load(StatementScope scope) throws IOException {
             TableWriter writer = new TableWriter(TableModify.insertInto(target), scope, context);
-            try {
+            boolean encodes = writer.acceptsEncodedRows() && needsOnlyFields();
+            int stampBytes = scope.rows().stampBytes();
+            Supplier<Consumer<Fields>> preparers = () -> {
+                SessionInfo session = context.session();
+                return record -> prepare(record, session, encodes ? stampBytes : -1);
+            };
+            try (ReadAheadRecords input = new ReadAheadRecords(
+                    records, scope.workers(), preparers, context.memory().newReservation())) {
                 records.readHeader();
-                while (records.next()) {
+                for (Fields record; (record = input.next()) != null; current = null) {
+                    current = record;
                     context.cancellation().throwIfCancelled();
-                    @Nullable Object[] row = new @Nullable Object[defaults.size()];
-                    if (convert(row) && filter.test(ordinal -> row[ordinal], context)) {
-                        writer.insert(row);
+                    if (insert(record, writer)) {
                         scope.rows().checkUniqueKeys(); // Check each row, so that the error names its line.
                     }
                 }
@@ -133,12 +147,75 @@ record CopyFromPlan(
             return writer.result();
         }
 
-        /** Fills a row from the current record. Returns false if the record is skipped. */
-        private boolean convert(@Nullable Object[] row) {
+        /** Returns whether making a row of a record's fields evaluates no expression. */
+        private boolean needsOnlyFields() {
+            return filter == RowExpr.TRUE
+                    && ordinals.stream().noneMatch(target::checksDomain)
+                    && omitted.stream()
+                            .allMatch(value -> value.domainCheck() == null
+                                    && value.value().source() instanceof Literal literal
+                                    && literal.value() == null);
+        }
+
+        /**
+         * Does the work for a record that has no effects, on any thread. A record for which it fails stays unprepared, so
+         * that {@link #insert} finds the error in its turn.
+         *
+         * @param stampBytes the room for the stamp, or -1 if the row must not be encoded yet
+         */
+        private void prepare(Fields record, SessionInfo session, int stampBytes) {
+            if (record.hasDefaults()) {
+                return;
+            }
+            try {
+                @Nullable Object[] row = new @Nullable Object[defaults.size()];
+                for (int i = 0; i < ordinals.size(); i++) {
+                    Object value = record.get(i);
+                    requireDecoded(value);
+                    row[ordinals.get(i)] = target.assign(ordinals.get(i), value, records.type(i), session);
+                }
+                record.encoded = stampBytes < 0 ? null : target.encode(row, stampBytes);
+                record.converted = stampBytes < 0 ? row : null;
+                record.convertedIn = session;
+            } catch (TarnException | StackOverflowError e) {
+                record.convertedIn = null;
+            }
+        }
+
+        private void requireDecoded(@Nullable Object value) {
+            if (value instanceof String text) {
+                CopyFiles.requireDecoded(text, options.encoding);
+            }
+        }
+
+        /** Inserts the row of a record. Returns false if it is skipped. */
+        private boolean insert(Fields record, TableWriter writer) {
+            // A trigger or function of an earlier row may have changed the settings.
+            SessionInfo used = record.convertedIn;
+            SessionInfo session = context.session();
+            boolean isPrepared = used != null
+                    && (used == session
+                            || (used.zone().equals(session.zone())
+                                    && used.style().equals(session.style())));
+            if (isPrepared && record.encoded != null) {
+                writer.insertEncoded(record.encoded);
+                return true;
+            }
+            @Nullable Object[] row = new @Nullable Object[defaults.size()];
+            if (!convert(record, isPrepared ? record.converted : null, row)
+                    || !filter.test(ordinal -> row[ordinal], context)) {
+                return false;
+            }
+            writer.insert(row);
+            return true;
+        }
+
+        /** Fills a row from a record, or from its converted values if there are any. Returns false if it is skipped. */
+        private boolean convert(Fields record, @Nullable Object @Nullable [] converted, @Nullable Object[] row) {
             for (int i = 0; i < ordinals.size(); i++) {
-                field = records.field(i);
+                field = record.get(i);
                 column = options.columns.get(i);
-                boolean valid = convertField(i, ordinals.get(i), row);
+                boolean valid = convertField(i, record.isDefault(i), converted, row);
                 column = null;
                 if (!valid) {
                     return false;
@@ -150,19 +227,19 @@ record CopyFromPlan(
             return true;
         }
 
-        private boolean convertField(int index, int ordinal, @Nullable Object[] row) {
-            if (records.isDefault(index)) {
+        private boolean convertField(
+                int index, boolean isDefault, @Nullable Object @Nullable [] converted, @Nullable Object[] row) {
+            int ordinal = ordinals.get(index);
+            if (isDefault) {
                 if (target.table().columns().get(ordinal).effectiveDefault() == null) {
                     throw RecordReader.badFormat("unexpected default marker for a column without a default");
                 }
                 target.assign(defaults.get(ordinal), unused -> null, row, context);
             } else {
-                if (field instanceof String text) {
-                    CopyFiles.requireDecoded(text, options.encoding);
-                }
+                requireDecoded(converted == null ? field : null);
                 try {
-                    row[ordinal] = field == null
-                            ? null
+                    row[ordinal] = converted != null
+                            ? converted[ordinal]
                             : target.assign(ordinal, field, records.type(index), context.session());
                     target.checkDomain(ordinal, row, context);
                 } catch (TarnException e) { // The cause is the same error without the column name.
@@ -191,7 +268,8 @@ record CopyFromPlan(
 
         /** Returns the context of an error, in PostgreSQL's format. */
         private String location() {
-            String line = "COPY " + target.table().name().name() + ", line " + records.line();
+            String line = "COPY " + target.table().name().name() + ", line "
+                    + (current == null ? records.line() : current.line);
             if (column == null) {
                 return line;
             }

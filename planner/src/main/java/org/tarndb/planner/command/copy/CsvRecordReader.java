@@ -11,7 +11,7 @@ final class CsvRecordReader extends LineRecordReader {
     private boolean hasQuotes;
 
     CsvRecordReader(Reader input, CopyOptions options) {
-        super(input, options);
+        super(input, options, options.quote);
     }
 
     @Override
@@ -44,8 +44,8 @@ final class CsvRecordReader extends LineRecordReader {
     }
 
     @Override
-    void addField(int index) {
-        String text = field.toString();
+    void addField(int index, String text, boolean isPlain) {
+        hasQuotes &= !isPlain;
         boolean isNull = text.equals(options.nullText)
                 && (hasQuotes ? options.forceNull.get(index) : !options.forceNotNull.get(index));
         add(isNull ? null : text, !hasQuotes && text.equals(options.defaultText));

@@ -5,8 +5,16 @@ import java.io.Reader;
 
 /** A reader for the formats in which a delimiter separates fields and a line break ends a record. */
 abstract class LineRecordReader extends RecordReader {
-    /** The characters of the current field. */
+    /** The characters of a field that {@link #readField} reads. */
     final StringBuilder field = new StringBuilder();
+
+    /** The character that starts an escape or a quoted part. */
+    private final int special;
+
+    private String text = "";
+
+    /** Whether the current field has neither escapes nor quotes. If false, it may or may not. */
+    private boolean isPlain;
 
     private final Reader input;
     private final char[] buffer = new char[8192];
@@ -15,19 +23,20 @@ abstract class LineRecordReader extends RecordReader {
     private long line;
     private long nextLine = 1;
 
-    LineRecordReader(Reader input, CopyOptions options) {
+    LineRecordReader(Reader input, CopyOptions options, int special) {
         super(options);
+        this.special = special;
         this.input = input;
     }
 
     /** Replaces {@link #field} with the next field. Returns the character that ends it, or -1. */
     abstract int readField() throws IOException;
 
-    /** Decodes the current field and passes it to {@link #add}. */
-    abstract void addField(int index);
+    /** Decodes a field and passes it to {@link #add}. Unless it is plain, {@link #readField} has just read it. */
+    abstract void addField(int index, String text, boolean isPlain);
 
-    /** Returns whether the current field ends the data if it is alone on its line. */
-    boolean isEndMarker() {
+    /** Returns whether a field ends the data if it is alone on its line. */
+    boolean isEndMarker(String text) {
         return false;
     }
 
@@ -42,19 +51,37 @@ abstract class LineRecordReader extends RecordReader {
         if (peek() < 0) {
             return false;
         }
-        int end = readField();
-        if (end != options.delimiter && isEndMarker()) {
+        int end = nextField();
+        if (end != options.delimiter && isEndMarker(text)) {
             return false;
         }
-        addField(0);
+        addField(0, text, isPlain);
         for (int index = 1; end == options.delimiter; index++) {
-            end = readField();
-            addField(index);
+            end = nextField();
+            addField(index, text, isPlain);
         }
         if (end == '\r' && peek() == '\n') {
             take();
         }
         return true;
+    }
+
+    /** Sets {@link #text}, directly from the buffer if possible. Returns the character that ends the field, or -1. */
+    private int nextField() throws IOException {
+        int delimiter = options.delimiter;
+        for (int end = position; end < limit && buffer[end] != special; end++) {
+            char c = buffer[end];
+            if (c == delimiter || c == '\n' || c == '\r') {
+                text = new String(buffer, position, end - position);
+                isPlain = true;
+                position = end + 1;
+                return c;
+            }
+        }
+        int end = readField();
+        text = field.toString();
+        isPlain = false;
+        return end;
     }
 
     final boolean endsField(int c) {

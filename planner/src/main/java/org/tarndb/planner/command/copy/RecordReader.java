@@ -2,7 +2,9 @@ package org.tarndb.planner.command.copy;
 
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.function.SessionInfo;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
@@ -13,16 +15,54 @@ abstract class RecordReader {
     /** Bounds the memory that a missing quote or line break can consume. */
     static final int MAX_FIELD_CHARS = (int) Math.min(1 << 29, MAX_RECORD_CHARS);
 
+    /** The object headers of a record, or of a field and its bytes. */
+    private static final int OVERHEAD_BYTES = 48;
+
+    /** One record. Not thread-safe. */
+    final class Fields {
+        private final @Nullable Object[] values = new @Nullable Object[options.columns.size()];
+        private @Nullable BitSet defaults;
+        private int count;
+
+        /** The 1-based line on which the record starts. */
+        long line;
+
+        long heapBytes = OVERHEAD_BYTES;
+
+        // The results of a worker, which depend on the settings of its session.
+        @Nullable
+        SessionInfo convertedIn;
+
+        @Nullable
+        Object @Nullable [] converted;
+
+        byte @Nullable [] encoded;
+
+        /** Returns a field. As in PostgreSQL, a missing one is an error only once the earlier ones have been converted. */
+        @Nullable
+        Object get(int index) {
+            if (index >= count) {
+                throw badFormat("missing data for column \"" + options.columns.get(index) + "\"");
+            }
+            return values[index];
+        }
+
+        boolean isDefault(int index) {
+            return defaults != null && defaults.get(index);
+        }
+
+        boolean hasDefaults() {
+            return defaults != null;
+        }
+    }
+
     final CopyOptions options;
-    private final @Nullable Object[] fields;
-    private final boolean[] defaults;
-    private int count;
+    private Fields fields;
     private long chars;
 
     RecordReader(CopyOptions options) {
         this.options = options;
-        this.fields = new @Nullable Object[options.columns.size()];
-        this.defaults = new boolean[fields.length];
+        this.fields = new Fields();
     }
 
     /** Passes the fields of the next record to {@link #add}, or returns false at the end of the data. */
@@ -38,24 +78,26 @@ abstract class RecordReader {
         }
         read();
         if (options.header == CopyOptions.Header.MATCH
-                && (count != fields.length || !Arrays.asList(fields).equals(options.columns))) {
+                && (fields.count != fields.values.length
+                        || !Arrays.asList(fields.values).equals(options.columns))) {
             throw badFormat("header line does not match the column names")
                     .withDetail("Expected " + String.join(", ", options.columns) + ".");
         }
     }
 
-    /** Advances to the next record, which must not have more fields than columns. */
-    final boolean next() throws IOException {
-        count = 0;
+    /** Returns the next record, which must not have more fields than columns, or null at the end of the data. */
+    final @Nullable Fields next() throws IOException {
+        fields = new Fields();
         chars = 0;
         if (!read()) {
-            return false;
+            return null;
         }
         // An empty line has one field, even if there are no columns.
-        if (count > Math.max(1, fields.length)) {
+        if (fields.count > Math.max(1, fields.values.length)) {
             throw badFormat("extra data after last expected column");
         }
-        return true;
+        fields.line = line();
+        return fields;
     }
 
     final void add(@Nullable Object value, boolean isDefault) {
@@ -63,28 +105,24 @@ abstract class RecordReader {
         if (chars > MAX_RECORD_CHARS) {
             throw new TarnException(ErrorCode.LIMIT_EXCEEDED, "row is longer than " + MAX_RECORD_CHARS + " characters");
         }
-        if (count < fields.length) {
-            fields[count] = value;
-            defaults[count] = isDefault;
+        int index = fields.count++;
+        if (index >= fields.values.length || (value == null && !isDefault)) {
+            return;
         }
-        count++;
+        fields.values[index] = value;
+        fields.heapBytes += OVERHEAD_BYTES
+                + (value instanceof String text
+                        ? text.length()
+                        : value == null ? 0 : type(index).heapBytes(value));
+        if (isDefault) {
+            fields.defaults = fields.defaults == null ? new BitSet() : fields.defaults;
+            fields.defaults.set(index);
+        }
     }
 
-    /** Returns a field. As in PostgreSQL, a missing one is an error only once the earlier ones have been converted. */
-    final @Nullable Object field(int index) {
-        if (index >= count) {
-            throw badFormat("missing data for column \"" + options.columns.get(index) + "\"");
-        }
-        return fields[index];
-    }
-
-    /** Returns the type of a field's values. */
+    /** Returns the type of a field's values. Thread-safe. */
     SqlType type(int index) {
         return SqlType.VARCHAR;
-    }
-
-    final boolean isDefault(int index) {
-        return defaults[index];
     }
 
     static TarnException badFormat(String message) {

@@ -20,12 +20,12 @@ final class TextRecordReader extends LineRecordReader {
             Pattern.compile("((?:\\\\[0-7]{1,3}|\\\\x\\p{XDigit}{1,2})++)|\\\\(.?)", Pattern.DOTALL);
 
     TextRecordReader(Reader input, CopyOptions options) {
-        super(input, options);
+        super(input, options, '\\');
     }
 
     @Override
-    boolean isEndMarker() {
-        return "\\.".contentEquals(field);
+    boolean isEndMarker(String text) {
+        return "\\.".equals(text);
     }
 
     @Override
@@ -41,13 +41,12 @@ final class TextRecordReader extends LineRecordReader {
     }
 
     @Override
-    void addField(int index) {
-        String text = field.toString();
+    void addField(int index, String text, boolean isPlain) {
         if (text.equals(options.nullText)) {
             add(null, false);
         } else {
             add(
-                    text.indexOf('\\') < 0
+                    isPlain || text.indexOf('\\') < 0
                             ? text
                             : ESCAPE.matcher(text).replaceAll(match -> Matcher.quoteReplacement(unescape(match))),
                     text.equals(options.defaultText));

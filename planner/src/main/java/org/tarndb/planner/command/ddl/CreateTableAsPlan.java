@@ -14,6 +14,7 @@ import org.tarndb.planner.analyzer.dml.DmlPlanner;
 import org.tarndb.planner.api.Result;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.Rows;
+import org.tarndb.planner.collect.Lists;
 import org.tarndb.planner.exec.Explainer;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.modify.RowAssembler;
@@ -21,9 +22,11 @@ import org.tarndb.planner.exec.modify.TableModify;
 import org.tarndb.planner.exec.modify.TableWriter;
 import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.QueryPlan;
+import org.tarndb.planner.exec.statement.RowsPlan;
 import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.exec.statement.StatementPlan;
+import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.catalog.TableDef;
@@ -167,6 +170,13 @@ public class CreateTableAsPlan implements CommandPlan {
         TableDef table = define(name, query, ddl);
         if (!node.withData()) {
             return NOT_FILLED;
+        }
+        if (query instanceof RowsPlan plan
+                && plan.operators().outputTypes().equals(Lists.map(table.columns(), ColumnDef::type))) {
+            TableModify insert = TableModify.insertFrom(new RowAssembler(table, List.of()), plan.operators());
+            if (insert.copiesColumns()) {
+                return insert.run(ddl.scope(), context).updateCount();
+            }
         }
         try (Rows rows = query.open(ddl.scope().view(), context)) {
             return insertRows(table, rows, ddl.scope(), context);

@@ -141,6 +141,10 @@ public final class RowAssembler {
         }
     }
 
+    public boolean checksDomain(int ordinal) {
+        return checks[ordinal] != null;
+    }
+
     /** Checks an assigned value against the domain of its column. Throws CHECK_VIOLATION or NOT_NULL_VIOLATION. */
     public void checkDomain(int ordinal, @Nullable Object[] row, EvaluationContext context) {
         RowExpr check = checks[ordinal];
@@ -179,6 +183,11 @@ public final class RowAssembler {
         return encode(values, null, ordinal -> values[ordinal], 0);
     }
 
+    /** Encodes a row like {@link #encode(Object[], EvaluationContext)} for a table without generated columns. */
+    public byte[] encode(@Nullable Object[] values, int stampBytes) {
+        return encode(values, null, ordinal -> values[ordinal], stampBytes);
+    }
+
     /** Computes the generated columns, which read the row through {@code input}. */
     void generate(@Nullable Object[] values, NewRow input, EvaluationContext context) {
         for (int i = 0; i < generated.size(); i++) {
@@ -188,6 +197,12 @@ public final class RowAssembler {
 
     /** Encodes a complete new row, or the {@link RowLayout#valuesToUpdate} of an old one. */
     byte[] encode(@Nullable Object[] values, byte @Nullable [] oldRow, NewRow input, int stampBytes) {
+        validate(values, input);
+        return table.layout().encode(values, oldRow, stampBytes);
+    }
+
+    /** Throws NOT_NULL_VIOLATION, or LIMIT_EXCEEDED if a row is too large. */
+    void validate(@Nullable Object[] values, NewRow input) {
         long bytes = 0;
         for (int i = 0; i < values.length; i++) {
             if (values[i] == null && !columns[i].nullable()) {
@@ -206,7 +221,6 @@ public final class RowAssembler {
             throw new TarnException(
                     ErrorCode.LIMIT_EXCEEDED, "row is too big: size " + bytes + ", maximum size " + MAX_ROW_BYTES);
         }
-        return table.layout().encode(values, oldRow, stampBytes);
     }
 
     public static TarnException notNullError(TableDef table, int ordinal, @Nullable Object[] values) {

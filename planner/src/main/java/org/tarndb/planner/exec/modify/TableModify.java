@@ -1,5 +1,6 @@
 package org.tarndb.planner.exec.modify;
 
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
@@ -19,6 +20,7 @@ import org.tarndb.planner.exec.scan.TableScan;
 import org.tarndb.planner.exec.statement.DmlPlan;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.exec.subquery.WithSubPlans;
+import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.function.StoredTimes;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.storage.catalog.IndexEntries;
@@ -26,6 +28,7 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.version.LargeValues;
 import org.tarndb.txn.StatementScope;
 import org.tarndb.txn.Upsert;
 import org.tarndb.txn.lock.LockMode;
@@ -172,6 +175,26 @@ public record TableModify(
                 Operation.INSERT, target, null, List.of(), null, null, List.of(), List.of(), List.of(), List.of());
     }
 
+    /** Creates a plan that inserts the rows of a query, whose columns have the types of the table's. */
+    public static TableModify insertFrom(RowAssembler target, Plan source) {
+        List<ColumnValue> values = new ArrayList<>();
+        for (SqlType type : source.outputTypes()) {
+            int ordinal = values.size();
+            values.add(new ColumnValue(
+                    ordinal, new RowExpr(new ColumnRef(target.layout.source(ordinal), type, true)), null));
+        }
+        List<Action> actions = List.of(new Action(Action.Kind.INSERT, RowExpr.TRUE, values));
+        return new TableModify(
+                Operation.INSERT, target, source, actions, null, null, List.of(), List.of(), List.of(), List.of());
+    }
+
+    /** Returns whether the plan is an INSERT that can copy values from its source without decoding them. */
+    public boolean copiesColumns() {
+        return operators != null
+                && operation == Operation.INSERT
+                && CopiedColumns.find(target, actions.get(0), operators) != null;
+    }
+
     private static boolean mayChangeKeys(RowAssembler target, List<Action> actions) {
         boolean found = target.table().isPartitioned() || target.hasGeneratedColumns();
         for (int i = 0; !found && i < actions.size(); i++) {
@@ -239,20 +262,31 @@ public record TableModify(
                 }
             }
         }
-        if ((operation == Operation.UPDATE || operation == Operation.DELETE) && readsAllRows(operators)) {
+        ExecutionContext execution = context.execution(scope);
+        TableDef scanned = fullyScanned(operators);
+        if ((operation == Operation.UPDATE || operation == Operation.DELETE) && scanned == table()) {
             scope.rows().expectAllRows(table(), operation == Operation.DELETE ? LockMode.KEY_WRITE : LockMode.WRITE);
+        } else if (operation == Operation.INSERT
+                && scanned != null
+                && onConflict == null
+                && !target.hasTriggers()
+                && !table().isPartitioned()) {
+            scope.rows().expectInserts(table(), scanned);
         }
-        return write(operators, context.execution(scope));
+        return write(operators, execution);
     }
 
-    private boolean readsAllRows(Plan source) {
+    /** Returns the table of which a plan returns every row, or null. */
+    private static @Nullable TableDef fullyScanned(Plan source) {
         return source instanceof Project project
-                ? readsAllRows(project.input())
+                ? fullyScanned(project.input())
                 : source instanceof TableScan scan
-                        && scan.table() == table()
-                        && scan.index() == null
-                        && scan.filter() == null
-                        && scan.bounds().isAll();
+                                && scan.index() == null
+                                && scan.filter() == null
+                                && scan.bounds().isAll()
+                                && scan.order().groupParts() == 0
+                        ? scan.table()
+                        : null;
     }
 
     Result write(Plan source, ExecutionContext execution) {
@@ -260,14 +294,36 @@ public record TableModify(
         if (source instanceof WithSubPlans) {
             execution.onMainStatementEnd(writer::endTriggers);
         }
-        try (Operator rows = source.open(execution)) {
+        CopiedColumns copied = copiedColumns(source, writer, execution);
+        try (Operator rows = (copied == null ? source : copied.source()).open(execution)) {
             for (Batch batch; (batch = rows.next()) != null; ) {
-                for (int row = 0; row < batch.size(); row++) {
-                    writer.process(batch.row(row), actions);
-                }
+                write(batch, writer, copied);
             }
             return writer.result();
         }
+    }
+
+    private void write(Batch batch, TableWriter writer, @Nullable CopiedColumns copied) {
+        for (int row = 0; row < batch.size(); row++) {
+            if (copied == null) {
+                writer.process(batch.row(row), actions);
+            } else {
+                writer.insertCopy(batch.row(row), copied);
+            }
+        }
+    }
+
+    private @Nullable CopiedColumns copiedColumns(Plan source, TableWriter writer, ExecutionContext execution) {
+        // A profile describes the nodes of the original plan.
+        CopiedColumns copied = operation == Operation.INSERT
+                        && actions.size() == 1
+                        && writer.acceptsEncodedRows()
+                        && execution.profile() == null
+                ? CopiedColumns.find(target, actions.get(0), source)
+                : null;
+        return copied != null && execution.table(copied.scan().table()).largeValues() == LargeValues.NONE
+                ? copied
+                : null;
     }
 
     String describe() {

@@ -332,6 +332,51 @@ public final class TableWriter {
         }
     }
 
+    /** Returns whether an insert only encodes and stores its values, so that the caller may encode them instead. */
+    public boolean acceptsEncodedRows() {
+        return triggers == null
+                && partitions == null
+                && view == null
+                && plan.onConflict() == null
+                && !hasChecks
+                && returned == null
+                && !plan.target().hasGeneratedColumns();
+    }
+
+    /** Inserts a row. Requires {@link #acceptsEncodedRows}. */
+    public void insertEncoded(byte[] row) {
+        rows.insert(table, row);
+        count++;
+    }
+
+    /** Inserts the row for one output of {@link CopiedColumns#source}. Requires {@link #acceptsEncodedRows}. */
+    void insertCopy(@Nullable Object[] source, CopiedColumns copied) {
+        byte[] stored = (byte[]) Objects.requireNonNull(source[copied.rowOutput()]);
+        @Nullable Object[] values = copied.copier().values(stored);
+        for (int i = 0; LargeValue.isReferencedBy(stored) && i < values.length; i++) {
+            values[i] = values[i] instanceof LargeValue large
+                    ? large.decode(table.layout().type(i))
+                    : values[i];
+        }
+        if (!copied.others().values().isEmpty()) {
+            current.source = source;
+            Reservation outer = context.swapValueMemory(valueMemory);
+            try {
+                if (insertsWithEffects) {
+                    assign(copied.others(), values, true);
+                    assign(copied.others(), values, false);
+                } else {
+                    assign(copied.others(), values);
+                }
+            } finally {
+                endRow(outer);
+            }
+        }
+        byte[] row = copied.copier().encode(values, stored, rows.stampBytes());
+        plan.target().validate(values, ordinal -> table.layout().get(row, ordinal));
+        insertEncoded(row);
+    }
+
     private void insertRow(@Nullable Object[] assigned) {
         @Nullable Object[] values = partitions == null ? assigned : route(assigned);
         current.oldIn = current.newIn;

@@ -1,0 +1,107 @@
+package org.tarndb.txn.index;
+
+import java.util.Iterator;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.IndexEntries;
+import org.tarndb.storage.env.WorkerPool;
+import org.tarndb.storage.store.KeySplitter;
+import org.tarndb.storage.store.SortedStore;
+import org.tarndb.storage.tree.KeyRange;
+import org.tarndb.txn.memory.SortMemory;
+
+/**
+ * A scan that returns the index entries of a range of rows in key order. Workers read the next parts of a large range
+ * and derive their entries in advance. Not thread-safe.
+ */
+final class EntryScan implements AutoCloseable {
+    private static final int MIN_PARALLEL_ROWS = 8192;
+    private static final int MIN_PART_ROWS = 1024;
+    private static final int MAX_PART_ROWS = 16_384;
+
+    /** The typical weight of a row key or of a short entry. */
+    private static final int ITEM_WEIGHT = 24;
+
+    /** The typical size of the keys of an inverted index, as a multiple of the row size. */
+    private static final int INVERTED_WEIGHT = 4;
+
+    /** The arrays of a part grow by doubling. */
+    private static final int PART_BYTES = 2 * DerivedEntries.MAX_WEIGHT;
+
+    private final DerivedEntries.Rules rules;
+    private final SortedStore rows;
+    private final WorkerPool.Tasks<DerivedEntries> tasks;
+    private final SortMemory memory;
+
+    private final long window;
+    private final Iterator<KeyRange> parts;
+    private @Nullable DerivedEntries current;
+
+    /** @param rowsAhead the number of rows that the caller expects to need without delay */
+    EntryScan(DerivedEntries.Rules rules, SortedStore rows, KeyRange range, long rowsAhead, SortSpace space) {
+        this.rules = rules;
+        this.rows = rows;
+
+        this.tasks = space.workers().newTasks(rowsAhead < MIN_PARALLEL_ROWS ? 0 : Integer.MAX_VALUE);
+        long wantedBytes =
+                Math.min((long) tasks.window() * PART_BYTES, space.memory().limitBytes() / 16);
+        this.memory = SortMemory.reserve(space.memory(), tasks.window() == 1 ? 0 : wantedBytes);
+        this.window = memory.bytes() / PART_BYTES;
+        try {
+            this.parts = (window < 2 ? List.of(range) : KeySplitter.split(List.of(rows), range, partRows())).iterator();
+        } catch (RuntimeException | Error e) {
+            memory.close();
+            throw e;
+        }
+    }
+
+    /** Estimates how many rows fit in a part. The calling thread derives those that do not. */
+    private long partRows() {
+        long rowBytes = Math.max(rows.meanRunEntryBytes(), rows.heapBytes() / Math.max(1, rows.size()));
+        long weight = ITEM_WEIGHT + rowBytes / 4;
+        for (IndexEntries index : rules.indexes()) {
+            weight +=
+                    ITEM_WEIGHT + (index.isInverted() ? INVERTED_WEIGHT * rowBytes : index.hasValues() ? rowBytes : 0);
+        }
+        return Math.max(MIN_PART_ROWS, Math.min(MAX_PART_ROWS, DerivedEntries.MAX_WEIGHT / weight));
+    }
+
+    /**
+     * Returns a queue with at least one row, or null at the end of the range.
+     *
+     * @param wantedRows the most rows that the calling thread should derive for itself
+     */
+    @Nullable
+    DerivedEntries next(long wantedRows) {
+        while (current == null || current.available() == 0) {
+            if (current != null && current.mayHaveMore()) {
+                current.fill(wantedRows);
+            } else if ((current = nextPart()) == null) {
+                return null;
+            }
+        }
+        return current;
+    }
+
+    private @Nullable DerivedEntries nextPart() {
+        if (window < 2) {
+            return parts.hasNext() ? new DerivedEntries(rules, rows.uncachedCursor(parts.next())) : null;
+        }
+        while (parts.hasNext() && tasks.pendingCount() < window) {
+            KeyRange part = parts.next();
+            tasks.submit(() -> {
+                DerivedEntries entries = new DerivedEntries(rules, rows.uncachedCursor(part));
+                entries.fill(Long.MAX_VALUE);
+                return entries;
+            });
+        }
+        return tasks.pendingCount() == 0 ? null : tasks.take();
+    }
+
+    /** Waits for the workers, which may still be reading runs. */
+    @Override
+    public void close() {
+        tasks.close();
+        memory.close();
+    }
+}
