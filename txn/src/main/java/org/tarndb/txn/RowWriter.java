@@ -251,12 +251,11 @@ public final class RowWriter {
 
     /** Announces that the statement will update or delete every row of a table. */
     public void expectAllRows(TableDef table, LockMode mode) {
-        statement
-                .locks()
-                .expectRowLocks(
-                        lockTable(table),
-                        transaction.baseIn(view.version(), table.id()).rows().size(),
-                        mode);
+        SortedStore rows = transaction.baseIn(view.version(), table.id()).rows();
+        statement.locks().expectRowLocks(lockTable(table), rows.size(), mode);
+        if (mode == LockMode.WRITE) {
+            statement.writes().expectBytes(table, sizeBytes(rows));
+        }
         if (statement.locks().isOnlyWriter(table)) {
             view.expectOverwrite(table);
         }
@@ -264,10 +263,20 @@ public final class RowWriter {
 
     /** Announces that the statement will insert a row into a table for each row of a source. */
     public void expectInserts(TableDef table, TableDef source) {
-        long count = transaction.baseIn(view.version(), source.id()).rows().size();
+        SortedStore rows = transaction.baseIn(view.version(), source.id()).rows();
+        expectInserts(table, rows.size(), sizeBytes(rows));
+    }
+
+    /** Announces about how many rows the statement will insert into a table without partitions, and their total size. */
+    public void expectInserts(TableDef table, long count, long bytes) {
+        statement.writes().expectBytes(table, bytes);
         if (table.hasPrimaryKey() && count > 0) {
             statement.locks().expectRowLocks(lockTable(table), count, LockMode.WRITE);
         }
+    }
+
+    private static long sizeBytes(SortedStore rows) {
+        return Math.max(rows.heapBytes(), rows.size() * rows.meanRunEntryBytes());
     }
 
     /** Runs a data-modifying statement in WITH. Each part sees the keys that the others have written. */

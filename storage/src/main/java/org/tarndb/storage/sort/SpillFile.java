@@ -21,6 +21,9 @@ import org.tarndb.storage.error.TarnException;
 public final class SpillFile implements AutoCloseable {
     static final int HEADER_BYTES = 8;
 
+    /** A larger block is written apart from its header, because a copy would cost more than a system call. */
+    private static final int MAX_COPIED_BYTES = 128 << 10;
+
     private final SortFiles files;
     private final Path path;
     private @Nullable FileHandle handle;
@@ -47,13 +50,17 @@ public final class SpillFile implements AutoCloseable {
     }
     /** Writes a block, which must have the same length as any block that it replaces. */
     void write(long offset, byte[] bytes, int from, int to) {
-        byte[] block = ByteBuffer.allocate(HEADER_BYTES + to - from)
+        int copied = to - from > MAX_COPIED_BYTES ? 0 : to - from;
+        byte[] block = ByteBuffer.allocate(HEADER_BYTES + copied)
                 .putInt(to - from)
                 .putInt(checksum(bytes, from, to, offset))
-                .put(bytes, from, to - from)
+                .put(bytes, from, copied)
                 .array();
         try {
             handle().write(offset, block, 0, block.length);
+            if (copied < to - from) {
+                handle().write(offset + HEADER_BYTES, bytes, from, to - from);
+            }
         } catch (TarnException e) {
             if (e.code() != ErrorCode.DISK_FULL) {
                 throw e;

@@ -18,11 +18,15 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.SimulatedFileSystem;
 import org.tarndb.storage.env.SimulatedFileSystem.Fault;
 import org.tarndb.storage.env.SimulatedFileSystem.Operation;
+import org.tarndb.storage.env.WorkerPool;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.testkit.DeterministicScheduler;
+import org.tarndb.storage.testkit.InterleavedProcessors;
 import org.tarndb.storage.testkit.Sweep;
 
 /** Tests {@link EntrySorter} against {@link Arrays#sort}, and its cleanup after failures and cancellation. */
@@ -128,6 +132,40 @@ class EntrySorterTest {
 
     private static SortOptions options(SimulatedFileSystem files, long memory, Runnable check) {
         return new SortOptions(memory, SortFiles.in(files, TEMPORARY), check, bytes -> {});
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void sortsWithWorkersAndStopsThemWhenCanceled(Distribution kind) {
+        SimulatedFileSystem files = new SimulatedFileSystem();
+        byte[][] entries = entries(kind, new Random(Sweep.seed()), 50_000);
+        try (DeterministicScheduler scheduler = new DeterministicScheduler(Sweep.seed())) {
+            InterleavedProcessors processors = new InterleavedProcessors(scheduler, 16);
+            try (WorkerPool workers =
+                    new WorkerPool(new Env(files, scheduler, scheduler, scheduler, () -> 0, processors))) {
+                Thread caller = Thread.currentThread();
+                AtomicLong checksLeft = new AtomicLong(2);
+                SortOptions options = new SortOptions(
+                        1 << 28,
+                        SortFiles.in(files, TEMPORARY),
+                        () -> {
+                            assertEquals(caller, Thread.currentThread());
+                            if (checksLeft.decrementAndGet() == 0) {
+                                throw new IllegalStateException("canceled");
+                            }
+                        },
+                        bytes -> {},
+                        workers);
+                try (EntrySorter canceled = new EntrySorter(options, entries.length, false);
+                        EntrySorter sorter = new EntrySorter(options, entries.length, false)) {
+                    addAll(canceled, entries, false);
+                    assertThrows(IllegalStateException.class, canceled::sort);
+                    addAll(sorter, entries, false);
+                    assertSorted(entries, sorter.sort(), false);
+                }
+                assertTrue(processors.takeWorkerTurns() > 0);
+            }
+        }
     }
 
     @ParameterizedTest

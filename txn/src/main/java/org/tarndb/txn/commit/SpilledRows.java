@@ -226,7 +226,16 @@ final class SpilledRows {
     /** Returns the runs of the changes as a layer. Only rows that carry new large values have to be written again. */
     private UnaryOperator<SortedStore> adoptRows(TableDef table, SortedStore before) {
         if (writeSet.isAdoptable(tableId)) {
-            return changes.asLayer(writeSet.addedRows(tableId));
+            long added = writeSet.addedRows(tableId);
+            UnaryOperator<SortedStore> layer = changes.asLayer(added);
+            if (changes.heapBytes() > 0 || changes.runs().stream().anyMatch(run -> run.tombstones() > 0)) {
+                return layer;
+            }
+            // If the layer has every row of the result, no scan or compaction needs to read the older ones.
+            UnaryOperator<SortedStore> alone = changes.asLayer(changes.size());
+            return rows -> rows.size() + added == changes.size() && !rows.isEmpty()
+                    ? alone.apply(SortedStore.empty())
+                    : layer.apply(rows);
         }
         AscendingLookup oldRows = oldRows(before);
         long addedRows = 0;

@@ -40,7 +40,10 @@ final class DerivedEntries {
      * @param changed the rows that are replaced before the indexes become visible, and whose errors are ignored
      * @param limitsKeys whether to reject overlong entries
      */
-    record Rules(List<IndexEntries> indexes, SortedStore changed, boolean limitsKeys) {}
+    record Rules(List<IndexEntries> indexes, SortedStore changed, boolean limitsKeys) {
+        /** Without any index, the queue holds each row as a value. */
+        static final Rules ROWS = new Rules(List.of(), SortedStore.empty(), false);
+    }
 
     private final Rules rules;
     private final IndexEntries[] indexes;
@@ -74,7 +77,7 @@ final class DerivedEntries {
         this.rules = rules;
         this.indexes = rules.indexes.toArray(new IndexEntries[0]);
         this.cursor = cursor;
-        boolean readsOnlyColumns = true;
+        boolean readsOnlyColumns = indexes.length > 0;
         for (IndexEntries index : indexes) {
             readsOnlyColumns &= index.readsOnlyColumns();
         }
@@ -113,6 +116,9 @@ final class DerivedEntries {
                 derive(index, rowKeys[i], row);
                 addLength(-1);
             }
+            if (indexes.length == 0) {
+                addValue(row);
+            }
             otherWeight += row.length / ROW_WEIGHT_DIVISOR;
             rowCount++;
         }
@@ -128,10 +134,13 @@ final class DerivedEntries {
         }
         add(writer.buffer(), writer.length());
         if (index.hasValues()) {
-            byte[] value = index.value(row, rowKey);
-            values.add(value);
-            otherWeight += VALUE_OVERHEAD_BYTES + value.length;
+            addValue(index.value(row, rowKey));
         }
+    }
+
+    private void addValue(byte[] value) {
+        values.add(value);
+        otherWeight += VALUE_OVERHEAD_BYTES + value.length;
     }
 
     /** Returns whether the writer holds an entry that remains to be added. */
@@ -201,7 +210,7 @@ final class DerivedEntries {
         return length >= 0;
     }
 
-    /** Returns the value of the current entry of an ordered index that has values. */
+    /** Returns the value of the current entry of an ordered index that has values, or the row if there is no index. */
     byte[] takeValue() {
         return values.get(valuesTaken++);
     }

@@ -1,12 +1,15 @@
 package org.tarndb.txn.index;
 
+import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.env.WorkerPool;
 import org.tarndb.storage.store.KeySplitter;
 import org.tarndb.storage.store.SortedStore;
+import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.txn.memory.SortMemory;
 
@@ -14,7 +17,7 @@ import org.tarndb.txn.memory.SortMemory;
  * A scan that returns the index entries of a range of rows in key order. Workers read the next parts of a large range
  * and derive their entries in advance. Not thread-safe.
  */
-final class EntryScan implements AutoCloseable {
+public final class EntryScan implements AutoCloseable {
     private static final int MIN_PARALLEL_ROWS = 8192;
     private static final int MIN_PART_ROWS = 1024;
     private static final int MAX_PART_ROWS = 16_384;
@@ -55,10 +58,26 @@ final class EntryScan implements AutoCloseable {
         }
     }
 
+    /** Passes the keys and values of a store to an action, in key order and in the calling thread. Requires a pin. */
+    public static void forEachRow(SortedStore rows, SortSpace space, BiConsumer<byte[], byte[]> action) {
+        if (rows.size() < MIN_PARALLEL_ROWS || !rows.hasRuns()) {
+            for (Cursor<byte[]> row = rows.uncachedCursor(KeyRange.all()); row.next(); ) {
+                action.accept(row.key(), row.value());
+            }
+            return;
+        }
+        try (EntryScan scan = new EntryScan(DerivedEntries.Rules.ROWS, rows, KeyRange.all(), rows.size(), space)) {
+            for (DerivedEntries part; (part = scan.next(RowGate.CHECK_ROWS)) != null; ) {
+                part.nextRow();
+                action.accept(Arrays.copyOfRange(part.bytes(), part.start(), part.end()), part.takeValue());
+            }
+        }
+    }
+
     /** Estimates how many rows fit in a part. The calling thread derives those that do not. */
     private long partRows() {
         long rowBytes = Math.max(rows.meanRunEntryBytes(), rows.heapBytes() / Math.max(1, rows.size()));
-        long weight = ITEM_WEIGHT + rowBytes / 4;
+        long weight = ITEM_WEIGHT + rowBytes / 4 + (rules.indexes().isEmpty() ? rowBytes : 0);
         for (IndexEntries index : rules.indexes()) {
             weight +=
                     ITEM_WEIGHT + (index.isInverted() ? INVERTED_WEIGHT * rowBytes : index.hasValues() ? rowBytes : 0);

@@ -13,7 +13,6 @@ import org.tarndb.storage.codec.LargeValue;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.store.StoreEditor;
 import org.tarndb.storage.store.StoreSpace;
-import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.DiffCursor;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.version.BuildCursor;
@@ -22,6 +21,7 @@ import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.commit.ChangeApplier;
 import org.tarndb.txn.commit.Changes;
+import org.tarndb.txn.index.EntryScan;
 import org.tarndb.txn.index.IndexLoader;
 import org.tarndb.txn.index.SortSpace;
 import org.tarndb.txn.job.StatementJob;
@@ -188,10 +188,10 @@ final class Round {
 
     /** Visits the entries of a store in key order. */
     void forEach(SortedStore store, BiConsumer<byte[], byte[]> action) {
-        for (Cursor<byte[]> entry = store.uncachedCursor(KeyRange.all()); entry.next(); ) {
+        EntryScan.forEachRow(store, sorts(), (key, value) -> {
             countRow();
-            action.accept(entry.key(), entry.value());
-        }
+            action.accept(key, value);
+        });
     }
 
     /** Visits the rows of a table for the first result of a stage, within the rate limit of its job. */

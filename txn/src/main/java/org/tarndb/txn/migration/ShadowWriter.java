@@ -1,11 +1,13 @@
 package org.tarndb.txn.migration;
 
 import java.util.Arrays;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableEngine;
+import org.tarndb.storage.codec.LargeValue;
 import org.tarndb.storage.env.Signal;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
@@ -20,6 +22,7 @@ import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.commit.PendingCommit;
+import org.tarndb.txn.index.EntryScan;
 import org.tarndb.txn.shared.DatabaseContext;
 import org.tarndb.txn.statement.TransactionState;
 import org.tarndb.txn.view.WriteSet;
@@ -51,12 +54,15 @@ final class ShadowWriter {
         if (before.rows() == after.rows()) {
             return;
         }
-        DiffCursor<byte[]> change = after.rows().changesSince(before.rows(), KeyRange.all(), cancellationCheck);
         try (Rows rows = open(into, lastKey -> WriteSet.EMPTY)) {
-            while (change.next()) {
-                if (!Arrays.equals(change.before(), change.after())) {
-                    byte[] row = Round.attachNew(into, after, change.after(), change.before());
-                    rows.put(change.key(), row == null ? WriteSet.DELETED : row);
+            if (before.rows().isEmpty()) {
+                EntryScan.forEachRow(after.rows(), context.sorts, (key, row) -> rows.replace(after, key, null, row));
+            } else {
+                DiffCursor<byte[]> change = after.rows().changesSince(before.rows(), KeyRange.all(), cancellationCheck);
+                while (change.next()) {
+                    if (!Arrays.equals(change.before(), change.after())) {
+                        rows.replace(after, change.key(), change.before(), change.after());
+                    }
                 }
             }
             rows.flush();
@@ -77,10 +83,23 @@ final class ShadowWriter {
         private byte[] lastKey = {};
         private long bytes;
 
+        /** The rows of the next commit that are known to neither have nor replace large values, and how many they add. */
+        private long plainRows;
+
+        private long addedRows;
+
         private Rows(TableDef into, Function<byte[], WriteSet> withRows) {
             this.into = into;
             this.withRows = withRows;
             this.hasRuns = context.stores.engineOf(into) == TableEngine.LSM && context.stores.hasDirectory();
+        }
+
+        /** Adds a row of a version, or null, given the row that the shadow table has. The commit then need not read that. */
+        private void replace(TableVersion version, byte[] key, byte @Nullable [] oldRow, byte @Nullable [] newRow) {
+            byte[] row = Objects.requireNonNullElse(Round.attachNew(into, version, newRow, oldRow), WriteSet.DELETED);
+            plainRows += LargeValue.isReferencedBy(oldRow) || LargeValue.isReferencedBy(row) ? 0 : 1;
+            addedRows += (row == WriteSet.DELETED ? 0 : 1) - (oldRow == null ? 0 : 1);
+            put(key, row);
         }
 
         void put(byte[] key, byte[] row) {
@@ -99,11 +118,17 @@ final class ShadowWriter {
         void flush() {
             if (loader != null) {
                 SortedStore changed = loader.build();
+                boolean isAdoptable = changed.hasRuns() && plainRows == changed.size();
+                long added = addedRows;
                 close();
                 if (changed.hasRuns()) {
                     awaitCompaction(into);
                 }
-                commit(Changes.ofRows(withRows.apply(lastKey).with(into.id(), changed)));
+                WriteSet others = withRows.apply(lastKey);
+                commit(Changes.ofRows(
+                        isAdoptable
+                                ? others.withAdoptable(into.id(), changed, added)
+                                : others.with(into.id(), changed)));
             }
         }
 
@@ -114,6 +139,8 @@ final class ShadowWriter {
             }
             loader = null;
             bytes = 0;
+            plainRows = 0;
+            addedRows = 0;
         }
     }
 

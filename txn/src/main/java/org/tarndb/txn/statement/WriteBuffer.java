@@ -19,9 +19,19 @@ public final class WriteBuffer {
     private final TransactionState transaction;
     private int batchBytes;
 
+    /** The table whose changes are expected to spill, or 0. */
+    private long largeTableId;
+
+    private boolean spillsEarly;
+
     WriteBuffer(RunningStatement statement) {
         this.statement = statement;
         this.transaction = statement.transaction();
+    }
+
+    /** Announces the approximate size of the rows that the statement will write to a table. */
+    public void expectBytes(TableDef table, long bytes) {
+        largeTableId = bytes > transaction.sorts().spillBytes() ? table.id() : 0;
     }
 
     /** Adds a row or {@link WriteSet#DELETED} to the write set. Fails like {@link #setWriteSet}. */
@@ -59,7 +69,12 @@ public final class WriteBuffer {
     /** If ascending rows have made the write set spill, the next ones need not pass through the heap. */
     private void endFullBatch(WriteSet.Editor full) {
         boolean isSequential = full.isSequential();
-        endBatch();
+        spillsEarly = isSequential && full.tableId() == largeTableId;
+        try {
+            endBatch();
+        } finally {
+            spillsEarly = false;
+        }
         if (isSequential
                 && statement.changes().writeSet().changesOf(full.tableId()).heapBytes() == 0) {
             transaction
@@ -81,11 +96,15 @@ public final class WriteBuffer {
     public void setWriteSet(WriteSet writeSet) {
         transaction.views().beforeRowChange();
         SortSpace sorts = transaction.sorts();
-        boolean isLarge = sorts.stores().hasDirectory() && writeSet.bytes() > sorts.spillBytes();
+        boolean isLarge = sorts.stores().hasDirectory() && writeSet.bytes() > spillBytes(sorts);
         if (isLarge) {
             spillLargestTable(writeSet, sorts);
         }
         transaction.setChanges(statement.changes().withWriteSet(isLarge ? writeSet.measured() : writeSet));
+    }
+
+    private long spillBytes(SortSpace sorts) {
+        return spillsEarly ? batchBytes / 2 : sorts.spillBytes();
     }
 
     private void spillLargestTable(WriteSet writeSet, SortSpace sorts) {
@@ -100,7 +119,7 @@ public final class WriteBuffer {
                 largest = rows.heapBytes() > largest.heapBytes() ? rows : largest;
             }
         }
-        if (spillableBytes > sorts.spillBytes()) {
+        if (spillableBytes > spillBytes(sorts)) {
             sorts.stores().changeSpace().spill(largest, statement::throwIfCancelled);
         }
     }

@@ -199,6 +199,11 @@ public final class WriteSet {
         return with(tableId, new TableWrites(ownBase(tableId), changed, addedRows(tableId), false), 0);
     }
 
+    /** Behaves like {@link #with(long, SortedStore)} for changes that are {@linkplain #isAdoptable adoptable}. */
+    public WriteSet withAdoptable(long tableId, SortedStore changed, long addedRows) {
+        return with(tableId, new TableWrites(ownBase(tableId), changed, addedRows, true), 0);
+    }
+
     /** Returns a copy that removes all rows of a table. */
     public WriteSet truncate(long tableId) {
         return withBase(tableId, TableVersion.empty());

@@ -57,7 +57,7 @@ record CopyFromPlan(
     @Override
     public Result run(StatementScope scope, StatementContext context) {
         try (FileHandle opened = file == null ? null : CopyFiles.open(file, context)) {
-            return new Loader(records(opened, context), context).load(scope);
+            return new Loader(records(opened, context), context).load(scope, opened == null ? 0 : opened.size());
         } catch (IOException e) {
             throw new TarnException(ErrorCode.IO_ERROR, "could not read COPY data: " + e.getMessage(), e);
         }
@@ -117,7 +117,8 @@ record CopyFromPlan(
             this.context = context;
         }
 
-        Result load(StatementScope scope) throws IOException {
+        /** @param fileBytes the size of the input, or 0 if it is unknown */
+        Result load(StatementScope scope, long fileBytes) throws IOException {
             TableWriter writer = new TableWriter(TableModify.insertInto(target), scope, context);
             boolean encodes = writer.acceptsEncodedRows() && needsOnlyFields();
             int stampBytes = scope.rows().stampBytes();
@@ -128,11 +129,19 @@ record CopyFromPlan(
             try (ReadAheadRecords input = new ReadAheadRecords(
                     records, scope.workers(), preparers, context.memory().newReservation())) {
                 records.readHeader();
+                long count = 0;
                 for (Fields record; (record = input.next()) != null; current = null) {
                     current = record;
                     context.cancellation().throwIfCancelled();
                     if (insert(record, writer)) {
                         scope.rows().checkUniqueKeys(); // Check each row, so that the error names its line.
+                    }
+                    if (++count == ReadAheadRecords.SERIAL_RECORDS
+                            && records.consumedChars() > 0
+                            && writer.acceptsEncodedRows()
+                            && filter == RowExpr.TRUE) {
+                        scope.rows()
+                                .expectInserts(table(), fileBytes / (records.consumedChars() / count + 1), fileBytes);
                     }
                 }
             } catch (TarnException e) {

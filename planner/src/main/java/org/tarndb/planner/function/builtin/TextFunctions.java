@@ -363,6 +363,14 @@ final class TextFunctions implements FunctionLibrary {
     }
 
     private static String mapCase(String text, IntUnaryOperator mapping, Arguments a) {
+        byte[] ascii = new byte[text.length()];
+        int length = 0;
+        for (char c; length < ascii.length && (c = text.charAt(length)) < 0x80; length++) {
+            ascii[length] = (byte) mapping.applyAsInt(c);
+        }
+        if (length == ascii.length) {
+            return new String(ascii, StandardCharsets.ISO_8859_1);
+        }
         return map(text, a.collation().isAscii() ? c -> c < 0x80 ? mapping.applyAsInt(c) : c : mapping);
     }
 
