@@ -157,7 +157,7 @@ class BulkWritesTest {
     @Test
     void backfillReadsItsResultInParts() {
         run(
-                "CREATE TABLE t (id int PRIMARY KEY, s text)",
+                "CREATE TABLE t (id int PRIMARY KEY, s text, padding char(300) DEFAULT '')",
                 "INSERT INTO t SELECT i, 'S' || i FROM generate_series(1, 10000) i");
         run(
                 "SET online_ddl = require",
@@ -173,7 +173,7 @@ class BulkWritesTest {
 
         assertEquals(9900L, client.value("SELECT count(*) FROM t"));
         assertSameRows(
-                "SELECT i, 'S' || i, 's' || i FROM generate_series(1, 10000) i WHERE i % 100 > 0", "SELECT * FROM t");
+                "SELECT i, 'S' || i, 's' || i FROM generate_series(1, 10000) i WHERE i % 100 > 0", "SELECT id, s, slug FROM t");
     }
 
     /** The source has rows of three schemas, NULLs, and uncommitted rows of which one has a large value. */

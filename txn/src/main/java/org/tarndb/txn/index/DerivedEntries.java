@@ -52,6 +52,8 @@ final class DerivedEntries {
     private final Consumer<KeyWriter> addKey = key -> add(key.buffer(), key.length());
     private final byte[][] rowKeys = new byte[BATCH_ROWS][];
     private final Object[] rows = new Object[BATCH_ROWS];
+    private int batchSize;
+    private int nextInBatch;
 
     private byte[] bytes = new byte[256];
 
@@ -64,6 +66,7 @@ final class DerivedEntries {
     private int rowCount;
     private long otherWeight;
     private boolean isExhausted;
+    private boolean hasLargeRow;
     private @Nullable RuntimeException failure;
 
     // The reader's position.
@@ -86,16 +89,19 @@ final class DerivedEntries {
         }
     }
 
-    /** Replaces the contents with up to {@code maxRows} further rows. */
+    /** Replaces the contents with further rows, of which it reads at most {@code maxRows} from the cursor. */
     void fill(long maxRows) {
         byteCount = itemCount = rowCount = rowsTaken = item = valuesTaken = start = end = 0;
         otherWeight = 0;
         values.clear();
         try {
             while (rowCount < maxRows && !isExhausted && weight() < MAX_WEIGHT) {
-                int count = cursor.readSome(rowKeys, rows, 0, (int) Math.min(BATCH_ROWS, maxRows - rowCount));
-                isExhausted = count == 0;
-                derive(count);
+                if (nextInBatch == batchSize) {
+                    batchSize = cursor.readSome(rowKeys, rows, 0, (int) Math.min(BATCH_ROWS, maxRows - rowCount));
+                    nextInBatch = 0;
+                    isExhausted = batchSize == 0;
+                }
+                deriveBatch();
             }
         } catch (RuntimeException e) {
             failure = e;
@@ -108,9 +114,11 @@ final class DerivedEntries {
     }
 
     /** Goes row by row, because the tasks of a job convert the same array only once. */
-    private void derive(int count) {
-        for (int i = 0; i < count; i++) {
+    private void deriveBatch() {
+        while (nextInBatch < batchSize && weight() < MAX_WEIGHT) {
+            int i = nextInBatch++;
             byte[] row = (byte[]) rows[i];
+            hasLargeRow |= row.length > MAX_WEIGHT;
             add(rowKeys[i], rowKeys[i].length);
             for (IndexEntries index : indexes) {
                 derive(index, rowKeys[i], row);
@@ -180,6 +188,11 @@ final class DerivedEntries {
             lengths = Arrays.copyOf(lengths, 2 * itemCount);
         }
         lengths[itemCount++] = length;
+    }
+
+    /** Returns whether a single row has needed much more heap than the queue allows for. */
+    boolean isOversized() {
+        return hasLargeRow || weight() > 2 * MAX_WEIGHT;
     }
 
     /** Returns the number of rows that the reader has not taken. */

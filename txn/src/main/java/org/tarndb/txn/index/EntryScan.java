@@ -38,6 +38,10 @@ public final class EntryScan implements AutoCloseable {
 
     private final long window;
     private final Iterator<KeyRange> parts;
+
+    /** The limit for the parts in progress. It grows only while their rows are small. */
+    private long maxPending = 1;
+
     private @Nullable DerivedEntries current;
 
     /** @param rowsAhead the number of rows that the caller expects to need without delay */
@@ -106,7 +110,7 @@ public final class EntryScan implements AutoCloseable {
         if (window < 2) {
             return parts.hasNext() ? new DerivedEntries(rules, rows.uncachedCursor(parts.next())) : null;
         }
-        while (parts.hasNext() && tasks.pendingCount() < window) {
+        while (parts.hasNext() && tasks.pendingCount() < maxPending) {
             KeyRange part = parts.next();
             tasks.submit(() -> {
                 DerivedEntries entries = new DerivedEntries(rules, rows.uncachedCursor(part));
@@ -114,7 +118,12 @@ public final class EntryScan implements AutoCloseable {
                 return entries;
             });
         }
-        return tasks.pendingCount() == 0 ? null : tasks.take();
+        if (tasks.pendingCount() == 0) {
+            return null;
+        }
+        DerivedEntries next = tasks.take();
+        maxPending = next.isOversized() ? 1 : Math.min(window, 2 * maxPending);
+        return next;
     }
 
     /** Waits for the workers, which may still be reading runs. */

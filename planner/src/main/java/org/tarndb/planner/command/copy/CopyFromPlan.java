@@ -3,8 +3,8 @@ package org.tarndb.planner.command.copy;
 import java.io.IOException;
 import java.io.Reader;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.planner.api.CopyFormat;
@@ -122,12 +122,11 @@ record CopyFromPlan(
             TableWriter writer = new TableWriter(TableModify.insertInto(target), scope, context);
             boolean encodes = writer.acceptsEncodedRows() && needsOnlyFields();
             int stampBytes = scope.rows().stampBytes();
-            Supplier<Consumer<Fields>> preparers = () -> {
+            Supplier<ToLongFunction<Fields>> preparers = () -> {
                 SessionInfo session = context.session();
                 return record -> prepare(record, session, encodes ? stampBytes : -1);
             };
-            try (ReadAheadRecords input = new ReadAheadRecords(
-                    records, scope.workers(), preparers, context.memory().newReservation())) {
+            try (ReadAheadRecords input = new ReadAheadRecords(records, scope.workers(), preparers, context.memory())) {
                 records.readHeader();
                 long count = 0;
                 for (Fields record; (record = input.next()) != null; current = null) {
@@ -171,23 +170,32 @@ record CopyFromPlan(
          * that {@link #insert} finds the error in its turn.
          *
          * @param stampBytes the room for the stamp, or -1 if the row must not be encoded yet
+         * @return the heap size of the result
          */
-        private void prepare(Fields record, SessionInfo session, int stampBytes) {
+        private long prepare(Fields record, SessionInfo session, int stampBytes) {
             if (record.hasDefaults()) {
-                return;
+                return 0;
             }
             try {
+                long bytes = 0;
                 @Nullable Object[] row = new @Nullable Object[defaults.size()];
                 for (int i = 0; i < ordinals.size(); i++) {
-                    Object value = record.get(i);
-                    requireDecoded(value);
-                    row[ordinals.get(i)] = target.assign(ordinals.get(i), value, records.type(i), session);
+                    int ordinal = ordinals.get(i);
+                    Object text = record.get(i);
+                    requireDecoded(text);
+                    Object value = target.assign(ordinal, text, records.type(i), session);
+                    row[ordinal] = value;
+                    bytes += value == null || stampBytes >= 0
+                            ? 0
+                            : table().layout().type(ordinal).heapBytes(value);
                 }
-                record.encoded = stampBytes < 0 ? null : target.encode(row, stampBytes);
-                record.converted = stampBytes < 0 ? row : null;
+                byte[] encoded = stampBytes < 0 ? null : target.encode(row, stampBytes);
+                record.encoded = encoded;
+                record.converted = encoded == null ? row : null;
                 record.convertedIn = session;
-            } catch (TarnException | StackOverflowError e) {
-                record.convertedIn = null;
+                return encoded == null ? bytes + (long) Integer.BYTES * row.length : encoded.length;
+            } catch (RuntimeException | StackOverflowError e) {
+                return 0;
             }
         }
 

@@ -5,12 +5,13 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.command.copy.RecordReader.Fields;
 import org.tarndb.storage.env.WorkerPool;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.txn.memory.QueryMemory;
 import org.tarndb.txn.memory.Reservation;
 
 /**
@@ -24,28 +25,35 @@ final class ReadAheadRecords implements AutoCloseable {
     /** The size of the fields of one batch. */
     private static final int BATCH_BYTES = 256 << 10;
 
-    /** The converted values and the encoded row take about as much heap as the fields. */
-    private static final int PREPARED_SIZE_FACTOR = 2;
+    /** The heap size of a batch, including its prepared values. The caller prepares the records that exceed it. */
+    private static final int PREPARED_BYTES = 3 * BATCH_BYTES;
 
     private final RecordReader reader;
     private final WorkerPool.Tasks<Prepared> tasks;
-    private final Supplier<Consumer<Fields>> preparers;
-    private final Reservation memory;
+    private final Supplier<ToLongFunction<Fields>> preparers;
+    private final QueryMemory memory;
+    private final Reservation reservation;
     private Iterator<Fields> batch = Collections.emptyIterator();
-    private long batchBytes;
+    /** The size of the fields in the pending batches. */
+    private long pendingBytes;
+
     private long count;
     private boolean isAtEnd;
     private @Nullable Exception failure;
 
-    private record Prepared(List<Fields> records, long heapBytes) {}
+    private record Prepared(List<Fields> records, long fieldBytes) {}
 
-    /** @param preparers returns the action for the records of the next batch, which may run on any thread */
+    /**
+     * @param preparers returns the action for the records of the next batch. It may run on any thread, and returns the
+     *     heap size of its result.
+     */
     ReadAheadRecords(
-            RecordReader reader, WorkerPool workers, Supplier<Consumer<Fields>> preparers, Reservation memory) {
+            RecordReader reader, WorkerPool workers, Supplier<ToLongFunction<Fields>> preparers, QueryMemory memory) {
         this.reader = reader;
         this.tasks = workers.newTasks(Integer.MAX_VALUE);
         this.preparers = preparers;
         this.memory = memory;
+        this.reservation = memory.newReservation();
     }
 
     /** Returns the next record, which may or may not have been prepared, or null at the end. */
@@ -55,8 +63,7 @@ final class ReadAheadRecords implements AutoCloseable {
     }
 
     private @Nullable Fields nextOfNewBatch() throws IOException {
-        memory.add(-batchBytes);
-        batchBytes = 0;
+        reservation.resize((long) tasks.pendingCount() * PREPARED_BYTES);
         batch = Collections.emptyIterator();
         while (count >= SERIAL_RECORDS && !isAtEnd && hasRoom()) {
             submitBatch();
@@ -64,7 +71,7 @@ final class ReadAheadRecords implements AutoCloseable {
         if (tasks.pendingCount() > 0) {
             Prepared prepared = tasks.take();
             batch = prepared.records.iterator();
-            batchBytes = prepared.heapBytes;
+            pendingBytes -= prepared.fieldBytes;
             return batch.next();
         }
         if (failure instanceof IOException error) {
@@ -78,7 +85,10 @@ final class ReadAheadRecords implements AutoCloseable {
     }
 
     private boolean hasRoom() {
-        return tasks.window() > 1 && tasks.pendingCount() < tasks.window() && !memory.isExhausted();
+        int window = tasks.window();
+        return window > 1
+                && pendingBytes < (long) window * BATCH_BYTES
+                && reservation.bytes() + PREPARED_BYTES <= memory.shareBytes() / 4;
     }
 
     private void submitBatch() {
@@ -99,11 +109,15 @@ final class ReadAheadRecords implements AutoCloseable {
         }
         if (!records.isEmpty()) {
             // A single large record is not charged when it is read on demand either.
-            Prepared prepared = new Prepared(records, PREPARED_SIZE_FACTOR * Math.min(bytes, 2L * BATCH_BYTES));
-            memory.add(prepared.heapBytes);
-            Consumer<Fields> preparer = preparers.get();
+            reservation.add(PREPARED_BYTES);
+            pendingBytes += bytes;
+            Prepared prepared = new Prepared(records, bytes);
+            ToLongFunction<Fields> preparer = preparers.get();
             tasks.submit(() -> {
-                records.forEach(preparer);
+                long used = prepared.fieldBytes;
+                for (int i = 0; i < records.size() && used < PREPARED_BYTES; i++) {
+                    used += preparer.applyAsLong(records.get(i));
+                }
                 return prepared;
             });
         }
@@ -112,6 +126,6 @@ final class ReadAheadRecords implements AutoCloseable {
     @Override
     public void close() {
         tasks.close();
-        memory.release();
+        reservation.release();
     }
 }

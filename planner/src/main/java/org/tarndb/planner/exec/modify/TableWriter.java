@@ -351,6 +351,7 @@ public final class TableWriter {
 
     /** Inserts the row for one output of {@link CopiedColumns#source}. Requires {@link #acceptsEncodedRows}. */
     void insertCopy(@Nullable Object[] source, CopiedColumns copied) {
+        context.cancellation().throwIfCancelled();
         byte[] stored = (byte[]) Objects.requireNonNull(source[copied.rowOutput()]);
         @Nullable Object[] values = copied.copier().values(stored);
         for (int i = 0; LargeValue.isReferencedBy(stored) && i < values.length; i++) {
@@ -372,9 +373,9 @@ public final class TableWriter {
                 endRow(outer);
             }
         }
-        byte[] row = copied.copier().encode(values, stored, rows.stampBytes());
-        plan.target().validate(values, ordinal -> table.layout().get(row, ordinal));
-        insertEncoded(row);
+        plan.target()
+                .validate(values, ordinal -> table.layout().get(copied.copier().encode(values, stored, 0), ordinal));
+        insertEncoded(copied.copier().encode(values, stored, rows.stampBytes()));
     }
 
     private void insertRow(@Nullable Object[] assigned) {
