@@ -254,7 +254,7 @@ public final class RowWriter {
         SortedStore rows = transaction.baseIn(view.version(), table.id()).rows();
         statement.locks().expectRowLocks(lockTable(table), rows.size(), mode);
         if (mode == LockMode.WRITE) {
-            statement.writes().expectBytes(table, sizeBytes(rows));
+            statement.writes().expectBytes(sizeBytes(rows));
         }
         if (statement.locks().isOnlyWriter(table)) {
             view.expectOverwrite(table);
@@ -269,7 +269,7 @@ public final class RowWriter {
 
     /** Announces about how many rows the statement will insert into a table without partitions, and their total size. */
     public void expectInserts(TableDef table, long count, long bytes) {
-        statement.writes().expectBytes(table, bytes);
+        statement.writes().expectBytes(bytes);
         if (table.hasPrimaryKey() && count > 0) {
             statement.locks().expectRowLocks(lockTable(table), count, LockMode.WRITE);
         }

@@ -173,7 +173,8 @@ class BulkWritesTest {
 
         assertEquals(9900L, client.value("SELECT count(*) FROM t"));
         assertSameRows(
-                "SELECT i, 'S' || i, 's' || i FROM generate_series(1, 10000) i WHERE i % 100 > 0", "SELECT id, s, slug FROM t");
+                "SELECT i, 'S' || i, 's' || i FROM generate_series(1, 10000) i WHERE i % 100 > 0",
+                "SELECT id, s, slug FROM t");
     }
 
     /** The source has rows of three schemas, NULLs, and uncommitted rows of which one has a large value. */

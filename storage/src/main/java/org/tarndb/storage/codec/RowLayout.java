@@ -37,13 +37,13 @@ public final class RowLayout implements RowReader {
 
     private final RowFormat current;
     private final int schemaId;
+
+    /** Created for the first update. A race only creates it twice. */
+    private @Nullable RowCopier updater;
     /** Readers for old schemas, indexed by schema ID. Unused IDs map to null. */
     private final @Nullable OldSchemaReader[] oldReaders;
 
     private final boolean hasDroppedColumns;
-
-    /** Created for the first update. A race only creates it twice. */
-    private @Nullable RowCopier updater;
 
     /** Creates the layout of a table that has never been altered. */
     public RowLayout(List<SqlType> types) {

@@ -17,11 +17,10 @@ public final class WriteBuffer {
 
     private final RunningStatement statement;
     private final TransactionState transaction;
-    private int batchBytes;
+    /** Whether the statement's changes are expected to spill. */
+    private boolean isLargeStatement;
 
-    /** The table whose changes are expected to spill, or 0. */
-    private long largeTableId;
-
+    /** Whether a batch of such a statement is ending whose rows were in order, so that later ones can go to runs. */
     private boolean spillsEarly;
 
     WriteBuffer(RunningStatement statement) {
@@ -29,16 +28,19 @@ public final class WriteBuffer {
         this.transaction = statement.transaction();
     }
 
-    /** Announces the approximate size of the rows that the statement will write to a table. */
-    public void expectBytes(TableDef table, long bytes) {
-        largeTableId = bytes > transaction.sorts().spillBytes() ? table.id() : 0;
+    /** Announces the approximate size of the rows that the statement will write. */
+    public void expectBytes(long bytes) {
+        isLargeStatement = bytes > transaction.sorts().spillBytes();
     }
 
     /** Adds a row or {@link WriteSet#DELETED} to the write set. Fails like {@link #setWriteSet}. */
     public void putRow(TableDef table, byte[] key, byte @Nullable [] oldRow, byte[] row) {
         if (transaction.hasBatch(table.id()) || !putWithoutBatch(table, key, oldRow, row)) {
             WriteSet.Editor batch = transaction.batch(table.id());
-            if (batch.put(key, oldRow, row).heapBytes() > batchBytes) {
+            if (batch.maxHeapBytes() == 0) {
+                batch.setMaxHeapBytes(transaction.sorts().spillBytes() / BATCHES_PER_SPILL);
+            }
+            if (batch.put(key, oldRow, row).heapBytes() > batch.maxHeapBytes()) {
                 endFullBatch(batch);
             }
             transaction.reserveMemory(0);
@@ -62,14 +64,14 @@ public final class WriteBuffer {
             }
         }
         endBatch();
-        batchBytes = (int) Math.min(transaction.sorts().spillBytes() / BATCHES_PER_SPILL, Integer.MAX_VALUE);
+
         return false;
     }
 
     /** If ascending rows have made the write set spill, the next ones need not pass through the heap. */
     private void endFullBatch(WriteSet.Editor full) {
         boolean isSequential = full.isSequential();
-        spillsEarly = isSequential && full.tableId() == largeTableId;
+        spillsEarly = isSequential && isLargeStatement;
         try {
             endBatch();
         } finally {
@@ -104,7 +106,7 @@ public final class WriteBuffer {
     }
 
     private long spillBytes(SortSpace sorts) {
-        return spillsEarly ? batchBytes / 2 : sorts.spillBytes();
+        return sorts.spillBytes() / (spillsEarly ? 2 * BATCHES_PER_SPILL : 1);
     }
 
     private void spillLargestTable(WriteSet writeSet, SortSpace sorts) {

@@ -282,6 +282,7 @@ public final class WriteSet {
 
         private boolean isSequential = true;
         private long streamedBytes;
+        private long maxHeapBytes;
         private long addedBytes;
         private long addedRows;
         private boolean isAdoptable;
@@ -359,6 +360,15 @@ public final class WriteSet {
             addedRows += TableWrites.addedRows(oldRow, row);
             isAdoptable &= TableWrites.isAdoptable(oldRow, row);
             return this;
+        }
+
+        /** Returns the size at which the owner intends to end the batch, or 0 if it has not set one. */
+        public long maxHeapBytes() {
+            return maxHeapBytes;
+        }
+
+        public void setMaxHeapBytes(long bytes) {
+            maxHeapBytes = bytes;
         }
 
         /** Returns the size of the rows that the editor has added to the heap. */
