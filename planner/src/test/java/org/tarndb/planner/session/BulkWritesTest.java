@@ -182,6 +182,7 @@ class BulkWritesTest {
     @ValueSource(
             strings = {
                 "SELECT * FROM t",
+                "SELECT *, random() < 2 AS volatile FROM t",
                 "SELECT id, added, s, s AS again, n FROM t WHERE id % 3 > 0",
                 "SELECT id, upper(s), s, n + 1 AS m, added FROM t"
             })

@@ -76,27 +76,31 @@ record CopiedColumns(TableScan scan, Plan source, int rowOutput, RowCopier copie
 
         List<Integer> scanned = new ArrayList<>(scan.columns());
         int[] columns = new int[inputs.length];
+        BitSet copied = new BitSet();
         for (int i = 0; i < inputs.length; i++) {
             boolean isCopied = inputs[i] >= 0 && !decoded.get(inputs[i]);
             columns[i] = isCopied ? scan.columns().get(inputs[i]) : -1;
             if (isCopied) {
-                scanned.set(inputs[i], TableColumns.ROW);
+                copied.set(inputs[i]);
+                scanned.set(inputs[i], TableColumns.UNUSED);
             }
         }
+        if (copied.isEmpty()) {
+            return null;
+        }
+        int rowInput = copied.nextSetBit(0);
+        scanned.set(rowInput, TableColumns.ROW);
         int rowOutput = -1;
         for (int i = 0; i < outputs.size(); i++) {
-            if (outputs.get(i) instanceof ColumnRef input && scanned.get(input.index()) == TableColumns.ROW) {
-                outputs.set(i, new ColumnRef(input.index(), SqlType.BYTEA, false));
+            if (outputs.get(i) instanceof ColumnRef input && copied.get(input.index())) {
+                outputs.set(i, new ColumnRef(rowInput, SqlType.BYTEA, false));
                 rowOutput = i;
             }
         }
-        if (rowOutput < 0) {
-            return null;
-        }
-        TableScan rows = scan.withColumns(scanned);
+
         return new CopiedColumns(
                 scan,
-                project == null ? rows : Project.of(rows, outputs),
+                Project.of(scan.withColumns(scanned), outputs),
                 rowOutput,
                 new RowCopier(scan.table().layout(), table.layout(), columns),
                 new Action(
