@@ -17,18 +17,30 @@ public final class WriteBuffer {
 
     private final RunningStatement statement;
     private final TransactionState transaction;
-    private int batchBytes;
+    /** Whether the statement's changes are expected to spill. */
+    private boolean isLargeStatement;
+
+    /** Whether a batch of such a statement is ending whose rows were in order, so that later ones can go to runs. */
+    private boolean spillsEarly;
 
     WriteBuffer(RunningStatement statement) {
         this.statement = statement;
         this.transaction = statement.transaction();
     }
 
+    /** Announces the approximate size of the rows that the statement will write. */
+    public void expectBytes(long bytes) {
+        isLargeStatement = bytes > transaction.sorts().spillBytes();
+    }
+
     /** Adds a row or {@link WriteSet#DELETED} to the write set. Fails like {@link #setWriteSet}. */
     public void putRow(TableDef table, byte[] key, byte @Nullable [] oldRow, byte[] row) {
         if (transaction.hasBatch(table.id()) || !putWithoutBatch(table, key, oldRow, row)) {
             WriteSet.Editor batch = transaction.batch(table.id());
-            if (batch.put(key, oldRow, row).heapBytes() > batchBytes) {
+            if (batch.maxHeapBytes() == 0) {
+                batch.setMaxHeapBytes(transaction.sorts().spillBytes() / BATCHES_PER_SPILL);
+            }
+            if (batch.put(key, oldRow, row).heapBytes() > batch.maxHeapBytes()) {
                 endFullBatch(batch);
             }
             transaction.reserveMemory(0);
@@ -52,14 +64,19 @@ public final class WriteBuffer {
             }
         }
         endBatch();
-        batchBytes = (int) Math.min(transaction.sorts().spillBytes() / BATCHES_PER_SPILL, Integer.MAX_VALUE);
+
         return false;
     }
 
     /** If ascending rows have made the write set spill, the next ones need not pass through the heap. */
     private void endFullBatch(WriteSet.Editor full) {
         boolean isSequential = full.isSequential();
-        endBatch();
+        spillsEarly = isSequential && isLargeStatement;
+        try {
+            endBatch();
+        } finally {
+            spillsEarly = false;
+        }
         if (isSequential
                 && statement.changes().writeSet().changesOf(full.tableId()).heapBytes() == 0) {
             transaction
@@ -81,11 +98,15 @@ public final class WriteBuffer {
     public void setWriteSet(WriteSet writeSet) {
         transaction.views().beforeRowChange();
         SortSpace sorts = transaction.sorts();
-        boolean isLarge = sorts.stores().hasDirectory() && writeSet.bytes() > sorts.spillBytes();
+        boolean isLarge = sorts.stores().hasDirectory() && writeSet.bytes() > spillBytes(sorts);
         if (isLarge) {
             spillLargestTable(writeSet, sorts);
         }
         transaction.setChanges(statement.changes().withWriteSet(isLarge ? writeSet.measured() : writeSet));
+    }
+
+    private long spillBytes(SortSpace sorts) {
+        return sorts.spillBytes() / (spillsEarly ? 2 * BATCHES_PER_SPILL : 1);
     }
 
     private void spillLargestTable(WriteSet writeSet, SortSpace sorts) {
@@ -100,7 +121,7 @@ public final class WriteBuffer {
                 largest = rows.heapBytes() > largest.heapBytes() ? rows : largest;
             }
         }
-        if (spillableBytes > sorts.spillBytes()) {
+        if (spillableBytes > spillBytes(sorts)) {
             sorts.stores().changeSpace().spill(largest, statement::throwIfCancelled);
         }
     }

@@ -199,6 +199,11 @@ public final class WriteSet {
         return with(tableId, new TableWrites(ownBase(tableId), changed, addedRows(tableId), false), 0);
     }
 
+    /** Behaves like {@link #with(long, SortedStore)} for changes that are {@linkplain #isAdoptable adoptable}. */
+    public WriteSet withAdoptable(long tableId, SortedStore changed, long addedRows) {
+        return with(tableId, new TableWrites(ownBase(tableId), changed, addedRows, true), 0);
+    }
+
     /** Returns a copy that removes all rows of a table. */
     public WriteSet truncate(long tableId) {
         return withBase(tableId, TableVersion.empty());
@@ -277,6 +282,7 @@ public final class WriteSet {
 
         private boolean isSequential = true;
         private long streamedBytes;
+        private long maxHeapBytes;
         private long addedBytes;
         private long addedRows;
         private boolean isAdoptable;
@@ -354,6 +360,15 @@ public final class WriteSet {
             addedRows += TableWrites.addedRows(oldRow, row);
             isAdoptable &= TableWrites.isAdoptable(oldRow, row);
             return this;
+        }
+
+        /** Returns the size at which the owner intends to end the batch, or 0 if it has not set one. */
+        public long maxHeapBytes() {
+            return maxHeapBytes;
+        }
+
+        public void setMaxHeapBytes(long bytes) {
+            maxHeapBytes = bytes;
         }
 
         /** Returns the size of the rows that the editor has added to the heap. */
