@@ -1331,6 +1331,7 @@
                 <include>org/tarndb/jdbc/CopyStreams.java</include>
                 <include>org/tarndb/jdbc/JobWatcher.java</include>
                 <include>org/tarndb/jdbc/Notifications.java</include>
+                <include>org/tarndb/jdbc/Subscriptions.java</include>
                 <include>org/tarndb/jdbc/TarnDataSource.java</include>
                 <include>org/tarndb/jdbc/TarnDriver.java</include>
                 <include>org/tarndb/jdbc/TransactionProbe.java</include>
@@ -1338,10 +1339,14 @@
                 <include>org/tarndb/junit/DatabaseSetup.java</include>
                 <include>org/tarndb/junit/TarnDatabase.java</include>
                 <include>org/tarndb/micrometer/TarnMetrics.java</include>
+                <include>org/tarndb/planner/api/ChangeListener.java</include>
+                <include>org/tarndb/planner/api/CommittedTransaction.java</include>
                 <include>org/tarndb/planner/api/JobListener.java</include>
                 <include>org/tarndb/planner/api/JobProgress.java</include>
                 <include>org/tarndb/planner/api/Notification.java</include>
                 <include>org/tarndb/planner/api/NotificationListener.java</include>
+                <include>org/tarndb/planner/api/RowChange.java</include>
+                <include>org/tarndb/planner/api/Subscription.java</include>
                 <include>org/tarndb/planner/function/Arguments.java</include>
                 <include>org/tarndb/planner/function/Declarations.java</include>
                 <include>org/tarndb/planner/function/Extension.java</include>

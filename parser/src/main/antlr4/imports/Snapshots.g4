@@ -21,7 +21,24 @@ alterPublication
     ;
 
 dropPublication
-    : DROP PUBLICATION ifExists? identifier FORCE?
+    : DROP PUBLICATION ifExists? identifier (FORCE | dropBehavior)?
+    ;
+
+// PostgreSQL's statements. Those for options and for dropping one publication share the rules above.
+changePublication
+    : CREATE PUBLICATION name=identifier (FOR (ALL TABLES | publishedObjects))? (WITH optionList)?
+    | ALTER PUBLICATION name=identifier
+        ((ADD | SET | DROP) publishedObjects | RENAME TO newName=identifier | OWNER TO userName)
+    | DROP PUBLICATION ifExists? name=identifier (COMMA others+=identifier)+ dropBehavior?
+    ;
+
+// An object without keywords has the kind of the previous one.
+publishedObjects
+    : publishedObject (COMMA publishedObject)*
+    ;
+
+publishedObject
+    : (TABLE | TABLES IN SCHEMA)? (CURRENT_SCHEMA | ONLY? qualifiedName identifierList? (WHERE LPAREN expression RPAREN)?)
     ;
 
 showSnapshots

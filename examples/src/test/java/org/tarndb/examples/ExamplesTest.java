@@ -34,6 +34,12 @@ class ExamplesTest {
 
     @Test
     @Tag("slow")
+    void runsCurrentCache() throws Exception {
+        assertEquals(List.of("Cached prices: {1=8.50}"), run(CurrentCache.class.getName()));
+    }
+
+    @Test
+    @Tag("slow")
     void runsTransactionRetry() throws Exception {
         assertEquals(List.of("3 withdrawals approved, balance 10"), run(TransactionRetry.class.getName()));
     }

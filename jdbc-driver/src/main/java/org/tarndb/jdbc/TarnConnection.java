@@ -39,14 +39,18 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.jdbc.convert.ArrayValue;
 import org.tarndb.jdbc.convert.BinaryLob;
+import org.tarndb.jdbc.convert.ColumnReader;
 import org.tarndb.jdbc.convert.TextLob;
 import org.tarndb.jdbc.error.SqlErrors;
+import org.tarndb.planner.api.ChangeListener;
 import org.tarndb.planner.api.ConnectionSettings;
+import org.tarndb.planner.api.ListRows;
 import org.tarndb.planner.api.Notification;
 import org.tarndb.planner.api.NotificationInbox;
 import org.tarndb.planner.api.NotificationListener;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.api.Session;
+import org.tarndb.planner.api.Subscription;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.metrics.Metrics;
 import org.tarndb.storage.type.SqlType;
@@ -55,7 +59,7 @@ import org.tarndb.storage.type.TypeKind;
 
 /** A JDBC connection backed by one {@link Session}. The package documentation describes thread safety. */
 final class TarnConnection
-        implements Connection, JdbcWrapper, CopyStreams, TransactionProbe, MetricsProbe, Notifications {
+        implements Connection, JdbcWrapper, CopyStreams, TransactionProbe, MetricsProbe, Notifications, Subscriptions {
     private static final String ISOLATION_SETTING = "transaction_isolation";
 
     /** The SQLSTATE for "option value changed" (ISO/IEC 9075-3). */
@@ -220,6 +224,32 @@ final class TarnConnection
     @Override
     public void setNotificationListener(NotificationListener listener) throws SQLException {
         runLocked(() -> session.setNotificationListener(listener));
+    }
+
+    @Override
+    public Subscription subscribe(List<String> tables, ChangeListener listener) throws SQLException {
+        return callLocked(() -> startSubscription(null, tables, 0, listener));
+    }
+
+    @Override
+    public Subscription subscribe(String name, List<String> tables, long position, ChangeListener listener)
+            throws SQLException {
+        return callLocked(() -> startSubscription(name, tables, position, listener));
+    }
+
+    private Subscription startSubscription(
+            @Nullable String name, List<String> tables, long position, ChangeListener listener) throws SQLException {
+        if (!session.isOpen()) {
+            throw SqlErrors.of(ErrorCode.CONNECTION_CLOSED, "connection is closed");
+        }
+        ArrayValue.Owner owner = valueOwner();
+        return session.slots().subscribe(name, tables, position, listener, (type, value) -> {
+            try {
+                return ColumnReader.of(type, owner).readObject(ListRows.ofValue(type, value), 0);
+            } catch (SQLException e) {
+                throw new IllegalStateException(e);
+            }
+        });
     }
 
     @Override

@@ -59,11 +59,6 @@ final class SyntaxErrors {
         ViablePrefix prefix = new ViablePrefix(TarnParser._ATN, startRule, types);
         int index = prefix.isComplete() ? Math.min(prefix.index(), tokens.size() - 1) : rejected.getTokenIndex();
         Token errorToken = tokens.get(index);
-        if (UnsupportedFeatures.isLogicalReplication(tokens)) {
-            return ParseException.unsupported(source.position(errorToken), "a publication for logical replication")
-                    .withHint("In Tarn, CREATE PUBLICATION name FOR TABLE ... TO 'location' publishes Iceberg tables."
-                            + " To load a dump of PostgreSQL, create it with pg_dump --no-publications.");
-        }
         String feature = UnsupportedFeatures.find(tokens, index);
         if (feature != null) {
             return ParseException.unsupported(source.position(errorToken), feature);

@@ -103,14 +103,6 @@ final class UnsupportedFeatures {
                 : find(CLAUSES, before + words(tokens, error, error + CONTEXT_TOKENS), before.length());
     }
 
-    /** Returns whether a statement is one of PostgreSQL's for publications. Tarn's own have a location after TO. */
-    static boolean isLogicalReplication(List<Token> tokens) {
-        String start = words(tokens, 0, CONTEXT_TOKENS);
-        return start.matches("ALTER PUBLICATION \\S+ ((ADD|SET|DROP) TABLES?|(OWNER|RENAME) TO) .*")
-                || (start.matches("CREATE PUBLICATION \\S+ (FOR (ALL|TABLES?)|WITH|;|<EOF>) .*")
-                        && !words(tokens, 0, tokens.size()).contains(" TO "));
-    }
-
     /** Returns the XML construct whose parentheses contain a token, or null. */
     private static @Nullable String enclosingXmlCall(List<Token> tokens, int index) {
         int depth = 0;

@@ -25,6 +25,7 @@ import org.tarndb.storage.version.NamedStore;
 import org.tarndb.txn.access.ExternalAccess;
 import org.tarndb.txn.activity.DatabaseActivity;
 import org.tarndb.txn.backup.Backups;
+import org.tarndb.txn.capture.ChangeLog;
 import org.tarndb.txn.cluster.Cluster;
 import org.tarndb.txn.cluster.ClusterOptions;
 import org.tarndb.txn.commit.ActiveTransaction;
@@ -49,6 +50,7 @@ import org.tarndb.txn.statement.RowEvaluator;
 import org.tarndb.txn.statement.TransactionState;
 import org.tarndb.txn.status.TransactionId;
 import org.tarndb.txn.status.TransactionStatus;
+import org.tarndb.txn.stream.Slots;
 import org.tarndb.txn.view.ReadView;
 import org.tarndb.txn.view.VersionReadView;
 
@@ -110,7 +112,7 @@ public final class Database implements AutoCloseable {
 
     /** Returns the newest confirmed version without the state that a copy must not share. Requires a pin. */
     DatabaseVersion versionToCopy() {
-        DatabaseVersion version = sequences().withCurrentPositions(confirmedVersion());
+        DatabaseVersion version = ChangeLog.withoutSlots(sequences().withCurrentPositions(confirmedVersion()));
         Catalog catalog = version.catalog().withoutArchive();
         for (String publication : catalog.publications().keySet()) {
             catalog = catalog.withoutPublication(publication);
@@ -295,6 +297,10 @@ public final class Database implements AutoCloseable {
 
     public NotificationQueue notifications() {
         return runtime.context.notifications;
+    }
+
+    public Slots slots() {
+        return runtime.slots;
     }
 
     /** Returns the versions retained for time travel. */

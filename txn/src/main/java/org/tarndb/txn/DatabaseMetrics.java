@@ -4,6 +4,7 @@ import java.util.stream.Stream;
 import org.tarndb.storage.journal.Journal;
 import org.tarndb.storage.metrics.Metrics;
 import org.tarndb.txn.job.JobStatus;
+import org.tarndb.txn.stream.Slots;
 
 /** The definitions of the transaction layer's metrics. */
 final class DatabaseMetrics {
@@ -26,6 +27,21 @@ final class DatabaseMetrics {
                 "fallbacks",
                 "Migration work that had to block writers",
                 runtime.context.fallbacks::sum);
+        metrics.gauge(
+                "slots.retained",
+                Metrics.BYTES,
+                "Largest backlog of a replication slot",
+                () -> runtime.slots.list().stream()
+                        .mapToLong(Slots.Status::retainedBytes)
+                        .max()
+                        .orElse(0));
+        metrics.gauge(
+                "slots.lost",
+                "slots",
+                "Invalid replication slots",
+                () -> runtime.slots.list().stream()
+                        .filter(status -> status.slot().lost())
+                        .count());
         metrics.gauge("limbo.depth", "commits", "Prepared, unconfirmed commits", runtime.pipeline::limboSize);
         metrics.gauge("memory.transactions", Metrics.BYTES, "Write sets and locks", runtime.memory::transactionBytes);
         metrics.gauge("memory.queries", Metrics.BYTES, "Operators and stored results", runtime.memory::queryBytes);

@@ -57,6 +57,7 @@ import org.tarndb.txn.snapshot.PublicationService;
 import org.tarndb.txn.snapshot.Snapshots;
 import org.tarndb.txn.statement.TransactionState;
 import org.tarndb.txn.status.TransactionId;
+import org.tarndb.txn.stream.Slots;
 
 /** The components of a running {@link Database}, with the order in which they start and stop. Thread-safe. */
 final class DatabaseRuntime {
@@ -71,6 +72,7 @@ final class DatabaseRuntime {
     final CommitPipeline pipeline;
     final DatabaseContext context;
     final Jobs jobs;
+    final Slots slots;
     final PublicationService publications;
 
     final @Nullable Journal journal;
@@ -144,12 +146,16 @@ final class DatabaseRuntime {
         this.publications = log != null
                 ? new LeaderPublications(id -> attachPublications(() -> id, tipCsn()))
                 : attachPublications(nodeId, version.csn());
+        this.slots = new Slots(this::context, log == null ? lineage : Lineage.NONE);
         this.pipeline = new CommitPipeline(initial, journal, env.clock(), epoch, quorumTimeoutNanos, confirmed -> {
             history.onConfirmed(confirmed);
             running.onConfirmed(confirmed);
             publications.onConfirmed(confirmed);
             notifyArchiver(confirmed);
+            slots.wakeReaders();
         });
+        pipeline.setStores(stores);
+        pipeline.addRoleListener(slots::wakeReaders);
         pipeline.setLimit(new MemoryTableLimit(stores, memory.limitBytes(), log != null));
 
         this.activity =
@@ -410,6 +416,10 @@ final class DatabaseRuntime {
             }
         }
         return ageNanos;
+    }
+
+    private DatabaseContext context() {
+        return context;
     }
 
     private Backups backups() {

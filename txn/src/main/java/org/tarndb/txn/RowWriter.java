@@ -35,6 +35,7 @@ import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.lock.LockWait;
 import org.tarndb.txn.shared.KeyMoves;
+import org.tarndb.txn.statement.PublishedWrites;
 import org.tarndb.txn.statement.RowCheck;
 import org.tarndb.txn.statement.RowTracker;
 import org.tarndb.txn.statement.RunningStatement;
@@ -436,6 +437,7 @@ public final class RowWriter {
         if (newKey == key || Arrays.equals(key, newKey)) {
             put(table, key, oldRow, filled);
         } else {
+            PublishedWrites.beforeKeyChange(transaction, table);
             remove(table, key, oldRow);
             if (movedRows == null) {
                 movedRows = statement.writes().newQueue();
@@ -649,6 +651,7 @@ public final class RowWriter {
         if (separated != null) {
             stamped = LargeValue.attachAll(stamped, separated.added());
         }
+        PublishedWrites.beforeWrite(statement, table, key, oldRow, false);
         lockUniqueKeys(table, key, oldRow, stamped);
         statement.writes().putRow(table, key, oldRow, stamped);
         Sandbox sandbox = transaction.sandbox();
@@ -715,6 +718,7 @@ public final class RowWriter {
         if (nested != null) {
             nested.beforeWrite(table, key, oldRow);
         }
+        PublishedWrites.beforeWrite(statement, table, key, oldRow, true);
         lockUniqueKeys(table, key, oldRow, null);
         statement.writes().putRow(table, key, oldRow, WriteSet.DELETED);
     }

@@ -1,5 +1,6 @@
 package org.tarndb.txn;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
@@ -10,7 +11,9 @@ import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.txn.capture.CapturedItem;
 import org.tarndb.txn.schema.SchemaEditor;
+import org.tarndb.txn.statement.PublishedWrites;
 import org.tarndb.txn.statement.RunningStatement;
 import org.tarndb.txn.statement.Sandbox;
 import org.tarndb.txn.statement.ScanGate;
@@ -136,6 +139,14 @@ public final class StatementScope {
     /** Keeps the statement's DDL from altering, indexing, dropping or truncating some tables (rule N6). */
     public void setTablesInUse(LongPredicate tables) {
         statement.locks().setTablesInUse(tables);
+    }
+
+    /** Adds a message to the change streams if the transaction commits. */
+    public void emitMessage(String prefix, byte[] content) {
+        statement.transaction().views().beforeRowChange();
+        PublishedWrites.addNote(
+                statement,
+                new CapturedItem(CapturedItem.Kind.MESSAGE, 0, prefix.getBytes(StandardCharsets.UTF_8), content));
     }
 
     /** Returns the DDL operations. */

@@ -6,7 +6,7 @@ const TILES = [
   ['Sessions', 'sessions', number], ['Open transactions', 'transactions.active', number],
   ['Lock waits', 'locks.waiting', number], ['Commits in the limbo', 'limbo.depth', number],
   ['Active jobs', 'jobs.active', number], ['Transaction memory', 'memory.transactions', size],
-  ['Journal', 'journal.size', size]];
+  ['Journal', 'journal.size', size], ['Slot backlog', 'slots.retained', size]];
 
 const REPORTS = {
   'Sessions in a transaction': `

@@ -21,6 +21,7 @@ final class Backend {
     /** A client may pause longer while it receives, because it may be showing the rows in a pager. */
     private static final int WRITE_TIMEOUT_FACTOR = 10;
 
+    private final Env env;
     private final BackendGroup group;
     private final Gateway gateway;
     private final Transport transport;
@@ -41,6 +42,7 @@ final class Backend {
     private long lastProgressNanos;
 
     Backend(Env env, BackendGroup group, Gateway gateway, Transport transport, RequestQueue.Permit permit) {
+        this.env = env;
         this.group = group;
         this.thread = new ThreadScope(env, group::startThread);
         this.helpers = new ThreadScope(env);
@@ -113,7 +115,13 @@ final class Backend {
         session = opened;
         transport.out().begin('R').int32(0).end(); // AuthenticationOk
         group.admit(this, "on".equals(opened.session().setting("is_superuser")));
+        if (startup.replication()) {
+            opened.setDefault("row_security", "off"); // A filtered initial copy must fail instead.
+        }
         startup.settings().forEach(opened::setDefault);
+        if (startup.replication()) {
+            opened.session().slots().authorize();
+        }
         byte[] key = Scram.randomBytes(startup.cancelKeyLength());
         cancelKey = key;
         transport.out().begin('K').int32(opened.processId()).bytes(key).end();
@@ -122,7 +130,11 @@ final class Backend {
                 transport,
                 permit,
                 new Notices(opened, transport, group::nanoTime),
-                task -> helpers.start(group.threadName("notifications"), task));
+                task -> helpers.start(group.threadName("notifications"), task),
+                startup.replication()
+                        ? new ReplicationCommands(
+                                opened, transport, env, task -> helpers.start(group.threadName("feedback"), task))
+                        : null);
         queries = processor;
         processor.run();
     }

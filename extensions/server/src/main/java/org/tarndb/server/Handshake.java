@@ -27,7 +27,8 @@ final class Handshake {
     /** One setting in the {@code options} parameter, where a backslash escapes a space. */
 
     /** The user, database and configuration parameters that a client requested. */
-    record Startup(String user, String database, Map<String, String> settings, int cancelKeyLength) {}
+    record Startup(
+            String user, String database, Map<String, String> settings, int cancelKeyLength, boolean replication) {}
 
     private final BackendGroup group;
     private final @Nullable Tls offered;
@@ -103,13 +104,13 @@ final class Handshake {
             throw new TarnException(ErrorCode.INVALID_AUTHORIZATION, "no user name specified in startup packet");
         }
         String database = take(parameters, "database");
-        if (!Set.of("", "false", "off", "no", "0")
-                .contains(take(parameters, "replication").toLowerCase(Locale.ROOT))) {
-            throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "replication connections are not supported");
+        String replication = take(parameters, "replication").toLowerCase(Locale.ROOT);
+        if (!Set.of("", "false", "off", "no", "0", "database").contains(replication)) {
+            throw ReplicationCommands.physicalReplicationError();
         }
         Map<String, String> settings = StartupOptions.parse(take(parameters, "options"));
         settings.putAll(parameters);
-        return new Startup(user, database, settings, cancelKeyLength);
+        return new Startup(user, database, settings, cancelKeyLength, replication.equals("database"));
     }
 
     private static String take(Map<String, String> parameters, String name) {

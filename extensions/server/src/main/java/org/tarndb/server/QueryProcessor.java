@@ -34,7 +34,7 @@ import org.tarndb.storage.type.TypeOids;
 
 /** The message loop of an authenticated connection, with the simple and the extended query protocol. */
 final class QueryProcessor {
-    private static final String MESSAGE_TYPES = "BESDPQCHXFdcf";
+    static final String MESSAGE_TYPES = "BESDPQCHXFdcf";
 
     private static final int UNKNOWN_OID = TypeOids.of(SqlType.UNKNOWN);
     private static final IntPredicate ALL_TEXT = column -> false;
@@ -46,6 +46,7 @@ final class QueryProcessor {
     private final RequestQueue.Permit permit;
     private final Notices notices;
     private final FastPath fastPath;
+    private final @Nullable ReplicationCommands replication;
     private final NotificationSender notifications;
     private boolean skipUntilSync;
 
@@ -63,7 +64,13 @@ final class QueryProcessor {
     private volatile boolean idleInTransaction;
 
     QueryProcessor(
-            RemoteSession remote, Transport transport, RequestQueue.Permit permit, Notices notices, Executor threads) {
+            RemoteSession remote,
+            Transport transport,
+            RequestQueue.Permit permit,
+            Notices notices,
+            Executor threads,
+            @Nullable ReplicationCommands replication) {
+        this.replication = replication;
         this.notifications = new NotificationSender(remote.session().notifications(), transport, threads);
         this.remote = remote;
         this.session = remote.session();
@@ -80,12 +87,15 @@ final class QueryProcessor {
             processMessages();
         } finally {
             notifications.close();
+            if (replication != null) {
+                replication.withdrawSnapshot();
+            }
         }
     }
 
     private void processMessages() throws IOException {
         ready();
-        for (char type; (type = in.next(MESSAGE_TYPES)) != 'X'; ) {
+        for (char type; (type = replication == null ? in.next(MESSAGE_TYPES) : replication.nextMessage()) != 'X'; ) {
             notifications.pause();
             if (idleTimeoutNanos != 0) {
                 idleTimeoutNanos = 0;
@@ -166,7 +176,7 @@ final class QueryProcessor {
     }
 
     private void fail(TarnException error) throws IOException {
-        boolean fatal = in.isBroken() || !session.isOpen();
+        boolean fatal = (in.isBroken() && (replication == null || !replication.isReading())) || !session.isOpen();
         // The reason for a termination must not hide that a commit may have succeeded.
         if (fatal && !error.code().sqlState().equals(ErrorCode.OUTCOME_UNKNOWN.sqlState())) {
             throw error;
@@ -233,6 +243,9 @@ final class QueryProcessor {
     private void simpleQuery() throws IOException {
         query = in.string();
         in.requireEnd();
+        if (replication != null && replication.tryRun(query)) {
+            return;
+        }
         String tag = "";
         List<StatementText> texts = remote.split(query);
         // Check the syntax first, because a later syntax error cannot undo a COMMIT.

@@ -100,6 +100,7 @@ statement
     | createPublication
     | alterPublication
     | dropPublication
+    | changePublication
     | showSnapshots
     | createTag
     | dropTag

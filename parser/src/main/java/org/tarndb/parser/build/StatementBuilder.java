@@ -16,6 +16,7 @@ import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.statement.AlterJob;
 import org.tarndb.parser.ast.statement.AlterPublication;
 import org.tarndb.parser.ast.statement.Backup;
+import org.tarndb.parser.ast.statement.ChangePublication;
 import org.tarndb.parser.ast.statement.CheckTable;
 import org.tarndb.parser.ast.statement.Checkpoint;
 import org.tarndb.parser.ast.statement.Commit;
@@ -378,7 +379,24 @@ final class StatementBuilder extends TarnParserBaseVisitor<Statement> {
     }
 
     @Override
+    public Statement visitChangePublication(TarnParser.ChangePublicationContext context) {
+        return new PublicationBuilder(builders).build(context, options(context.optionList()));
+    }
+
+    @Override
     public Statement visitAlterPublication(TarnParser.AlterPublicationContext context) {
+        List<Option> options = options(context.optionList());
+        if (options.stream().anyMatch(option -> option.name().text().startsWith("publish"))) {
+            return new ChangePublication(
+                    ChangePublication.Action.SET_OPTIONS,
+                    List.of(builders.names.identifier(context.identifier())),
+                    false,
+                    false,
+                    List.of(),
+                    options,
+                    null,
+                    source.position(context));
+        }
         AlterPublication.Action action = context.SET() != null
                 ? AlterPublication.Action.SET
                 : context.PAUSE() != null ? AlterPublication.Action.PAUSE : AlterPublication.Action.RESUME;

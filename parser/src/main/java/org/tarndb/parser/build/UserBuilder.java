@@ -36,11 +36,9 @@ import org.tarndb.parser.grammar.TarnParserBaseVisitor;
 
 /** Builder for the statements on users, databases and privileges. CURRENT_USER and its synonyms become identifiers. */
 final class UserBuilder extends TarnParserBaseVisitor<Statement> {
-    /** PostgreSQL's attributes that a user can only lack. */
-    private static final Set<String> UNSUPPORTED = Set.of("replication");
 
     private static final Set<String> SUPPORTED =
-            Set.of("superuser", "login", "inherit", "createdb", "createrole", "bypassrls");
+            Set.of("superuser", "login", "inherit", "createdb", "createrole", "bypassrls", "replication");
 
     private final AstBuilder builders;
     private final NameBuilder names;
@@ -84,9 +82,8 @@ final class UserBuilder extends TarnParserBaseVisitor<Statement> {
             String attribute = word.replaceFirst("^no", "");
             if (option.PASSWORD() != null) {
                 password = option.STRING() == null ? "" : LiteralBuilder.unquote(option.STRING());
-            } else if (UNSUPPORTED.contains(word)) {
-                throw source.unsupported(option, word.toUpperCase(Locale.ROOT));
-            } else if (!SUPPORTED.contains(attribute) && !UNSUPPORTED.contains(attribute)) {
+
+            } else if (!SUPPORTED.contains(attribute)) {
                 throw source.error(option, "unrecognized role option \"" + word + "\"", null);
             }
             if (attributes.put(attribute, attribute.equals(word)) != null) {
@@ -101,6 +98,7 @@ final class UserBuilder extends TarnParserBaseVisitor<Statement> {
                 attributes.get("createrole"),
                 attributes.get("inherit"),
                 attributes.get("bypassrls"),
+                attributes.get("replication"),
                 position);
     }
 

@@ -104,6 +104,9 @@ public interface Session extends AutoCloseable {
     /** Returns the notifications that no listener has received. */
     NotificationInbox notifications();
 
+    /** Returns the access to replication slots and subscriptions. */
+    SlotSession slots();
+
     /** Sets or replaces the listener for the channels of LISTEN. The first call starts its thread. */
     void setNotificationListener(NotificationListener listener);
 

@@ -74,7 +74,8 @@ public final class ValueEncoder {
         }
     }
 
-    private static final class ArrayOutput extends ByteArrayOutputStream implements Output {
+    /** An output in memory. */
+    public static final class ArrayOutput extends ByteArrayOutputStream implements Output {
         @Override
         public Output int8(int value) {
             write(value);

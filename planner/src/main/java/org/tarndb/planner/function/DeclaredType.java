@@ -87,6 +87,6 @@ sealed interface DeclaredType {
         if (type == null) {
             throw new IllegalArgumentException("unknown type \"" + name + "\"");
         }
-        return type.unconstrained();
+        return type.equals(SqlType.INT2VECTOR) ? type : type.unconstrained();
     }
 }

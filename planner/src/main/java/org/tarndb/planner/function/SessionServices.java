@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.Notice;
+import org.tarndb.planner.api.SlotSession;
 import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.SchemaObject;
@@ -190,6 +191,15 @@ public interface SessionServices {
     }
 
     default StatementStatistics statementStatistics() {
+        throw noSession();
+    }
+
+    default SlotSession slots() {
+        throw noSession();
+    }
+
+    /** Adds a message to the change streams if the transaction commits. */
+    default void emitMessage(String prefix, byte[] content) {
         throw noSession();
     }
 

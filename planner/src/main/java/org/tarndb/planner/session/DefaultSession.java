@@ -32,6 +32,7 @@ import org.tarndb.planner.api.ScramVerifier;
 import org.tarndb.planner.api.ScrollableRows;
 import org.tarndb.planner.api.Session;
 import org.tarndb.planner.api.SessionSavepoint;
+import org.tarndb.planner.api.SlotSession;
 import org.tarndb.planner.catalog.PgRoutines;
 import org.tarndb.planner.catalog.PgType;
 import org.tarndb.planner.exec.ResultBuffer;
@@ -116,6 +117,7 @@ public final class DefaultSession implements Session {
     /** The parent of every statement's cancellation. Canceled when the session ends. */
     private final Cancellation sessionCancellation = new Cancellation();
 
+    private volatile @Nullable SlotSession slots;
     private JobListener jobListener = JobListener.NONE;
     private Consumer<Notice> notices = notice -> {};
 
@@ -407,6 +409,26 @@ public final class DefaultSession implements Session {
     @Override
     public void awaitNotificationListener() {
         notifications.awaitListener();
+        SlotSession used = slots;
+        if (used != null) {
+            used.awaitListeners();
+        }
+    }
+
+    @Override
+    public SlotSession slots() {
+        SlotSession used = slots;
+        if (used == null) {
+            used = new SlotSession(
+                    engine.database(),
+                    processId,
+                    () -> identity.authorizer(),
+                    name -> new NameResolver(
+                                    engine.database().confirmedVersion().catalog(), searchPath())
+                            .requireRelation(NameResolver.parse(name)));
+            slots = used;
+        }
+        return used;
     }
 
     @Override
@@ -908,6 +930,10 @@ public final class DefaultSession implements Session {
             transaction.rollback();
             transaction.activity().endTransaction(false);
             transaction.locks().releaseSessionLocks();
+            SlotSession used = slots;
+            if (used != null) {
+                used.close();
+            }
             settings.dropTemporarySchema();
             return true;
         } catch (OutOfMemoryError e) {

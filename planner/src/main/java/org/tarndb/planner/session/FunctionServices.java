@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.Notice;
+import org.tarndb.planner.api.SlotSession;
 import org.tarndb.planner.function.ClientConnection;
 import org.tarndb.planner.function.LargeObjects;
 import org.tarndb.planner.function.SessionCatalog;
@@ -170,6 +171,21 @@ class FunctionServices implements SessionServices {
     @Override
     public StatementStatistics statementStatistics() {
         return session.engine().server().statementStatistics;
+    }
+
+    @Override
+    public SlotSession slots() {
+        return session.slots();
+    }
+
+    @Override
+    public void emitMessage(String prefix, byte[] content) {
+        session.nested().joinTransaction();
+        session.executor()
+                .runInternal(
+                        "pg_logical_emit_message",
+                        session.stack().currentContext().cancellation(),
+                        scope -> scope.emitMessage(prefix, content));
     }
 
     @Override

@@ -27,6 +27,7 @@ import org.tarndb.parser.ast.statement.CallProcedure;
 import org.tarndb.parser.ast.statement.ChangeMembership;
 import org.tarndb.parser.ast.statement.ChangePolicy;
 import org.tarndb.parser.ast.statement.ChangePrivileges;
+import org.tarndb.parser.ast.statement.ChangePublication;
 import org.tarndb.parser.ast.statement.CheckTable;
 import org.tarndb.parser.ast.statement.Checkpoint;
 import org.tarndb.parser.ast.statement.Comment;
@@ -125,6 +126,7 @@ import org.tarndb.planner.command.ddl.OnlineDmlPlan;
 import org.tarndb.planner.command.ddl.OperatorHandler;
 import org.tarndb.planner.command.ddl.OwnerCommands;
 import org.tarndb.planner.command.ddl.PolicyCommands;
+import org.tarndb.planner.command.ddl.PublicationCommands;
 import org.tarndb.planner.command.ddl.RangeTypeHandler;
 import org.tarndb.planner.command.ddl.ReindexPlan;
 import org.tarndb.planner.command.ddl.RoutineHandler;
@@ -534,6 +536,11 @@ final class StatementTable {
                         "CREATE PUBLICATION",
                         administrator("manage publications"),
                         plan(SnapshotCommandPlanner::createPublication)),
+                define(
+                        ChangePublication.class,
+                        ChangePublication::tag,
+                        administrator("manage publications"),
+                        ddl(PublicationCommands::run)),
                 define(
                         AlterPublication.class,
                         "ALTER PUBLICATION",

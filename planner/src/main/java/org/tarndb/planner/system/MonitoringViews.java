@@ -44,6 +44,7 @@ import org.tarndb.txn.lock.LockOwner;
 import org.tarndb.txn.snapshot.PublicationStatus;
 import org.tarndb.txn.snapshot.RunStatus;
 import org.tarndb.txn.status.TransactionId;
+import org.tarndb.txn.stream.Slots;
 
 /**
  * The system views that show current activity: transactions, locks, unconfirmed commits, jobs and publications.
@@ -96,6 +97,7 @@ final class MonitoringViews {
                 jobNodes(),
                 publications(),
                 publicationRuns(),
+                slots(),
                 transactions(),
                 locks(),
                 metrics(),
@@ -313,6 +315,15 @@ final class MonitoringViews {
                 .flatMap(job -> nodes.stream()
                         .filter(node -> node.indexId() == job.indexId())
                         .map(node -> new JobNode(job, node)));
+    }
+
+    private ViewBuilder<?> slots() {
+        return monitor("tarn_replication_slots", db -> db.slots().list().stream())
+                .text("slot_name", s -> s.slot().name())
+                .text("state", s -> s.slot().lost() ? "LOST" : s.reader() == null ? "IDLE" : "ACTIVE")
+                .bigint("retained_bytes", Slots.Status::retainedBytes)
+                .bigint("limit_bytes", Slots.Status::limitBytes)
+                .timestamp("oldest_commit", Slots.Status::oldestMicros);
     }
 
     /** Creates the view of scheduled publications and their latest results. */

@@ -80,6 +80,7 @@ final class PgCatalog {
                                 policies()),
                         OperatorViews.all(),
                         SessionViews.all(),
+                        ReplicationViews.inPgCatalog(),
                         StatisticsViews.all(),
                         textSearchViews(),
                         PgRelationViews.all(),
@@ -306,6 +307,7 @@ final class PgCatalog {
                 .column("rolcreaterole", UserDef::createsRoles)
                 .column("rolcreatedb", UserDef::createsDatabases)
                 .column("rolcanlogin", UserDef::canLogIn)
+                .column("rolreplication", user -> user.replicates() || user.isBuiltIn())
                 .column("rolbypassrls", user -> user.bypassesRowSecurity() || user.isBuiltIn())
                 .column("rolconfig", user -> PgRoutines.config(user.settingsIn(0)))
                 .column("oid", user -> PgObjects.userOid(user.id()));

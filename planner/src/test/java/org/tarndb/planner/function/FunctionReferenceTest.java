@@ -29,6 +29,7 @@ class FunctionReferenceTest {
             Map.entry("CoreOperators", "Comparison and arithmetic"),
             Map.entry("AggregateFunctions", "Aggregate and window functions"),
             Map.entry("SystemFunctions", "Conditionals, clock and session"),
+            Map.entry("ReplicationFunctions", "Change streams"),
             Map.entry("ClusterFunctions", "Cluster administration"),
             Map.entry("ConnectionFunctions", "Connections"),
             Map.entry("CatalogFunctions", "Sequences and schemas"),

@@ -57,6 +57,7 @@ class DdlLocksTest {
     /** The statements that are not DDL, do not exist in PostgreSQL, or cannot affect a table in a transaction. */
     private static final Set<String> EXEMPT = Set.of("""
             AlterDatabase AlterJob AlterPublication AlterUserSetting Analyze Backup CallProcedure CheckTable Checkpoint
+            ChangePublication
             Close CommentOnShared Commit Copy CreateDatabase CreatePublication CreateTableAsExecute CreateTag Deallocate
             Declare Delete Discard DoBlock DropDatabase DropPublication DropTag Execute ExpireSnapshots Explain Fetch
             Insert Listen LockTables Merge Notify OnlineDml Prepare PublishTables Query ReindexAll ReleaseSavepoint

@@ -184,6 +184,7 @@ class PrivilegeRulesTest {
             PUBLISH TABLE t TO 'target/denied'
             CREATE PUBLICATION p FOR TABLE t TO 'target/denied'
             ALTER PUBLICATION p PAUSE
+            CREATE PUBLICATION p FOR ALL TABLES
             DROP PUBLICATION p
             SHOW SNAPSHOTS FROM 'target/denied'
             EXPIRE SNAPSHOTS FROM 'target/denied' RETAIN 1 VERSIONS

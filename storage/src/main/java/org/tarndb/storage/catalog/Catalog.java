@@ -8,9 +8,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -54,6 +56,10 @@ public final class Catalog implements NameSource {
     private final SortedMap<String, PublicationDef> publications;
     private final AddressMap<String> comments;
     private final AccessControl access;
+    private final ChangeStreams streams;
+
+    /** The results of {@link #published}, once there is one. */
+    private volatile @Nullable Map<Long, Optional<StreamedTable>> published;
     /** The result of {@link #objects()}, once computed. */
     private volatile @Nullable List<SchemaObject> objects;
     /** The result of {@link #tables()}, once computed. */
@@ -84,7 +90,9 @@ public final class Catalog implements NameSource {
             SortedMap<String, String> properties,
             SortedMap<String, PublicationDef> publications,
             AddressMap<String> comments,
-            AccessControl access) {
+            AccessControl access,
+            ChangeStreams streams) {
+        this.streams = streams;
         this.publications = Collections.unmodifiableSortedMap(publications);
         this.properties = Collections.unmodifiableSortedMap(properties);
         this.schemas = schemas;
@@ -125,7 +133,8 @@ public final class Catalog implements NameSource {
                 new TreeMap<>(),
                 new TreeMap<>(),
                 INITIAL_COMMENTS,
-                AccessControl.INITIAL);
+                AccessControl.INITIAL,
+                ChangeStreams.NONE);
     }
 
     public SortedSet<String> schemas() {
@@ -180,7 +189,8 @@ public final class Catalog implements NameSource {
                 properties,
                 publications,
                 comments,
-                access);
+                access,
+                streams);
     }
 
     /** Returns the {@link #tables} followed by the {@link #shadows}. */
@@ -216,8 +226,8 @@ public final class Catalog implements NameSource {
             }
         }
         return other.idsNotSharedWith(this).stream().allMatch(id -> object(id) != null)
-                && graph.shadows().isEmpty()
-                && other.graph.shadows().isEmpty()
+                && shadows().size() == (streams.hasLog() ? 1 : 0)
+                && other.shadows().size() == (other.streams.hasLog() ? 1 : 0)
                 && schemas.equals(other.schemas)
                 && properties.equals(other.properties)
                 && hasSameCommentsAndPrivileges(other);
@@ -540,7 +550,7 @@ public final class Catalog implements NameSource {
     /** Returns a copy with a comment set, or removed if the text is null. */
     public Catalog withComment(ObjectAddress address, @Nullable String text) {
         AddressMap<String> changed = contains(address) ? comments.with(address, text) : comments;
-        return new Catalog(schemas, graph, lastObjectId, properties, publications, changed, access);
+        return new Catalog(schemas, graph, lastObjectId, properties, publications, changed, access, streams);
     }
 
     /** Returns whether a table, view, sequence, type, primary key or index prevents reusing the name. */
@@ -561,7 +571,8 @@ public final class Catalog implements NameSource {
                 properties,
                 publications,
                 comments,
-                changed);
+                changed,
+                streams);
     }
 
     public Catalog withShared(SharedCatalog changed) {
@@ -653,13 +664,39 @@ public final class Catalog implements NameSource {
         } else {
             changed.put(name, value);
         }
-        return new Catalog(schemas, graph, lastObjectId, changed, publications, comments, access);
+        return new Catalog(schemas, graph, lastObjectId, changed, publications, comments, access, streams);
     }
 
     /** Returns the catalog for a copy of the database, which must not write to the archive of the original. */
     public Catalog withoutArchive() {
         return withProperty(DatabaseProperty.ARCHIVE.name(), null)
                 .withProperty(DatabaseProperty.ARCHIVE_OBJECT_STORE.name(), null);
+    }
+
+    public ChangeStreams streams() {
+        return streams;
+    }
+
+    public Catalog withStreams(ChangeStreams changed) {
+        long highestId = changed.publications().values().stream()
+                .map(LogicalPublication::id)
+                .reduce(lastObjectId, Math::max);
+        return new Catalog(schemas, graph, highestId, properties, publications, comments, access, changed);
+    }
+
+    /** Returns a table as change streams present it, or null if no publication includes it. */
+    public @Nullable StreamedTable published(long tableId) {
+        if (streams.publications().isEmpty()) {
+            return null;
+        }
+        Map<Long, Optional<StreamedTable>> known = Objects.requireNonNullElseGet(published, ConcurrentHashMap::new);
+        Optional<StreamedTable> found = known.get(tableId);
+        if (found == null) {
+            found = StreamedTable.of(this, tableId);
+            known.put(tableId, found);
+            published = known;
+        }
+        return found.orElse(null);
     }
 
     /** Returns the publications by name. */
@@ -672,13 +709,20 @@ public final class Catalog implements NameSource {
         SortedMap<String, PublicationDef> changed = new TreeMap<>(publications);
         changed.put(publication.name(), publication);
         return new Catalog(
-                schemas, graph, Math.max(lastObjectId, publication.id()), properties, changed, comments, access);
+                schemas,
+                graph,
+                Math.max(lastObjectId, publication.id()),
+                properties,
+                changed,
+                comments,
+                access,
+                streams);
     }
 
     public Catalog withoutPublication(String name) {
         SortedMap<String, PublicationDef> changed = new TreeMap<>(publications);
         changed.remove(name);
-        return new Catalog(schemas, graph, lastObjectId, properties, changed, comments, access);
+        return new Catalog(schemas, graph, lastObjectId, properties, changed, comments, access, streams);
     }
 
     /** Returns a copy that has a schema, for resolving names. */
@@ -689,13 +733,14 @@ public final class Catalog implements NameSource {
     public Catalog withSchema(String schema, long id) {
         NavigableMap<String, Long> changed = new TreeMap<>(schemas);
         changed.put(schema, id);
-        return new Catalog(changed, graph, Math.max(lastObjectId, id), properties, publications, comments, access);
+        return new Catalog(
+                changed, graph, Math.max(lastObjectId, id), properties, publications, comments, access, streams);
     }
 
     public Catalog withoutSchema(String schema) {
         NavigableMap<String, Long> changed = new TreeMap<>(schemas);
         changed.remove(schema);
-        return new Catalog(changed, graph, lastObjectId, properties, publications, comments, access)
+        return new Catalog(changed, graph, lastObjectId, properties, publications, comments, access, streams)
                 .pruned(0)
                 .withRefreshedEmbedders(schemaId(schema));
     }
@@ -795,7 +840,7 @@ public final class Catalog implements NameSource {
             changed = changed.with(
                     parent.id(), parent.toBuilder().partitionKey(key).build());
         }
-        return new Catalog(schemas, changed, highestId, properties, publications, comments, access).pruned(id);
+        return new Catalog(schemas, changed, highestId, properties, publications, comments, access, streams).pruned(id);
     }
 
     /** Returns the table of which an object is a partition, or null. */
@@ -906,7 +951,8 @@ public final class Catalog implements NameSource {
                 properties,
                 publications,
                 comments.retaining(id, this::contains),
-                access.retaining(id, this::contains));
+                access.retaining(id, this::contains),
+                streams);
     }
 
     /** Returns a copy with the index added to its table, replacing any with the same ID. */

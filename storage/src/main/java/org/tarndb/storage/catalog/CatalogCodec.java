@@ -2,9 +2,11 @@ package org.tarndb.storage.catalog;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.format.ByteReader;
 import org.tarndb.storage.format.ByteWriter;
 import org.tarndb.storage.format.RecordCodec;
@@ -24,7 +26,8 @@ public final class CatalogCodec {
             @Stored(7) AccessControl access,
             @Stored(8) List<Long> schemaIds,
             @Stored(9) Map<Long, List<String>> arrayNames,
-            @Stored(10) List<TableDef> shadows)
+            @Stored(10) List<TableDef> shadows,
+            @Stored(value = 102, nullable = true) @Nullable ChangeStreams streams)
             implements Supplier<Catalog> {
         StoredCatalog(Catalog catalog) {
             this(
@@ -37,7 +40,8 @@ public final class CatalogCodec {
                     catalog.access(),
                     catalog.schemas().stream().map(catalog::schemaId).toList(),
                     catalog.irregularArrayNames(),
-                    catalog.shadows());
+                    catalog.shadows(),
+                    catalog.streams().equals(ChangeStreams.NONE) ? null : catalog.streams());
         }
 
         @Override
@@ -53,7 +57,14 @@ public final class CatalogCodec {
                 graph = graph.withShadow(shadow);
             }
             return new Catalog(
-                    ids, graph, lastObjectId, new TreeMap<>(properties), byName, AddressMap.of(comments), access);
+                    ids,
+                    graph,
+                    lastObjectId,
+                    new TreeMap<>(properties),
+                    byName,
+                    AddressMap.of(comments),
+                    access,
+                    Objects.requireNonNullElse(streams, ChangeStreams.NONE));
         }
     }
 

@@ -257,7 +257,7 @@ final class ComputedKey {
     }
 
     /** A holder that defers loading the compiler, because most databases have no index expressions. */
-    private static final class CompilerHolder {
+    static final class CompilerHolder {
         static final RowExpressionCompiler COMPILER = ServiceLoader.load(
                         RowExpressionCompiler.class, RowExpressionCompiler.class.getClassLoader())
                 .findFirst()

@@ -23,6 +23,14 @@ public enum DatabaseProperty {
         }
     },
 
+    /** The size of the unacknowledged changes above which a replication slot becomes invalid. */
+    MAX_SLOT_WAL_KEEP_SIZE {
+        @Override
+        public String validate(String text) {
+            return OptionValues.requireSize(name(), text, 1 << 20);
+        }
+    },
+
     /** The backup repository that receives the journal records. Archiving is off without it. */
     ARCHIVE,
 

@@ -70,6 +70,7 @@ public enum PredefinedRole {
                 false,
                 false,
                 false,
+                false,
                 List.of(),
                 "");
     }

@@ -8,7 +8,7 @@ public enum TableOption {
     PARAMETERS,
     /** Present if the table was declared UNLOGGED, which has no effect. */
     UNLOGGED,
-    /** FULL or NOTHING, which has no effect. */
+    /** FULL, which makes change streams send all old values, or NOTHING, which has no effect. */
     REPLICA_IDENTITY;
 
     /** Returns the canonical text of a value. Throws INVALID_PARAMETER_VALUE for an unknown engine. */

@@ -14,6 +14,7 @@ import org.tarndb.storage.format.Stored;
  * @param administrator whether the user bypasses all privilege checks, like a PostgreSQL superuser
  * @param verifier the SCRAM-SHA-256 verifier of the password in PostgreSQL's format, or null
  * @param noInherit whether the user's new memberships omit INHERIT by default
+ * @param replicates whether the user may use replication slots
  * @param settings the configuration parameters that the user's sessions start with
  * @param comment the comment, or the empty string
  */
@@ -27,11 +28,12 @@ public record UserDef(
         @Stored(7) boolean createsRoles,
         @Stored(8) boolean noInherit,
         @Stored(30) boolean bypassesRowSecurity,
+        @Stored(102) boolean replicates,
         @Stored(9) List<Setting> settings,
         @Stored(10) String comment) {
     /** The administrator of a new database. It cannot be dropped, renamed or demoted. */
     public static final UserDef BUILT_IN =
-            new UserDef(0, "tarn", true, true, null, true, true, false, false, List.of(), "");
+            new UserDef(0, "tarn", true, true, null, true, true, false, false, false, List.of(), "");
     /** The ID of the grantee PUBLIC, which stands for all users. */
     public static final long PUBLIC_ID = -1;
 
@@ -78,6 +80,7 @@ public record UserDef(
                 createsRoles,
                 noInherit,
                 bypassesRowSecurity,
+                replicates,
                 newSettings,
                 newComment);
     }

@@ -22,7 +22,8 @@ public final class SystemType extends TextType {
     public static final SystemType CID = new SystemType(2, "cid", 29, 1012, 4, "");
     public static final SystemType ACLITEM = new SystemType(3, "aclitem", 1033, 1034, 16, ".*=[a-zA-Z*]*/.+");
     public static final SystemType NODE_TREE = new SystemType(4, "pg_node_tree", 194, 0, -1, NO_INPUT);
-    public static final SystemType LSN = new SystemType(5, "pg_lsn", 3220, 3221, 8, NO_INPUT);
+    public static final SystemType LSN =
+            new SystemType(5, "pg_lsn", 3220, 3221, 8, "\\p{XDigit}{1,8}/\\p{XDigit}{1,8}");
     public static final SystemType CSTRING = new SystemType(6, "cstring", 2275, 1263, -2, "(?s).*");
     public static final SystemType GTSVECTOR = new SystemType(7, "gtsvector", 3642, 3644, -1, NO_INPUT);
     private static final SystemType NDISTINCT = new SystemType(8, "pg_ndistinct", 3361, 0, -1, NO_INPUT);
@@ -100,7 +101,7 @@ public final class SystemType extends TextType {
             throw invalidInput(text);
         }
         if (!equals(TID)) {
-            return text;
+            return equals(LSN) ? formatLsn(parseLsn(text)) : text;
         }
         BigInteger block = part(text, 0);
         if (part(text, 1).bitLength() > OFFSET_BITS || (block.signum() < 0 && block.bitLength() >= Integer.SIZE)) {
@@ -108,6 +109,17 @@ public final class SystemType extends TextType {
         }
         return "(" + (block.signum() < 0 ? Integer.toUnsignedString(block.intValue()) : block) + "," + part(text, 1)
                 + ")";
+    }
+
+    /** Returns the {@code pg_lsn} value of a position in a change stream. */
+    public static String formatLsn(long position) {
+        return String.format(Locale.ROOT, "%X/%X", position >>> Integer.SIZE, (int) position);
+    }
+
+    /** Returns the position that a valid {@code pg_lsn} value denotes. */
+    public static long parseLsn(String text) {
+        int slash = text.indexOf('/');
+        return Long.parseLong(text, 0, slash, 16) << Integer.SIZE | Long.parseLong(text, slash + 1, text.length(), 16);
     }
 
     private static BigInteger part(String address, int index) {
@@ -135,7 +147,7 @@ public final class SystemType extends TextType {
         String a = (String) left;
         String b = (String) right;
         if (!equals(TID)) {
-            return super.compare(a, b);
+            return equals(LSN) ? Long.compareUnsigned(parseLsn(a), parseLsn(b)) : super.compare(a, b);
         }
         int comma = a.indexOf(',');
         int order = Integer.compare(comma, b.indexOf(','));
@@ -150,6 +162,9 @@ public final class SystemType extends TextType {
     /** Prefixes each number of an address with its length. */
     @Override
     public byte[] encodeKey(Object value) {
+        if (equals(LSN)) {
+            return send(value);
+        }
         String text = (String) value;
         return encode(
                 equals(TID)
@@ -160,6 +175,9 @@ public final class SystemType extends TextType {
 
     @Override
     public Object decodeKey(byte[] key) {
+        if (equals(LSN)) {
+            return receive(ByteBuffer.wrap(key));
+        }
         String text = (String) super.decodeKey(key);
         int end = text.length() - 5;
         return equals(TID) ? text.substring(5, end) + "," + Integer.parseInt(text.substring(end)) + ")" : text;
@@ -167,6 +185,9 @@ public final class SystemType extends TextType {
 
     @Override
     public byte[] send(Object value) {
+        if (equals(LSN)) {
+            return ByteBuffer.allocate(length).putLong(parseLsn((String) value)).array();
+        }
         if (equals(XID) || equals(CID)) {
             return ByteBuffer.allocate(length)
                     .putInt((int) Long.parseLong((String) value))
@@ -189,6 +210,9 @@ public final class SystemType extends TextType {
 
     @Override
     public Object receive(ByteBuffer data) {
+        if (equals(LSN)) {
+            return formatLsn(data.getLong());
+        }
         if (equals(XID) || equals(CID)) {
             return Integer.toUnsignedString(data.getInt());
         }

@@ -37,6 +37,7 @@ public final class PostgresServer {
                             "--dynamic_shared_memory_type=mmap",
                             // Autovacuum would change statistics and locks at any time. Turning it off changes plans.
                             "--autovacuum_naptime=20d",
+                            "--wal_level=logical",
                             "--fsync=off"),
                     directory,
                     () -> DriverManager.getConnection(url).close());

@@ -93,6 +93,7 @@ final class Restore {
                 }
                 checkpoints.write(checkpoint.version(), checkpoint.properties());
                 Recovery recovery = new Recovery(maintenance, sorts, false);
+                recovery.ignoreSlots();
                 boolean reached = replay(backup, target, recovery, maintenance, sorts);
                 CommitPoint point = CommitPoint.of(recovery.version());
                 if (!reached && (target.micros() == null || hasBackupAfter(point))) {

@@ -128,6 +128,7 @@ public final class Salvage {
             Optional<Checkpoint> checkpoint = CheckpointStore.salvage(files, damaged, FormatUpgrade::decodeCatalog);
             checkpoint.ifPresent(found -> checkpoints.write(copyRows(found.version(), stores), found.properties()));
             Recovery recovery = new Recovery(maintenance, sorts, true);
+            recovery.ignoreSlots();
             maintenance.sweep();
             boolean former = checkpoint.isPresent() ? Recovery.isFormer(checkpoint.get()) : hasFormerJournal();
             boolean complete = JournalSalvage.read(
@@ -177,6 +178,10 @@ public final class Salvage {
     private DatabaseVersion copyRows(DatabaseVersion damaged, StoreManager stores) {
         DatabaseVersion copy = damaged;
         for (TableDef table : damaged.catalog().storedTables()) {
+            if (damaged.catalog().streams().ownsTable(table.id())) {
+                copy = copy.withTable(table.id(), TableVersion.empty());
+                continue;
+            }
             SortedStore stored =
                     Objects.requireNonNull(damaged.table(table.id())).rows();
             List<KeyRange> lost = new ArrayList<>();

@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ChangeStreams;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.JobDef;
 import org.tarndb.storage.catalog.SchemaObject;
@@ -259,8 +260,10 @@ public final class ChangeApplier {
                 ErrorCode.SCHEMA_CHANGED, "a table modified by this transaction was dropped concurrently");
     }
 
+    /** Returns whether a commit stores no rows for a table. Notes belong to no table. */
     static boolean isDropped(Changes changes, long tableId) {
-        return changes.catalogChanges().contains(new CatalogChange.DropTable(tableId));
+        return tableId == ChangeStreams.NOTES_ID
+                || changes.catalogChanges().contains(new CatalogChange.DropTable(tableId));
     }
 
     private DatabaseVersion apply(DatabaseVersion version, CatalogChange change) {

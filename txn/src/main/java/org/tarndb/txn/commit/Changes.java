@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ChangeStreams;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.store.SortedStore;
@@ -189,7 +190,9 @@ public record Changes(
         }
         return retainRows(tableId -> {
             TableDef table = catalog.table(tableId);
-            return table != null && !table.name().isTemporary();
+            return table == null
+                    ? tableId == ChangeStreams.NOTES_ID
+                    : !table.name().isTemporary();
         });
     }
 

@@ -17,6 +17,7 @@ import org.tarndb.storage.journal.JournalRecord;
 import org.tarndb.storage.type.DateTimes;
 import org.tarndb.storage.type.TransactionSnapshot;
 import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.txn.capture.ChangeCapture;
 import org.tarndb.txn.status.TransactionId;
 import org.tarndb.txn.status.TransactionOutcomes;
 import org.tarndb.txn.status.TransactionStatus;
@@ -127,6 +128,7 @@ final class CommitOrder {
     PendingCommit add(
             Preparation preparation,
             DatabaseVersion changed,
+            @Nullable ChangeCapture capture,
             long nowNanos,
             Clock clock,
             LongUnaryOperator deadlines,
@@ -141,9 +143,15 @@ final class CommitOrder {
         if (transaction != null && transaction.xid() != 0 && preparation.transactionId() != null) {
             ended = disclosed.next(ended, transaction.xid());
         }
+        long micros = preparation.isLocal() ? 0 : DateTimes.toMicros(clock.now());
+        DatabaseVersion captured = changed;
+        if (capture != null) {
+            capture.requireStreamable(changed);
+            captured = capture.install(before, changed, lastCsn + 1, micros);
+        }
         DatabaseVersion version = preparation.isLocal()
                 ? changed.withCsnsOf(before).withTransactions(ended)
-                : changed.withCommit(++lastCsn, DateTimes.toMicros(clock.now()), ended);
+                : captured.withCommit(++lastCsn, micros, ended);
         JournalRecord record = journal != null ? preparation.record() : null;
         if (record != null) {
             CommitRecord.setCommitMicros(record, version.commitMicros());

@@ -3,8 +3,10 @@ package org.tarndb.txn.commit;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.journal.Durability;
 import org.tarndb.storage.journal.JournalRecord;
+import org.tarndb.storage.lsm.StoreManager;
 import org.tarndb.storage.type.TransactionSnapshot;
 import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.txn.capture.ChangeCapture;
 import org.tarndb.txn.status.TransactionId;
 import org.tarndb.txn.view.WriteSet;
 
@@ -44,6 +46,15 @@ public interface Preparation {
     /** Returns the {@link DatabaseVersion#transactions} of the new version, given those of the tip. */
     default @Nullable TransactionSnapshot transactions(@Nullable TransactionSnapshot tip) {
         return tip;
+    }
+
+    /**
+     * Returns the capture for the result of {@link #applyTo}, or null if there is no slot or the commit can change no
+     * definition and no value. A replay captures every record, but logs nothing for such a commit.
+     * {@link #applyTo} is called again if the capture must read rows.
+     */
+    default @Nullable ChangeCapture capture(DatabaseVersion changed, StoreManager stores) {
+        return null;
     }
 
     /** Returns the changed rows. */

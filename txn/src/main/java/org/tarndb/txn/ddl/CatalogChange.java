@@ -7,12 +7,14 @@ import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Acl;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ChangeStreams;
 import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.DatabaseDef;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.ForeignKeyState;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.JobDef;
+import org.tarndb.storage.catalog.LogicalPublication;
 import org.tarndb.storage.catalog.Membership;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.PublicationDef;
@@ -715,6 +717,52 @@ public sealed interface CatalogChange extends Catalog.Change {
                 values = values.with(job.target().columnId(task.ordinal()), converted.entries());
             }
             return values;
+        }
+    }
+
+    /** Creates or replaces a publication in PostgreSQL's form, or drops it if it is null. */
+    @Stored(102)
+    record PutLogicalPublication(
+            @Stored(1) String name,
+            @Stored(value = 2, nullable = true) @Nullable LogicalPublication publication) implements CatalogChange {
+        @Override
+        public Catalog applyTo(Catalog catalog) {
+            return catalog.withStreams(catalog.streams().with(name, publication));
+        }
+    }
+
+    /** Names the shadow table that holds the change log, or none with an ID of 0. */
+    @Stored(103)
+    record SetChangeLog(@Stored(1) long logId) implements CatalogChange {
+        @Override
+        public Catalog applyTo(Catalog catalog) {
+            return catalog.withStreams(new ChangeStreams(catalog.streams().publications(), logId));
+        }
+    }
+
+    /** Changes a replication slot. Slots are kept in the change log, so that cached plans stay valid. */
+    @Stored(104)
+    record ChangeSlot(
+            @Stored(1) String name,
+            @Stored(2) Operation operation,
+            @Stored(3) long position,
+            @Stored(4) String stamp,
+            @Stored(5) long delivered)
+            implements CatalogChange {
+        public enum Operation {
+            ADVANCE,
+            CREATE,
+            CREATE_TEMPORARY,
+            DROP
+        }
+
+        public ChangeSlot(String name, Operation operation, long position) {
+            this(name, operation, position, "", 0);
+        }
+
+        @Override
+        public Catalog applyTo(Catalog catalog) {
+            return catalog;
         }
     }
 }

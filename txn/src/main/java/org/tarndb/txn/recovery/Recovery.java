@@ -21,6 +21,7 @@ import org.tarndb.storage.lsm.WriteThrottle;
 import org.tarndb.storage.sort.SortFiles;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.TableVersion;
+import org.tarndb.txn.capture.ChangeLog;
 import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.commit.CommitRecord;
 import org.tarndb.txn.commit.ConfirmedState;
@@ -162,6 +163,11 @@ public final class Recovery {
         return version;
     }
 
+    /** Stops maintaining the change log, for a replay that ends with {@link #checkpointCopy}. */
+    public void ignoreSlots() {
+        replay.captures = false;
+    }
+
     /** Applies the next record and returns its changes. */
     public Changes apply(long csn, JournalRecord record) {
         Replay.Commit commit = replay.apply(version, csn, record);
@@ -188,7 +194,8 @@ public final class Recovery {
     }
 
     /** Writes the checkpoint of a restored or salvaged database, which neither archives nor belongs to a cluster. */
-    public void checkpointCopy(DatabaseVersion content) {
+    public void checkpointCopy(DatabaseVersion original) {
+        DatabaseVersion content = ChangeLog.withoutSlots(original);
         Catalog catalog = content.catalog().withoutArchive();
         AccessControl access = catalog.access();
         version =

@@ -3,11 +3,13 @@ package org.tarndb.txn.recovery;
 import java.util.EnumSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCategory;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.journal.JournalRecord;
 import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.txn.capture.ChangeCapture;
 import org.tarndb.txn.commit.ChangeApplier;
 import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.commit.CommitRecord;
@@ -38,6 +40,9 @@ public final class Replay {
     private final SortSpace sorts;
     private final boolean follower;
 
+    /** Whether the change log is maintained. */
+    boolean captures = true;
+
     /**
      * @param sorts the space for large transactions and for rebuilding indexes
      * @param follower whether to leave the building of indexes to the background
@@ -61,8 +66,21 @@ public final class Replay {
             DatabaseVersion changed = follower
                     ? ChangeApplier.replay(version, commit.changes(), sorts)
                     : recover(version, commit.changes());
-            return new Commit(
-                    changed.withCommit(csn, CommitRecord.commitMicros(record)), commit.id(), commit.changes());
+            long micros = CommitRecord.commitMicros(record);
+            ChangeCapture capture = captures
+                    ? ChangeCapture.of(
+                            changed,
+                            commit.changes().catalogChanges(),
+                            commit.changes().writeSet(),
+                            sorts.stores())
+                    : null;
+            if (capture != null) {
+                if (!capture.isCurrent(version, changed)) {
+                    capture.read(version, changed, Cancellation.never());
+                }
+                changed = capture.install(version, changed, csn, micros);
+            }
+            return new Commit(changed.withCommit(csn, micros), commit.id(), commit.changes());
         } catch (TarnException | IllegalArgumentException e) {
             if (e instanceof TarnException error && ErrorCategory.of(error) == ErrorCategory.DATA) {
                 throw expressionError(csn, error);

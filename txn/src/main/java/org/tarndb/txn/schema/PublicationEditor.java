@@ -1,8 +1,12 @@
 package org.tarndb.txn.schema;
 
+import java.util.Objects;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.LogicalPublication;
 import org.tarndb.storage.catalog.PublicationDef;
+import org.tarndb.storage.catalog.StreamedTable;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -36,6 +40,7 @@ public final class PublicationEditor {
                 .containsKey(name)) {
             throw new TarnException(ErrorCode.DUPLICATE_OBJECT, "publication \"" + name + "\" already exists");
         }
+        requireUnusedName(name);
         for (TableDef table : spec.tables()) {
             statement.locks().lock(CatalogLocks.ofName(table.name()), LockMode.SHARE);
             statement.currentTable(table); // Fails if the table was dropped during the wait.
@@ -68,6 +73,48 @@ public final class PublicationEditor {
         statement.locks().lock(CatalogLocks.ofPublication(name), LockMode.EXCLUSIVE);
         require(name);
         statement.changeCatalog(new CatalogChange.DropPublication(name));
+    }
+
+    /** Locks a name, and returns the publication in PostgreSQL's form that has it, or null. */
+    public @Nullable LogicalPublication lockLogical(String name) {
+        statement.locks().lock(CatalogLocks.ofPublication(name), LockMode.EXCLUSIVE);
+        return latest().streams().publications().get(name);
+    }
+
+    /** Throws DUPLICATE_OBJECT if a publication of either kind has a locked name. */
+    public void requireUnusedName(String name) {
+        if (latest().publications().containsKey(name)
+                || latest().streams().publications().containsKey(name)) {
+            throw new TarnException(ErrorCode.DUPLICATE_OBJECT, "publication \"" + name + "\" already exists");
+        }
+    }
+
+    private Catalog latest() {
+        return new SchemaEditor(statement).latestCatalog();
+    }
+
+    /**
+     * Creates, replaces or drops a locked publication in PostgreSQL's form. Excludes the writers of a table whose rows
+     * the commit must capture, or whose open transactions may have combined operations that the publication separates.
+     */
+    public void putLogical(String name, @Nullable LogicalPublication publication) {
+        CatalogChange change = new CatalogChange.PutLogicalPublication(name, publication);
+        Catalog before = latest();
+        Catalog after = before.after(change);
+        boolean exists = before.streams().publications().containsKey(name);
+        if (publication != null && (exists || publication.isPartial())) {
+            for (TableDef table : before.tables()) {
+                if (!Objects.equals(route(before, table, name), route(after, table, name))) {
+                    new SchemaEditor(statement).lock(table, LockMode.SHARE);
+                }
+            }
+        }
+        statement.changeCatalog(change);
+    }
+
+    private static StreamedTable.@Nullable Route route(Catalog catalog, TableDef table, String publication) {
+        StreamedTable published = catalog.published(table.id());
+        return published == null ? null : published.route(publication);
     }
 
     private PublicationDef require(String name) {

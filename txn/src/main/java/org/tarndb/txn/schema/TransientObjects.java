@@ -11,6 +11,9 @@ import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.StatementJobDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.journal.Durability;
+import org.tarndb.storage.run.Pin;
+import org.tarndb.txn.capture.ChangeLog;
+import org.tarndb.txn.capture.Slot;
 import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.commit.CommitPipeline;
 import org.tarndb.txn.ddl.CatalogChange;
@@ -30,6 +33,10 @@ public final class TransientObjects {
         List<CatalogChange> changes = new ArrayList<>();
         Catalog catalog = pipeline.tip().catalog();
         List<TableDef> shadows = new ArrayList<>(catalog.shadows());
+        shadows.removeIf(shadow -> catalog.streams().ownsTable(shadow.id()));
+        try (Pin pin = pipeline.stores().pin()) {
+            changes.addAll(ChangeLog.removal(pipeline.tip(), Slot::temporary));
+        }
         for (TableDef table : catalog.tablesWithJobs()) {
             StatementJobDef statement = table.jobs().statement();
             if (statement != null) {

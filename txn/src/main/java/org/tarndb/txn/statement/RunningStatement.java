@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ChangeStreams;
 import org.tarndb.storage.catalog.ForeignKeyReference;
 import org.tarndb.storage.catalog.RowText;
 import org.tarndb.storage.catalog.SchemaObject;
@@ -499,6 +500,12 @@ public final class RunningStatement {
         Catalog before = catalog();
         if (!createsHiddenSchema && before.hasSchema(Catalog.PG_TOAST)) {
             HiddenSchema.requireUntouched(change, before, before.after(change));
+        }
+        if (change instanceof CatalogChange.DropSchema drop) {
+            catalog().streams().requireUnlisted(drop.name());
+        } else if (change instanceof CatalogChange.AlterTable
+                && !catalog().streams().publications().isEmpty()) {
+            ChangeStreams.requireUsedColumns(catalog(), catalog().after(change), change.tableId());
         }
         transaction.setChanges(transaction.changes().with(change));
     }

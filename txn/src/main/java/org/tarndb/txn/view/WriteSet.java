@@ -186,7 +186,13 @@ public final class WriteSet {
             TableVersion newer = after.table(tableId(i));
             indexBytes += older == null || newer == null ? 0 : newer.indexGrowthBytes(older);
         }
-        return Math.max(writtenBytes, indexBytes);
+        long logId = after.catalog().streams().logId();
+        TableVersion log = logId == 0 ? null : after.table(logId);
+        TableVersion earlier = logId == 0 ? null : before.table(logId);
+        long logBytes = log == null || earlier == null
+                ? 0
+                : log.rows().heapBytes() - earlier.rows().heapBytes();
+        return Math.max(writtenBytes, indexBytes) + Math.max(0, logBytes);
     }
 
     /** Returns the cumulative size of all rows that have been written, including those overwritten or spilled since. */

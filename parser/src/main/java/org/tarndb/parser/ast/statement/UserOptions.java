@@ -19,10 +19,11 @@ public record UserOptions(
         @Nullable Boolean createRole,
         @Nullable Boolean inherit,
         @Nullable Boolean bypassRls,
+        @Nullable Boolean replication,
         Position position)
         implements Node {
     public boolean changesAttributes() {
-        return Stream.of(superuser, login, createDb, createRole, inherit, bypassRls)
+        return Stream.of(superuser, login, createDb, createRole, inherit, bypassRls, replication)
                 .anyMatch(Objects::nonNull);
     }
 

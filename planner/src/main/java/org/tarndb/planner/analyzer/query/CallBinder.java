@@ -59,7 +59,9 @@ final class CallBinder {
         }
         List<String> names = new ArrayList<>();
         for (Expression argument : node.arguments()) {
-            if (argument instanceof NamedArgument named) {
+            // As in PostgreSQL, VARIADIC selects the overload that takes the array.
+            if (argument instanceof NamedArgument named
+                    && !(kind == CallKind.SET_RETURNING && named.name() == null && named.variadic())) {
                 if (kind != CallKind.SET_RETURNING || named.name() == null || named.variadic()) {
                     throw StatementErrors.unsupported("a named argument of this function", named);
                 }

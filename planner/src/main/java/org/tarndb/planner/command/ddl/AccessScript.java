@@ -124,6 +124,7 @@ final class AccessScript {
                 + (user.administrator() ? " SUPERUSER" : "") + (user.canLogIn() ? "" : " NOLOGIN")
                 + (user.createsDatabases() ? " CREATEDB" : "") + (user.createsRoles() ? " CREATEROLE" : "")
                 + (user.noInherit() ? " NOINHERIT" : "") + (user.bypassesRowSecurity() ? " BYPASSRLS" : "")
+                + (user.replicates() ? " REPLICATION" : "")
                 + (user.verifier() == null ? "" : " PASSWORD '" + user.verifier() + "'"));
     }
 

@@ -221,6 +221,7 @@ public final class DdlScript {
         script.statements.addAll(script.policies);
         script.addRefreshes(); // They need the privileges of the owners.
         catalog.publications().values().forEach(script::addPublication);
+        script.statements.addAll(PublicationCommands.dump(catalog));
         // Properties come last, so that loading does not retain history.
         for (DatabaseProperty property : DatabaseProperty.values()) {
             String value = catalog.withoutArchive().property(property);

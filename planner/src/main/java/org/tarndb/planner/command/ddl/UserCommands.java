@@ -88,6 +88,7 @@ public final class UserCommands {
     private static void requireAttributes(Authorizer user, UserOptions options, Predicate<@Nullable Boolean> isSet) {
         if (isSet.test(options.superuser())
                 || (isSet.test(options.createDb()) && !user.hasAttribute(UserDef::createsDatabases))
+                || (isSet.test(options.replication()) && !user.hasAttribute(UserDef::replicates))
                 || (isSet.test(options.bypassRls()) && !user.hasAttribute(UserDef::bypassesRowSecurity))) {
             user.requireAdministrator("change an attribute that the current role lacks");
         }
@@ -100,7 +101,7 @@ public final class UserCommands {
         AccessEditor access = ddl.schema().access();
         long role = access.createUser(id -> apply(
                 ddl,
-                new UserDef(id, "", false, false, null, false, false, false, false, List.of(), ""),
+                new UserDef(id, "", false, false, null, false, false, false, false, false, List.of(), ""),
                 node.name(),
                 options));
         if (!user.isAdministrator()) {
@@ -173,6 +174,7 @@ public final class UserCommands {
                 Objects.requireNonNullElse(options.createRole(), user.createsRoles()),
                 options.inherit() == null ? user.noInherit() : !options.inherit(),
                 Objects.requireNonNullElse(options.bypassRls(), user.bypassesRowSecurity()),
+                Objects.requireNonNullElse(options.replication(), user.replicates()),
                 user.settings(),
                 user.comment());
     }

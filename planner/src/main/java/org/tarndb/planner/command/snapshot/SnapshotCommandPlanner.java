@@ -313,7 +313,10 @@ public final class SnapshotCommandPlanner {
                 finishPendingCommits(name, session, publication, catalog);
             }
             session.write(scope -> {
-                if (!node.ifExists() || scope.view().catalog().publications().containsKey(name)) {
+                if (scope.schema().publications().lockLogical(name) != null) {
+                    scope.schema().publications().putLogical(name, null);
+                } else if (!node.ifExists()
+                        || scope.view().catalog().publications().containsKey(name)) {
                     scope.schema().publications().drop(name);
                 }
             });

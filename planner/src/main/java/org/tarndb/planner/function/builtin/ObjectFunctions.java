@@ -669,10 +669,7 @@ final class ObjectFunctions implements FunctionLibrary {
                 "Empty: taking a snapshot never waits.",
                 a -> List.of());
         d.scalar("pg_tablespace_location(oid) -> text", "An empty string.", a -> "");
-        d.scalar(
-                "pg_relation_is_publishable(regclass) -> boolean",
-                "False: there is no logical replication.",
-                a -> false);
+
         d.setReturning(
                 "pg_available_extensions() -> table(name text, default_version text, comment text)",
                 "The extensions on the class path.",

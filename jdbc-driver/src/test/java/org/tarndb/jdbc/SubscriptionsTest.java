@@ -1,0 +1,184 @@
+package org.tarndb.jdbc;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.tarndb.planner.api.ChangeListener;
+import org.tarndb.planner.api.CommittedTransaction;
+import org.tarndb.planner.api.Subscription;
+import org.tarndb.storage.error.TarnException;
+
+/** Tests of the Java API for change streams. */
+class SubscriptionsTest {
+    private static final List<String> TABLES = List.of("t");
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
+
+    private final List<String> received = new CopyOnWriteArrayList<>();
+    private volatile long position;
+
+    @TempDir
+    Path directory;
+
+    private Connection open(String name) throws SQLException {
+        return DriverManager.getConnection("jdbc:tarn:" + directory.resolve(name) + ";sync=off");
+    }
+
+    private static void run(Connection connection, String sql) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            statement.execute(sql);
+        }
+    }
+
+    private void receive(CommittedTransaction transaction) {
+        transaction.forEach(change -> received.add(
+                change.kind() + " " + change.before().values() + change.after().values()));
+        position = transaction.position();
+    }
+
+    /** Runs the named subscription until it is current, and returns what it has received. */
+    private String catchUp(Connection connection, long start) throws Exception {
+        received.clear();
+        try (Subscription subscription =
+                connection.unwrap(Subscriptions.class).subscribe("s", TABLES, start, this::receive)) {
+            assertTrue(subscription.awaitCurrent(TIMEOUT));
+        }
+        return String.join("; ", received);
+    }
+
+    private void create(Connection connection) throws Exception {
+        run(connection, "CREATE TABLE t (id int PRIMARY KEY, day date); INSERT INTO t VALUES (1, '2020-01-02')");
+        assertEquals("TRUNCATE [][]; INSERT [][1, 2020-01-02]", catchUp(connection, 0));
+    }
+
+    @Test
+    void resumesAfterReopenAndFollowsName() throws Exception {
+        try (Connection connection = open("db")) {
+            create(connection);
+            run(connection, "UPDATE t SET day = NULL");
+        }
+        try (Connection connection = open("db")) {
+            assertEquals("UPDATE [1, 2020-01-02][1, null]", catchUp(connection, position));
+            run(connection, "CREATE TABLE u AS SELECT 5 AS n");
+            run(connection, "ALTER TABLE t RENAME TO old");
+            run(connection, "ALTER TABLE u RENAME TO t");
+            run(connection, "ALTER TABLE t ADD note text");
+            assertEquals("TRUNCATE [][]; INSERT [][5]; DEFINITION [][]", catchUp(connection, 0));
+        }
+    }
+
+    @Test
+    void repeatsTransactionAfterListenerFails() throws Exception {
+        try (Connection connection = open("db")) {
+            create(connection);
+            CountDownLatch committed = new CountDownLatch(1);
+            CompletableFuture<Throwable> failure = new CompletableFuture<>();
+            Subscription failing = connection.unwrap(Subscriptions.class).subscribe("s", TABLES, new ChangeListener() {
+                @Override
+                public void onTransaction(CommittedTransaction transaction) throws Exception {
+                    committed.await();
+                    throw new IOException("unavailable");
+                }
+
+                @Override
+                public void onError(Throwable error) {
+                    failure.complete(error);
+                }
+            });
+            run(connection, "INSERT INTO t VALUES (2)");
+            run(connection, "DELETE FROM t WHERE id = 2");
+            committed.countDown();
+            assertEquals("unavailable", failure.get().getMessage());
+            assertThrows(TarnException.class, () -> failing.awaitCurrent(TIMEOUT));
+            assertEquals("INSERT [][2, null]; DELETE [2, null][]", catchUp(connection, 0));
+        }
+    }
+
+    @Test
+    void rejectsPositionBeforeAcknowledgedChanges() throws Exception {
+        try (Connection connection = open("db")) {
+            create(connection);
+            long first = position;
+            run(connection, "SELECT pg_logical_emit_message(true, 'not', 'delivered')");
+            assertEquals("", catchUp(connection, first));
+            run(connection, "DELETE FROM t");
+            assertEquals("DELETE [1, 2020-01-02][]", catchUp(connection, first));
+            assertEquals(
+                    "55000",
+                    assertThrows(SQLException.class, () -> catchUp(connection, first))
+                            .getSQLState());
+        }
+    }
+
+    @Test
+    void remembersPositionThatConsumerHasPassed() throws Exception {
+        try (Connection connection = open("db")) {
+            create(connection);
+            long first = position;
+            run(connection, "DELETE FROM t");
+            ResultSet head =
+                    connection.createStatement().executeQuery("SELECT pg_wal_lsn_diff(pg_current_wal_lsn(), '0/0')");
+            assertTrue(head.next());
+            assertEquals("", catchUp(connection, head.getLong(1)));
+            assertEquals(
+                    "55000",
+                    assertThrows(SQLException.class, () -> catchUp(connection, first))
+                            .getSQLState());
+        }
+    }
+
+    @Test
+    void dropsUnnamedSubscriptionWithConnection() throws Exception {
+        try (Connection connection = open("db")) {
+            run(connection, "CREATE TABLE t (id int)");
+            try (Connection other = open("db")) {
+                assertTrue(other.unwrap(Subscriptions.class)
+                        .subscribe(TABLES, this::receive)
+                        .awaitCurrent(TIMEOUT));
+            }
+            assertFalse(connection
+                    .createStatement()
+                    .executeQuery("TABLE pg_replication_slots")
+                    .next());
+        }
+    }
+
+    @Test
+    void rejectsSlotInCopyOfDirectory() throws Exception {
+        try (Connection connection = open("db")) {
+            create(connection);
+        }
+        try (Stream<Path> files = Files.walk(directory.resolve("db"))) {
+            for (Path file : files.toList()) {
+                Files.copy(
+                        file,
+                        directory
+                                .resolve("copy")
+                                .resolve(directory.resolve("db").relativize(file)));
+            }
+        }
+        try (Connection connection = open("copy")) {
+            assertEquals(
+                    "55000",
+                    assertThrows(SQLException.class, () -> catchUp(connection, 0))
+                            .getSQLState());
+        }
+    }
+}

@@ -1,0 +1,32 @@
+package org.tarndb.planner.api;
+
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A change to a subscribed table. A row maps the column names, in their order, to the values that {@code
+ * ResultSet.getObject} would return.
+ *
+ * @param columns the names of the table's columns
+ * @param before the old row of an update or deletion, and otherwise an empty map
+ * @param after the new row of an insertion or update, and otherwise an empty map
+ */
+public record RowChange(
+        Kind kind,
+        String schema,
+        String table,
+        List<String> columns,
+        Map<String, @Nullable Object> before,
+        Map<String, @Nullable Object> after) {
+    /** The kinds of changes. An update of the primary key is a deletion and an insertion. */
+    public enum Kind {
+        INSERT,
+        UPDATE,
+        DELETE,
+        /** The table is empty, apart from the insertions that follow. */
+        TRUNCATE,
+        /** The table has other columns. A new one is NULL in the rows for which no update follows. */
+        DEFINITION
+    }
+}

@@ -1,0 +1,103 @@
+package org.tarndb.storage.catalog;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.format.Stored;
+
+/**
+ * The part of a catalog that defines change streams. Immutable. See docs/internals/change-streams.md.
+ *
+ * @param logId the hidden table that holds the slots and their changes, or 0 if there is no slot
+ *
+ */
+public record ChangeStreams(
+        @Stored(1) SortedMap<String, LogicalPublication> publications,
+        @Stored(2) long logId) {
+    public static final ChangeStreams NONE = new ChangeStreams(new TreeMap<>(), 0);
+
+    /** The table ID under which a write set passes notes to its commit. No version has such a table. */
+    public static final long NOTES_ID = 0;
+
+    public ChangeStreams {
+        publications = Collections.unmodifiableSortedMap(new TreeMap<>(publications));
+    }
+
+    /** Returns the name of the hidden publication of a slot, which no identifier can equal. */
+    public static String publicationOfSlot(String slot) {
+        return "\0" + slot;
+    }
+
+    public boolean hasLog() {
+        return logId != 0;
+    }
+
+    public boolean ownsTable(long tableId) {
+        return hasLog() && tableId == logId;
+    }
+
+    /** Returns a copy with a publication added or replaced, or removed if it is null. */
+    public ChangeStreams with(String name, @Nullable LogicalPublication publication) {
+        SortedMap<String, LogicalPublication> changed = new TreeMap<>(publications);
+        changed.compute(name, (same, old) -> publication);
+        return new ChangeStreams(changed, logId);
+    }
+
+    /** Returns the publications that users have created. */
+    public SortedMap<String, LogicalPublication> visiblePublications() {
+        SortedMap<String, LogicalPublication> visible = new TreeMap<>(publications);
+        visible.values().removeIf(LogicalPublication::isHidden);
+        return visible;
+    }
+
+    /** Rejects a change that drops a column of a column list or row filter, or changes the type of the latter. */
+    public static void requireUsedColumns(Catalog before, Catalog after, long tableId) {
+        TableDef old = before.table(tableId);
+        TableDef table = after.table(tableId);
+        after.streams().publications.forEach((name, publication) -> {
+            LogicalPublication.Member member = publication.member(tableId);
+            if (member == null || old == null || table == null) {
+                return;
+            }
+            List<ColumnDef> filtered =
+                    member.filter() == null ? List.of() : member.filter().columns(old);
+            for (int i = 0; i < old.columns().size(); i++) {
+                ColumnDef column = old.columns().get(i);
+                int ordinal = table.ordinalOfNumber(old.columnNumber(i));
+                if (ordinal < 0
+                        && (filtered.contains(column) || member.columnNumbers().contains(old.columnNumber(i)))) {
+                    throw new TarnException(
+                                    ErrorCode.DEPENDENT_OBJECTS,
+                                    "cannot drop column \"" + column.name() + "\" because publication \"" + name
+                                            + "\" uses it")
+                            .withHint("Change the publication first.");
+                }
+                if (filtered.contains(column)
+                        && !table.columns().get(ordinal).type().equals(column.type())) {
+                    throw new TarnException(
+                                    ErrorCode.FEATURE_NOT_SUPPORTED,
+                                    "cannot alter type of a column used by a publication WHERE clause")
+                            .withDetail("Publication \"" + name + "\" depends on column \"" + column.name() + "\".");
+                }
+            }
+        });
+    }
+
+    /** Rejects dropping or renaming a listed schema that has no ID of its own, which a publication could not follow. */
+    public void requireUnlisted(String schema) {
+        publications.forEach((name, publication) -> {
+            if (Objects.equals(publication.schemas().get(schema), 0L)) {
+                throw new TarnException(
+                                ErrorCode.DEPENDENT_OBJECTS,
+                                "cannot drop or rename schema \"" + schema + "\" because publication \"" + name
+                                        + "\" lists it")
+                        .withHint("Change the publication first.");
+            }
+        });
+    }
+}
