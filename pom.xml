@@ -1125,6 +1125,8 @@
       <modules>
         <!-- Quarkus builds its application even if a tag excludes the tests. -->
         <module>testing/quarkus</module>
+        <!-- Debezium needs Kafka Connect, which is a large download. -->
+        <module>testing/debezium</module>
       </modules>
       <properties>
         <test.excluded.groups>nightly | application</test.excluded.groups>

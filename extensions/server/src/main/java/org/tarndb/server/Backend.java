@@ -35,6 +35,7 @@ final class Backend {
     private volatile long terminatedNanos;
     private volatile @Nullable RemoteSession session;
     private volatile @Nullable QueryProcessor queries;
+    private volatile @Nullable ReplicationCommands replication;
     private volatile byte @Nullable [] cancelKey;
 
     // Confined to the watchdog thread
@@ -121,6 +122,8 @@ final class Backend {
         startup.settings().forEach(opened::setDefault);
         if (startup.replication()) {
             opened.session().slots().authorize();
+            replication = new ReplicationCommands(
+                    opened, transport, env, task -> helpers.start(group.threadName("feedback"), task));
         }
         byte[] key = Scram.randomBytes(startup.cancelKeyLength());
         cancelKey = key;
@@ -131,10 +134,7 @@ final class Backend {
                 permit,
                 new Notices(opened, transport, group::nanoTime),
                 task -> helpers.start(group.threadName("notifications"), task),
-                startup.replication()
-                        ? new ReplicationCommands(
-                                opened, transport, env, task -> helpers.start(group.threadName("feedback"), task))
-                        : null);
+                replication);
         queries = processor;
         processor.run();
     }
@@ -165,6 +165,11 @@ final class Backend {
         QueryProcessor processor = queries;
         if (processor == null && nowNanos - connectedNanos > timeoutNanos) {
             terminate(new TarnException(ErrorCode.QUERY_TIMEOUT, "canceling authentication due to timeout"));
+        }
+        ReplicationCommands commands = replication;
+        if (commands != null && commands.hasTimedOut(nowNanos)) {
+            terminate(new TarnException(
+                    ErrorCode.CONNECTION_CLOSED, "terminating walsender process due to replication timeout"));
         }
         boolean writing = transport.isWriting();
         boolean reading = transport.isReading();

@@ -53,7 +53,7 @@ final class ReplicationCommands {
     private Slots.@Nullable Created exported;
 
     /** The last stream, until the connection has taken over the message that ended its input. */
-    private @Nullable ReplicationStream stream;
+    private volatile @Nullable ReplicationStream stream;
 
     ReplicationCommands(RemoteSession remote, Transport transport, Env env, Executor threads) {
         this.remote = remote;
@@ -71,6 +71,12 @@ final class ReplicationCommands {
     /** Returns whether another thread may be reading the client's messages. */
     boolean isReading() {
         return stream != null;
+    }
+
+    /** See {@link ReplicationStream#hasTimedOut}. */
+    boolean hasTimedOut(long nowNanos) {
+        ReplicationStream current = stream;
+        return current != null && current.hasTimedOut(nowNanos);
     }
 
     /** Reads the next message, and returns its type. */
@@ -209,15 +215,11 @@ final class ReplicationCommands {
         if (name == null || !accept("logical")) {
             throw physicalReplicationError();
         }
-        String position = word();
-        if (!position.matches("\\p{XDigit}{1,8}/\\p{XDigit}{1,8}")) {
-            throw syntaxError();
-        }
+        long position = SystemType.parseLsn((String) SystemType.LSN.parse(word(), ZoneOffset.UTC));
         PgOutput encoder = new PgOutput(
                 options(), remote.session().zone(), remote.session().style());
-        try (SlotReader reader = slots.open(name, encoder.publications(), SystemType.parseLsn(position))) {
-            ReplicationStream started = new ReplicationStream(
-                    transport, env, reader, encoder, remote.session().newCancellation());
+        try (SlotReader reader = slots.open(name, encoder.publications(), position)) {
+            ReplicationStream started = new ReplicationStream(transport, env, reader, encoder, remote);
             threads.execute(started::receive);
             stream = started;
             started.send();

@@ -4,7 +4,9 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import org.tarndb.planner.api.PgOutput;
+import org.tarndb.planner.api.RemoteSession;
 import org.tarndb.planner.api.ValueEncoder;
 import org.tarndb.server.protocol.MessageReader;
 import org.tarndb.server.protocol.MessageWriter;
@@ -17,14 +19,13 @@ import org.tarndb.txn.stream.StreamTransaction;
 
 /**
  * The two directions of START_REPLICATION. The connection's thread sends the changes, and a second thread receives the
- * client's status updates, so that neither direction can block the other.
+ * client's status updates, so that neither direction can block the other. The watchdog keeps the time.
  */
 final class ReplicationStream implements PgOutput.Sink<IOException> {
+    /** The longest silence of a client before it is asked to report. */
     private static final long KEEPALIVE_NANOS = TimeUnit.SECONDS.toNanos(10);
-    private static final long POLL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /** The time in which a client must answer a keepalive that requests a reply. */
-    private static final long REPLY_NANOS = TimeUnit.MINUTES.toNanos(1);
+    private static final long POLL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /** The shortest time between acknowledgments, each of which is a commit. */
     private static final long ACKNOWLEDGE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -32,88 +33,130 @@ final class ReplicationStream implements PgOutput.Sink<IOException> {
     /** The size of a status update: its type, three positions, the time, and whether to reply. */
     private static final int STATUS_BYTES = 2 + 4 * Long.BYTES;
 
+    /** The progress of a request for a status update. */
+    private enum Ping {
+        NONE,
+        DUE,
+        SENT
+    }
+
+    private final Transport transport;
     private final MessageReader in;
     private final MessageWriter out;
     private final Env env;
     private final SlotReader reader;
     private final PgOutput encoder;
     private final Cancellation cancellation;
+    private final long timeoutNanos;
     private final Signal inputEnded = new Signal();
+    private final AtomicReference<Ping> ping = new AtomicReference<>(Ping.NONE);
     private volatile long flushed;
     private volatile boolean replyRequested;
-    private volatile boolean awaitsReply;
-    private long replyDeadlineNanos;
+    private volatile boolean sending = true;
+    private volatile long heardNanos;
+    private volatile long pingedNanos;
 
     /** The type of the first message that is not CopyData, or 0 if the input has failed. */
     private volatile char lastMessage;
 
+    /** The end of the last whole transaction. A client may acknowledge the position of a keepalive. */
+    private long sent;
+
     private long acknowledged;
     private long nowMicros;
 
-    ReplicationStream(Transport transport, Env env, SlotReader reader, PgOutput encoder, Cancellation cancellation) {
+    ReplicationStream(Transport transport, Env env, SlotReader reader, PgOutput encoder, RemoteSession remote) {
+        this.transport = transport;
         this.in = transport.in();
         this.out = transport.out();
         this.env = env;
         this.reader = reader;
         this.encoder = encoder;
-        this.cancellation = cancellation;
+        this.cancellation = remote.session().newCancellation();
+        this.timeoutNanos = remote.senderTimeoutNanos();
+        this.heardNanos = env.clock().nanoTime();
+        this.sent = reader.position();
     }
 
-    /** Sends transactions until the client ends the stream. */
+    /** Sends transactions until the client sends CopyDone. Throws IOException if the connection ends instead. */
     void send() throws IOException {
-        out.begin('W').int8(0).int16(0).end(); // CopyBothResponse
-        out.flush();
+        try {
+            out.begin('W').int8(0).int16(0).end(); // CopyBothResponse
+            out.flush();
+            sendTransactions();
+            acknowledge();
+        } finally {
+            sending = false;
+        }
+        if (lastMessage != 'c') {
+            throw new EOFException("connection to client lost");
+        }
+    }
+
+    private void sendTransactions() throws IOException {
         long reported = 0;
-        long keepaliveNanos = env.clock().deadlineAfter(KEEPALIVE_NANOS);
         long acknowledgeNanos = env.clock().nanoTime();
         while (!inputEnded.isSet()) {
             cancellation.throwIfCancelled();
-            long nowNanos = env.clock().nanoTime();
+            if (flushed != acknowledged && env.clock().nanoTime() - acknowledgeNanos >= 0) {
+                acknowledge();
+                acknowledgeNanos = env.clock().deadlineAfter(ACKNOWLEDGE_NANOS);
+            }
             nowMicros = DateTimes.toMicros(env.clock().now()) - ValueEncoder.EPOCH_MICROS;
-            if (nowNanos - acknowledgeNanos >= 0 && acknowledge()) {
-                acknowledgeNanos = nowNanos + ACKNOWLEDGE_NANOS;
-            }
-            if (awaitsReply && nowNanos - replyDeadlineNanos > 0) {
-                throw new EOFException("replication client has not replied");
-            }
             StreamTransaction next = reader.next();
             if (next != null) {
                 encoder.write(next, this);
             }
-            // A client may acknowledge the position of a keepalive, so it follows only whole transactions.
-            if (replyRequested || nowNanos - keepaliveNanos >= 0 || (next == null && reader.position() != reported)) {
-                boolean asks = !awaitsReply && nowNanos - keepaliveNanos >= 0;
-                if (asks) {
-                    awaitsReply = true;
-                    replyDeadlineNanos = env.clock().deadlineAfter(REPLY_NANOS);
-                }
-                replyRequested = false;
-                reported = reader.position();
-                keepaliveNanos = nowNanos - keepaliveNanos >= 0 ? nowNanos + KEEPALIVE_NANOS : keepaliveNanos;
-                out.begin('d')
-                        .int8('k')
-                        .int64(reported)
-                        .int64(nowMicros)
-                        .int8(asks ? 1 : 0)
-                        .end();
-                out.flush();
+            sent = reader.position();
+            if (isKeepaliveDue() || (next == null && sent != reported)) {
+                sendKeepalive();
+                reported = sent;
             }
             if (next == null && !inputEnded.isSet()) {
                 reader.await(flushed == acknowledged ? POLL_NANOS : ACKNOWLEDGE_NANOS);
             }
         }
-        acknowledge();
     }
 
-    /** Returns whether the client has reported a new position. */
-    private boolean acknowledge() {
-        long position = flushed;
-        if (position == acknowledged) {
+    private boolean isKeepaliveDue() {
+        return replyRequested || ping.get() == Ping.DUE;
+    }
+
+    private void sendKeepalive() throws IOException {
+        replyRequested = false;
+        boolean asks = ping.get() == Ping.DUE;
+        if (asks) {
+            pingedNanos = env.clock().nanoTime();
+            ping.compareAndSet(Ping.DUE, Ping.SENT);
+        }
+        out.begin('d').int8('k').int64(sent).int64(nowMicros).int8(asks ? 1 : 0).end();
+        out.flush();
+    }
+
+    /**
+     * Asks a silent client to report, and returns whether it has exceeded {@code wal_sender_timeout}. The time in which
+     * the server could not ask does not count, unless the client has stopped reading. Thread-safe.
+     */
+    boolean hasTimedOut(long nowNanos) {
+        long silentNanos = nowNanos - heardNanos;
+        boolean isLimited = timeoutNanos > 0;
+        if (silentNanos > (isLimited ? Math.min(KEEPALIVE_NANOS, timeoutNanos / 2) : KEEPALIVE_NANOS)
+                && ping.compareAndSet(Ping.NONE, Ping.DUE)) {
+            reader.wake();
             return false;
         }
-        reader.acknowledge(position);
-        acknowledged = position;
-        return true;
+        return sending
+                && isLimited
+                && silentNanos > timeoutNanos
+                && (ping.get() == Ping.SENT ? nowNanos - pingedNanos > timeoutNanos / 2 : transport.isWriting());
+    }
+
+    private void acknowledge() {
+        long position = flushed;
+        if (position != acknowledged) {
+            reader.acknowledge(position);
+            acknowledged = position;
+        }
     }
 
     @Override
@@ -126,6 +169,9 @@ final class ReplicationStream implements PgOutput.Sink<IOException> {
         cancellation.throwIfCancelled();
         try {
             out.end();
+            if (isKeepaliveDue()) {
+                sendKeepalive();
+            }
         } catch (IOException e) {
             acknowledge(); // The client may have disconnected right after its last update.
             throw e;
@@ -138,7 +184,8 @@ final class ReplicationStream implements PgOutput.Sink<IOException> {
             byte[] status = new byte[STATUS_BYTES];
             char type;
             while ((type = in.next(QueryProcessor.MESSAGE_TYPES)) == 'd') {
-                awaitsReply = false;
+                heardNanos = env.clock().nanoTime();
+                ping.set(Ping.NONE);
                 int length = 0;
                 for (int count;
                         length < STATUS_BYTES

@@ -51,6 +51,9 @@ public interface RemoteSession extends AutoCloseable {
     /** Returns how long the client may stay idle in the current state, or 0 for no limit. */
     long idleTimeoutNanos();
 
+    /** Returns how long the client of a change stream may stay silent, or 0 for no limit. */
+    long senderTimeoutNanos();
+
     /** Reports a wait for memory as the current step, and returns a token that is canceled like a statement's. */
     Cancellation beginMemoryWait();
 

@@ -148,6 +148,11 @@ public final class DefaultRemoteSession implements RemoteSession, ClientConnecti
     }
 
     @Override
+    public long senderTimeoutNanos() {
+        return session.settings().durationNanos("wal_sender_timeout");
+    }
+
+    @Override
     public long idleTimeoutNanos() {
         return (transaction.isInBlock() ? idleInTransactionTimeoutNanos : idleTimeoutNanos).getAsLong();
     }

@@ -358,6 +358,11 @@ public final class SessionSettings {
         return nanos::get;
     }
 
+    /** Returns the current value of a time limit. */
+    public long durationNanos(String name) {
+        return parseDuration(name, Objects.requireNonNull(get(name)));
+    }
+
     /** Returns the application name. Thread-safe. */
     public String applicationName() {
         return applicationName;

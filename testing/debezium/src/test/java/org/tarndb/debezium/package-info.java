@@ -1,0 +1,5 @@
+/** Tests with Debezium. */
+@NullMarked
+package org.tarndb.debezium;
+
+import org.jspecify.annotations.NullMarked;
