@@ -137,6 +137,9 @@ const scenarios = {
     await run("LISTEN news; NOTIFY news, 'hello'; SELECT 1; UNLISTEN news");
     await see('#results p', 'channel "news": hello');
 
+    await sql('CREATE PUBLICATION p FOR TABLE t');
+    await sql("SELECT * FROM pg_create_logical_replication_slot('relay', 'pgoutput')");
+    await sql('UPDATE t SET id = id');
     await sql('SELECT pg_advisory_lock(42)');
     await enter('query', 'BEGIN; DELETE FROM t; SELECT pg_advisory_lock(42); COMMIT');
     await press('Run');
@@ -144,6 +147,7 @@ const scenarios = {
     await see('[aria-label="Lock waits"] td', 'advisory');
     await see('[aria-label="Sessions in a transaction"] td', 'in progress');
     await see('[aria-label=Storage] td', 'public.invoice');
+    await see('[aria-label="Replication slots"] tr', /^relayidle[1-9]\d* B.*[1-9][\d.,]* m?s$/);
     await page.screenshot({ path: 'target/screenshots/activity.png', fullPage: true });
     await open('Query');
     await press('Cancel');

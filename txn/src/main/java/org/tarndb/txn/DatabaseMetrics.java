@@ -1,8 +1,11 @@
 package org.tarndb.txn;
 
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.tarndb.storage.journal.Journal;
 import org.tarndb.storage.metrics.Metrics;
+import org.tarndb.storage.type.DateTimes;
 import org.tarndb.txn.job.JobStatus;
 import org.tarndb.txn.stream.Slots;
 
@@ -35,6 +38,8 @@ final class DatabaseMetrics {
                         .mapToLong(Slots.Status::retainedBytes)
                         .max()
                         .orElse(0));
+        metrics.gauge(
+                "slots.lag", Metrics.NANOSECONDS, "Age of the oldest commit in a backlog", () -> lagNanos(runtime));
         metrics.gauge(
                 "slots.lost",
                 "slots",
@@ -89,6 +94,14 @@ final class DatabaseMetrics {
                 "Journal records written",
                 () -> journal.statistics().bytes());
         metrics.gauge("journal.size", Metrics.BYTES, "Size of the journal files", journal::sizeBytes);
+    }
+
+    private static long lagNanos(DatabaseRuntime runtime) {
+        long nowMicros = DateTimes.toMicros(runtime.env.clock().now());
+        long oldestMicros = runtime.slots.list().stream()
+                .mapToLong(status -> Objects.requireNonNullElse(status.oldestMicros(), nowMicros))
+                .reduce(nowMicros, Math::min);
+        return TimeUnit.MICROSECONDS.toNanos(nowMicros - oldestMicros);
     }
 
     private static Stream<JobStatus> runningJobs(DatabaseRuntime runtime) {

@@ -29,6 +29,10 @@ const REPORTS = {
       engine AS "Engine", entries AS "Entries:number", memory_bytes AS "Memory:size", disk_bytes AS "Disk:size",
       runs AS "Runs:number", compaction_debt_bytes AS "To compact:size"
     FROM information_schema.tarn_storage ORDER BY memory_bytes + disk_bytes DESC`,
+  'Replication slots': `
+    SELECT slot_name AS "Slot", lower(state) AS "State", retained_bytes AS "Backlog:size", limit_bytes AS "Limit:size",
+      greatest(0, extract(epoch FROM clock_timestamp() - oldest_commit) * 1000000)::bigint AS "Lag:micros"
+    FROM information_schema.tarn_replication_slots ORDER BY slot_name`,
   'Cluster nodes': `
     SELECT node AS "Node", address AS "Address", lower(role) AS "Role", term AS "Term:number", csn AS "Commit:number",
       lag_entries AS "Lag:number", error AS "Error"

@@ -61,6 +61,27 @@ class TarnMetricsTest {
     }
 
     @Test
+    void measuresBacklogOfReplicationSlots(@TempDir Path directory) throws SQLException {
+        DataSource dataSource = new TarnDataSource("jdbc:tarn:" + directory);
+        try (Connection connection = dataSource.getConnection();
+                Statement statement = connection.createStatement()) {
+            new TarnMetrics(dataSource, Tags.empty()).bindTo(registry);
+            statement.execute("CREATE TABLE t (v text); CREATE PUBLICATION p FOR TABLE t");
+            statement.execute("SELECT * FROM pg_create_logical_replication_slot('s', 'pgoutput')");
+            statement.execute("INSERT INTO t VALUES (repeat('x', 1000))");
+            statement.execute("SELECT pg_sleep(0.01)");
+            assertTrue(value("slots.retained") > 1000);
+            assertTrue(value("slots.lag") >= 0.01 && value("slots.lag") < 1000);
+            statement.execute("SELECT * FROM pg_replication_slot_advance('s', pg_current_wal_lsn())");
+            assertEquals(0, value("slots.retained") + value("slots.lag") + value("slots.lost"));
+            statement.execute("SET DATABASE max_slot_wal_keep_size '1MB'");
+            statement.execute("INSERT INTO t SELECT repeat(md5(i::text), 30) FROM generate_series(1, 2000) i");
+            statement.execute("INSERT INTO t VALUES ('x')");
+            assertEquals(1, value("slots.lost"));
+        }
+    }
+
+    @Test
     void followsDatabaseThatIsReopened(@TempDir Path directory) throws SQLException {
         DataSource dataSource = new TarnDataSource("jdbc:tarn:" + directory);
         new TarnMetrics(dataSource, Tags.empty()).bindTo(registry);

@@ -4,17 +4,23 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.tarndb.server.TestServer.run;
 
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Random;
 import java.util.StringJoiner;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -23,10 +29,52 @@ import org.junit.jupiter.api.io.TempDir;
 import org.tarndb.storage.testkit.ExternalPrograms;
 import org.tarndb.storage.testkit.PostgresServer;
 import org.tarndb.storage.testkit.Sweep;
+import org.tarndb.storage.testkit.TypeSamples;
 
 /** Tests change streams against PostgreSQL as a reference and as a subscriber, and against {@code pg_recvlogical}. */
 @Tag("interop")
 class ChangeStreamInteropTest {
+    /** The common types, which {@link TypeSamples} lacks, and their values. */
+    private static final List<String> VALUES = List.of(
+            "boolean=t|f",
+            "smallint=-32768|7",
+            "bigint=-9223372036854775808|0|9223372036854775807",
+            "real=-0|1.1|NaN|3.4e38",
+            "float8=-Infinity|0.1|1e-320|1e15",
+            "char(4)=|a|ü 😀",
+            "text=| a |\\N",
+            "name=n",
+            "\"char\"=x",
+            "oid=0|4294967295",
+            "bytea=|\\x00ff",
+            "date=-infinity|0044-03-15 BC|2026-02-28",
+            "time(2)=00:00|24:00|12:00:00.126",
+            "timestamp=infinity|1999-12-31 23:59:59.999999",
+            "timestamptz=2026-07-01 12:00+02|1800-01-01 00:00+00",
+            "interval=0|-1 year 2 days -00:00:00.5",
+            "uuid=123e4567-e89b-12d3-a456-426614174000",
+            "json={ \"a\" : 1.0 }|null",
+            "jsonb={\"b\": [1.0, \"é\"], \"a\": null}|1e3",
+            "timestamptz[]={}|{2026-01-01,NULL}");
+
+    private static final String SHOP = """
+            CREATE TYPE mood AS ENUM ('sad', 'ok');
+            CREATE TABLE customer (id serial PRIMARY KEY, email text UNIQUE, mood mood DEFAULT 'ok', notes text);
+            CREATE TABLE orders (
+                id bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY, total int,
+                customer int REFERENCES customer ON UPDATE CASCADE ON DELETE CASCADE,
+                tag text GENERATED ALWAYS AS ('c' || customer::text) STORED);
+            CREATE TABLE "Audit Log" (line text);
+            CREATE FUNCTION audit() RETURNS trigger LANGUAGE plpgsql
+                AS 'BEGIN INSERT INTO "Audit Log" VALUES (TG_OP); RETURN NULL; END';
+            CREATE TRIGGER audit AFTER INSERT OR DELETE ON customer FOR EACH ROW EXECUTE FUNCTION audit();
+            CREATE MATERIALIZED VIEW revenue AS SELECT count(*) FROM customer;
+            CREATE SEQUENCE unused; CREATE SEQUENCE restarted; ALTER SEQUENCE restarted RESTART WITH 500;
+            ALTER TABLE orders ENABLE ROW LEVEL SECURITY;
+            INSERT INTO customer (email) SELECT 'c' || i FROM generate_series(1, 1000) i;
+            INSERT INTO orders (customer, total) SELECT 1 + i % 1000, i FROM generate_series(1, 3000) i;
+            SELECT lo_from_bytea(4711, 'logo')""";
+
     private TestServer tarn;
     private Connection postgres;
 
@@ -37,7 +85,11 @@ class ChangeStreamInteropTest {
             run(admin, "DROP DATABASE IF EXISTS streams");
             run(admin, "CREATE DATABASE streams");
         }
-        postgres = DriverManager.getConnection(PostgresServer.url().replace("/postgres?", "/streams?"));
+        postgres = DriverManager.getConnection(postgresUrl());
+    }
+
+    private static String postgresUrl() {
+        return PostgresServer.url().replace("/postgres?", "/streams?");
     }
 
     @AfterEach
@@ -93,51 +145,151 @@ class ChangeStreamInteropTest {
 
     private static List<String> sorted(Connection connection, boolean binary) throws SQLException {
         List<String> messages = PgOutputText.read(connection, "s", "p", binary);
-        return messages.stream().sorted().distinct().toList();
+        // PostgreSQL describes a table again in each call, and its extensions' types have other OIDs.
+        return messages.stream()
+                .filter(line -> !line.startsWith("Y"))
+                .map(line -> line.replaceAll("(citext|hstore):\\d+", "$1"))
+                .sorted()
+                .distinct()
+                .toList();
     }
 
-    /** The move that the guide describes: an initial copy under load, a migration, and the sequences. */
+    /** Changes rows with a value of each type, and compares the messages in both formats. */
     @Test
-    void movesToPostgresSubscriber() throws Exception {
-        both(
-                "CREATE TYPE mood AS ENUM ('sad', 'ok'); CREATE TABLE t (id serial PRIMARY KEY, u int UNIQUE, m mood, big text); CREATE TABLE log (line text)");
-        tarn.run(
-                "INSERT INTO t (u, m) SELECT i, 'ok' FROM generate_series(1, 2000) i; INSERT INTO log VALUES ('a'), ('a')");
-        tarn.run("CREATE PUBLICATION p FOR ALL TABLES");
-        run(postgres, "CREATE SUBSCRIPTION s CONNECTION $$" + address() + "$$ PUBLICATION p");
-        try {
-            long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
-            for (int i = 0;
-                    !run(postgres, "SELECT bool_and(srsubstate = 'r') FROM pg_subscription_rel")
-                            .equals("t");
-                    i++) {
-                assertTrue(System.nanoTime() < deadline, "the initial copy has not ended");
-                tarn.run("INSERT INTO t (m) VALUES ('sad'); UPDATE t SET u = -u WHERE id = " + i
-                        + "; INSERT INTO log VALUES ('" + i + "')");
-                LockSupport.parkNanos(2_000_000);
-            }
-            tarn.run(
-                    "UPDATE t SET u = NULL WHERE id = 1999; UPDATE t SET u = 1999, big = repeat('x', 100000) WHERE id = 1998");
-            tarn.run("UPDATE t SET id = -id WHERE id < 10; DELETE FROM log WHERE line = 'a'");
-            run(postgres, "ALTER TABLE t ADD twice bigint");
-            tarn.run("SET online_ddl = prefer");
-            tarn.run("BEGIN; ALTER TABLE t ADD twice bigint; UPDATE t SET twice = 2 * id; COMMIT");
-            tarn.await(
-                    "t",
-                    "SELECT confirmed_flush_lsn >= pg_current_wal_lsn() FROM pg_replication_slots WHERE slot_name = 's'");
-            for (String query : List.of("SELECT * FROM t ORDER BY id", "SELECT * FROM log ORDER BY 1")) {
-                assertEquals(tarn.run(query), run(postgres, query));
-            }
-            run(
-                    postgres,
-                    tarn.run(
-                            "SELECT string_agg(format('SELECT setval(%L, %s);', format('%I.%I', schemaname, sequencename), last_value), ' ') FROM pg_sequences WHERE last_value IS NOT NULL"));
-            assertEquals(
-                    tarn.run("SELECT max(id) + 1 FROM t"), run(postgres, "INSERT INTO t DEFAULT VALUES RETURNING id"));
-        } finally {
-            run(postgres, "DROP SUBSCRIPTION s");
+    void sendsSameValuesAsPostgres() throws SQLException {
+        both("SET TIME ZONE 'UTC'");
+        for (String sql : TypeSamples.createTable()) {
+            both(sql);
         }
+        both("CREATE TABLE other (id int PRIMARY KEY)");
+        for (int i = 0; i < VALUES.size(); i++) {
+            both("ALTER TABLE other ADD c" + i + " " + VALUES.get(i).split("=", 2)[0]);
+        }
+        both("CREATE TABLE t (LIKE samples INCLUDING ALL); ALTER TABLE t REPLICA IDENTITY FULL");
+        both("CREATE PUBLICATION p FOR TABLE t, other");
+        both("SELECT 1 FROM pg_create_logical_replication_slot('s', 'pgoutput', true)");
+        List<TypeSamples> types = TypeSamples.all();
+        Random random = new Random(Sweep.seed());
+        for (int round = 0; round < 60; round++) {
+            int id = random.nextInt(7);
+            TypeSamples type = types.get(random.nextInt(types.size()));
+            String values = VALUES.stream()
+                    .map(line -> line.split("=", 2)[1].split("\\|", -1))
+                    .map(choices -> "$$" + choices[random.nextInt(choices.length)] + "$$")
+                    .collect(Collectors.joining(", "));
+            String sql = "BEGIN; INSERT INTO other VALUES (" + round + ", " + values + "); "
+                    + switch (random.nextInt(4)) {
+                        case 0 -> "DELETE FROM t WHERE id = " + id;
+                        case 1 ->
+                            "UPDATE t SET \"" + type + "\" = " + type.literal(random.nextInt(3)) + " WHERE id = " + id;
+                        default -> "INSERT INTO t SELECT * FROM samples WHERE id = " + id + " ON CONFLICT DO NOTHING";
+                    }
+                    + "; COMMIT";
+            both(sql);
+            assertEquals(sorted(postgres, round % 2 == 0), sorted(tarn.embedded, round % 2 == 0), sql);
+        }
+    }
+
+    /** Runs the guide's commands on a schema with foreign keys and sequences, beside a writer and a migration. */
+    @Test
+    void movesToPostgresAsTheGuideDescribes() throws Exception {
+        String guide = Files.readString(Path.of("../../docs/guide/change-streams.md"));
+        List<String> steps = blocks(guide.split("## Moving to PostgreSQL", 2)[1], "sh");
+        assertEquals(7, steps.size());
+        tarn.run(SHOP);
+        tarn.run(blocks(guide.split("## Using PostgreSQL's clients", 2)[1], "sql")
+                .get(0));
+        runStep(steps.get(1));
+        AtomicBoolean stopped = new AtomicBoolean();
+        FutureTask<Integer> writer = new FutureTask<>(() -> write(stopped));
+        new Thread(writer).start();
+        try {
+            try {
+                runStep(steps.get(2));
+                runStep(steps.get(3));
+                run(postgres, "ALTER TABLE customer ADD initial text; ALTER TABLE orders ALTER total TYPE bigint");
+                tarn.run("SET online_ddl = require");
+                tarn.run("BEGIN; ALTER TABLE customer ADD initial text; UPDATE customer SET initial = left(email, 1);"
+                        + " ALTER TABLE orders ALTER total TYPE bigint USING total * 100; COMMIT");
+            } finally {
+                stopped.set(true);
+            }
+            assertTrue(writer.get() > 0);
+            for (String step : steps.subList(4, 7)) {
+                runStep(step);
+            }
+        } finally {
+            run(postgres, "DROP SUBSCRIPTION IF EXISTS move");
+        }
+        both("REFRESH MATERIALIZED VIEW revenue");
+        for (String query : List.of(
+                "SELECT * FROM customer ORDER BY id",
+                "SELECT * FROM orders ORDER BY id",
+                "SELECT * FROM \"Audit Log\" ORDER BY 1",
+                "SELECT *, lo_get(4711) FROM revenue",
+                "SELECT nextval('restarted'), nextval('unused')",
+                "INSERT INTO customer (email) VALUES ('last') RETURNING id",
+                "INSERT INTO orders (customer, total) SELECT max(id), 1 FROM customer RETURNING id")) {
+            assertEquals(tarn.run(query), run(postgres, query), query);
+        }
+        TestServer.assertState("23503", () -> run(postgres, "INSERT INTO orders (customer) VALUES (0)"));
         tarn.await("", "SELECT slot_name FROM pg_replication_slots");
+    }
+
+    private static List<String> blocks(String markdown, String language) {
+        return Pattern.compile("```" + language + "\\R(.*?)```", Pattern.DOTALL)
+                .matcher(markdown)
+                .results()
+                .map(match -> match.group(1))
+                .toList();
+    }
+
+    private void runStep(String commands) throws IOException {
+        String programs = Objects.requireNonNull(
+                        Path.of(ExternalPrograms.command("psql").get(0)).getParent())
+                .toString();
+        ExternalPrograms.run(
+                List.of(
+                        "env",
+                        "PATH=" + programs + ":" + System.getenv("PATH"),
+                        "TARN=" + address(),
+                        "RELAY=host=127.0.0.1 port=" + tarn.port + " dbname=tarn user=relay password=secret",
+                        "POSTGRES=" + postgresUrl().substring("jdbc:".length()),
+                        "bash",
+                        "-eo",
+                        "pipefail",
+                        "-c",
+                        commands),
+                Duration.ofMinutes(1));
+    }
+
+    /** Changes the shop until it is stopped, and returns the number of rounds. */
+    private int write(AtomicBoolean stopped) throws SQLException {
+        Random random = new Random(Sweep.seed());
+        int round = 0;
+        try (Connection connection = tarn.connect("")) {
+            for (; !stopped.get(); round++) {
+                int id = 2 + random.nextInt(1000);
+                run(
+                        connection,
+                        "WITH c AS (INSERT INTO customer (email) VALUES ('n" + round + "') RETURNING id)"
+                                + " INSERT INTO orders (customer, total) SELECT id, 7 FROM c");
+                run(
+                        connection,
+                        switch (round % 4) {
+                            case 0 -> "DELETE FROM customer WHERE id = " + id;
+                            case 1 -> "UPDATE customer SET id = -id WHERE id = " + id;
+                            case 2 -> "UPDATE customer SET mood = 'sad', notes = repeat('x', 50000) WHERE id = " + id;
+                            default ->
+                                "BEGIN; UPDATE customer SET email = 'old" + round + "' WHERE id = 1;"
+                                        + " UPDATE customer SET email = 'first' WHERE email = 'n" + round + "';"
+                                        + " UPDATE customer SET email = 'n" + round + "' WHERE id = 1;"
+                                        + " UPDATE customer SET email = 'm" + round + "' WHERE email = 'first'; COMMIT";
+                        });
+                LockSupport.parkNanos(10_000_000);
+            }
+        }
+        return round;
     }
 
     @Test

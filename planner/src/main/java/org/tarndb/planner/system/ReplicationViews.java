@@ -6,6 +6,7 @@ import static org.tarndb.planner.system.ViewBuilder.view;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.catalog.PgExpressions;
 import org.tarndb.planner.catalog.PgObjects;
 import org.tarndb.planner.catalog.PgPublishedTable;
@@ -15,6 +16,9 @@ import org.tarndb.storage.catalog.LogicalPublication;
 import org.tarndb.storage.catalog.LogicalPublication.Action;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.UserDef;
+import org.tarndb.storage.type.DateTimes;
+import org.tarndb.storage.type.Inet;
+import org.tarndb.storage.type.Interval;
 import org.tarndb.storage.type.SystemType;
 import org.tarndb.storage.type.TypeOids;
 import org.tarndb.txn.stream.SlotReader;
@@ -144,6 +148,14 @@ final class ReplicationViews {
             String confirmed() {
                 return SystemType.formatLsn(status.slot().confirmed());
             }
+
+            @Nullable
+            Interval lag(ViewBuilder.Scan scan) {
+                Long oldest = status.oldestMicros();
+                long now = DateTimes.toMicros(
+                        scan.services().database().env().clock().now());
+                return oldest == null ? null : Interval.ofMicros(Math.max(0, now - oldest));
+            }
         }
         return view(
                         "pg_stat_replication",
@@ -160,12 +172,19 @@ final class ReplicationViews {
                 .column("usesysid", row -> PgObjects.userOid(row.client.userId()))
                 .column("usename", row -> row.client.user())
                 .column("application_name", row -> row.client.activity().applicationName())
+                .column(
+                        "client_addr",
+                        row -> Inet.of(row.client.activity().client().getAddress()))
+                .column("client_port", row -> row.client.activity().client().getPort())
                 .column("backend_start", row -> row.client.activity().connected())
                 .column("state", row -> "streaming")
                 .column("sent_lsn", row -> SystemType.formatLsn(row.reader.position()))
                 .column("write_lsn", Row::confirmed)
                 .column("flush_lsn", Row::confirmed)
                 .column("replay_lsn", Row::confirmed)
+                .column("write_lag", Row::lag)
+                .column("flush_lag", Row::lag)
+                .column("replay_lag", Row::lag)
                 .column("sync_priority", row -> 0)
                 .column("sync_state", row -> "async");
     }

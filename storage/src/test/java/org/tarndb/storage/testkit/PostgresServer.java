@@ -38,6 +38,7 @@ public final class PostgresServer {
                             // Autovacuum would change statistics and locks at any time. Turning it off changes plans.
                             "--autovacuum_naptime=20d",
                             "--wal_level=logical",
+                            "--wal_retrieve_retry_interval=200ms",
                             "--fsync=off"),
                     directory,
                     () -> DriverManager.getConnection(url).close());

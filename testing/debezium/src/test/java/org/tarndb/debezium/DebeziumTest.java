@@ -127,7 +127,9 @@ class DebeziumTest {
             try (Connection connection = DriverManager.getConnection("jdbc:tarn:" + directory.resolve("db"))) {
                 while (!done.get()) {
                     run(connection, "DELETE FROM t WHERE id = " + random.nextInt(2500));
-                    run(connection, "INSERT INTO t (id) VALUES (" + (1 + random.nextInt(2500)) + ") ON CONFLICT DO NOTHING");
+                    run(
+                            connection,
+                            "INSERT INTO t (id) VALUES (" + (1 + random.nextInt(2500)) + ") ON CONFLICT DO NOTHING");
                     run(connection, "UPDATE t SET n = n + 1 WHERE id = " + random.nextInt(2500));
                     LockSupport.parkNanos(20_000_000);
                 }
@@ -179,8 +181,7 @@ class DebeziumTest {
 
         /** Waits for the event of a new row, and then compares the copy with the table. */
         void assertCopies() throws Exception {
-            int marker = Integer.parseInt(
-                    run("INSERT INTO t (id) SELECT 10000 + nextval('markers') RETURNING id"));
+            int marker = Integer.parseInt(run("INSERT INTO t (id) SELECT 10000 + nextval('markers') RETURNING id"));
             await(() -> copy.containsKey(marker));
             assertEquals(parse(run("SELECT json_agg(t ORDER BY id) FROM t")), JSON.valueToTree(copy.values()));
         }

@@ -44,12 +44,14 @@ enum Suite {
     /** Short transactions in memory, to compare TARN with TARN_ONLINE_DDL in one JVM. */
     ONLINE_DDL,
     /** Short statements in memory, without and with the extension pg_stat_statements. */
-    STAT_STATEMENTS;
+    STAT_STATEMENTS,
+    /** Logical replication on unsynced files. The large transaction has ten times the rows. */
+    STREAMS;
 
     Engine.Storage storage() {
         return switch (this) {
             case MEMORY, PLANNING, TEST_RUN, ONLINE_DDL, STAT_STATEMENTS -> Engine.Storage.MEMORY;
-            case FILE, UNCACHED, STARTUP, PATTERNS, TPCH, TPCC, ROUTINES, SEARCH, SHORT -> Engine.Storage.FILE;
+            case FILE, UNCACHED, STARTUP, PATTERNS, TPCH, TPCC, ROUTINES, SEARCH, SHORT, STREAMS -> Engine.Storage.FILE;
             case SYNC, TPCC_SYNC, BULK, MIGRATIONS, ENCRYPTION -> Engine.Storage.SYNCED_FILE;
         };
     }
@@ -61,7 +63,8 @@ enum Suite {
                 || this == SHORT
                 || this == TEST_RUN
                 || this == ONLINE_DDL
-                || this == STAT_STATEMENTS) {
+                || this == STAT_STATEMENTS
+                || this == STREAMS) {
             return 0;
         }
         return Math.max(
@@ -78,6 +81,7 @@ enum Suite {
             case ROUTINES, MIGRATIONS -> engine.isTarn() || engine == Engine.POSTGRESQL;
             case UNCACHED, PATTERNS, SHORT, TEST_RUN ->
                 engine.isTarn() || engine == Engine.H2 || engine == Engine.SQLITE;
+            case STREAMS -> engine == Engine.TARN || engine == Engine.POSTGRESQL;
             case ENCRYPTION -> engine.isTarn();
             case ONLINE_DDL, STAT_STATEMENTS -> engine == Engine.TARN;
             default -> engine != Engine.POSTGRESQL;
@@ -101,6 +105,7 @@ enum Suite {
                 }
                 case ONLINE_DDL -> FeatureCost.ofOnlineDdl(trial, connection);
                 case STAT_STATEMENTS -> FeatureCost.ofStatStatements(trial, connection);
+                case STREAMS -> ChangeStreams.run(trial, connection);
                 case ROUTINES -> workloads.routines();
                 case SEARCH -> new Search(trial, connection).run();
                 case BULK -> new LargeStatements(trial, connection).run();

@@ -83,8 +83,9 @@ final class Trial {
         int rows = Integer.parseInt(args[3]);
         PostgresPrograms postgres = new PostgresPrograms();
         postgres.programs = Path.of(args[6]);
+        String walLevel = "--wal_level=" + (suite == Suite.STREAMS ? "logical" : "replica");
         try (PostgresPrograms.RunningServer server =
-                engine == Engine.POSTGRESQL ? postgres.startPrimary(directory.resolve("postgres")) : null) {
+                engine == Engine.POSTGRESQL ? postgres.startPrimary(directory.resolve("postgres"), walLevel) : null) {
             Target target = server != null
                     ? server.target(suite.storage() == Engine.Storage.SYNCED_FILE)
                     : engine.createTarget(directory, suite.storage(), suite.cacheMegabytes(rows));

@@ -107,6 +107,17 @@ class ComparisonTest {
         assertTrue(Files.readString(output.resolve("comparison.md")).contains("| Table copy, slowest write | ms |"));
     }
 
+    @Test
+    @Tag("slow")
+    void measuresChangeStreams(@TempDir Path output) throws IOException {
+        StringWriter console = new StringWriter();
+        int exitCode = Commands.create(new CompareCommand())
+                .setOut(new PrintWriter(console))
+                .execute("--suite=streams", "--engine=tarn", "--rows=1000", "--seconds=0.001", "--output=" + output);
+        assertEquals(0, exitCode, console::toString);
+        assertTrue(Files.readString(output.resolve("comparison.md")).contains("256 MB heap | rows/s |"));
+    }
+
     @ParameterizedTest
     @CsvSource({"online_ddl, online_ddl=prefer", "stat_statements, pg_stat_statements"})
     @Tag("slow")
