@@ -27,11 +27,16 @@ public final class CurrentCache {
             Subscription subscription = subscriptions.subscribe(List.of("product"), transaction -> {
                 for (RowChange change : transaction) {
                     switch (change.kind()) {
-                        case INSERT, UPDATE ->
-                            prices.compute(
-                                    change.after().get("id"),
-                                    (id, old) -> change.after().get("price"));
-                        case DELETE -> prices.remove(change.before().get("id"));
+                        case INSERT, UPDATE, DELETE -> {
+                            Object oldId = change.before().get("id");
+                            Object id = change.after().get("id");
+                            if (oldId != null && !oldId.equals(id)) {
+                                prices.remove(oldId);
+                            }
+                            if (id != null) {
+                                prices.compute(id, (same, old) -> change.after().get("price"));
+                            }
+                        }
                         case TRUNCATE -> prices.clear();
                         default -> {}
                     }

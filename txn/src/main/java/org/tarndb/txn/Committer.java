@@ -60,6 +60,7 @@ final class Committer {
         Lock groupLock = state.changes().affectsSharedCatalog() ? context.group.beginCommit() : null;
         try {
             Changes changes = state.changes();
+            boolean hasRecord = transaction.hasChanges() || journalsOutcome;
             DatabaseVersion before = context.pipeline.confirmed();
             boolean timed =
                     !state.migration().isActive() && changes.catalogChanges().isEmpty();
@@ -76,7 +77,7 @@ final class Committer {
             } catch (TarnException e) {
                 throw transaction.rootCause(e);
             } finally {
-                endAndFlush(!changes.isEmpty() || journalsOutcome);
+                endAndFlush(hasRecord);
             }
             if (commit != null) {
                 awaitConfirmed(commit, own);
@@ -199,7 +200,7 @@ final class Committer {
             try {
                 return ChangesPreparation.prepare(
                         context.pipeline,
-                        state.changes(),
+                        state.changes().withOperations(state.operations(), state.startId()),
                         transaction.durability(),
                         state,
                         state.views().reads(),

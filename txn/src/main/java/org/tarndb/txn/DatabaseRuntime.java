@@ -20,6 +20,7 @@ import org.tarndb.storage.journal.JournalOptions;
 import org.tarndb.storage.lsm.StoreMaintenance;
 import org.tarndb.storage.lsm.StoreManager;
 import org.tarndb.storage.metrics.Metrics;
+import org.tarndb.storage.run.Pin;
 import org.tarndb.storage.sort.SortFiles;
 import org.tarndb.storage.type.TransactionSnapshot;
 import org.tarndb.storage.version.DatabaseVersion;
@@ -152,9 +153,8 @@ final class DatabaseRuntime {
             running.onConfirmed(confirmed);
             publications.onConfirmed(confirmed);
             notifyArchiver(confirmed);
-            slots.wakeReaders();
+            slots.onConfirmed();
         });
-        pipeline.setStores(stores);
         pipeline.addRoleListener(slots::wakeReaders);
         pipeline.setLimit(new MemoryTableLimit(stores, memory.limitBytes(), log != null));
 
@@ -214,7 +214,9 @@ final class DatabaseRuntime {
         if (publications instanceof LeaderPublications onLeader) {
             pipeline.addRoleListener(() -> onLeader.onRoleChange(pipeline));
         } else {
-            TransientObjects.dropAll(pipeline);
+            try (Pin pin = stores.pin()) {
+                TransientObjects.dropAll(pipeline);
+            }
         }
         jobs.resumeAll();
         startPublications();

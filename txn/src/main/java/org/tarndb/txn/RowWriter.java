@@ -15,6 +15,7 @@ import org.tarndb.storage.catalog.JobDef;
 import org.tarndb.storage.catalog.KeyLengths;
 import org.tarndb.storage.catalog.Partitions;
 import org.tarndb.storage.catalog.RowConversion;
+import org.tarndb.storage.catalog.StreamedTable;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TypeDef;
 import org.tarndb.storage.codec.KeyCodec;
@@ -35,7 +36,6 @@ import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.lock.LockWait;
 import org.tarndb.txn.shared.KeyMoves;
-import org.tarndb.txn.statement.PublishedWrites;
 import org.tarndb.txn.statement.RowCheck;
 import org.tarndb.txn.statement.RowTracker;
 import org.tarndb.txn.statement.RunningStatement;
@@ -104,6 +104,9 @@ public final class RowWriter {
     /** Null until the statement runs a nested statement. */
     private @Nullable NestedChanges nested;
 
+    /** Null until the statement changes a table that a replication slot needs. */
+    private @Nullable OperationRecorder operations;
+
     // The latest changes of one kind to one table, which the activity counters lack so far.
     private long countedTableId;
     private Counter countedKind = Counter.ROWS_INSERTED;
@@ -153,6 +156,7 @@ public final class RowWriter {
             foreignKeys().beforeMove(table, key, statement.values().attachKeys(table, oldRow), into, newRow);
         }
         remove(table, key, oldRow);
+        recordOperation(table, key, key, oldRow, null);
         recordMove(table, key, KeyMoves.OTHER_PARTITION);
         count(table, Counter.ROWS_DELETED);
         insert(into, newRow);
@@ -188,8 +192,35 @@ public final class RowWriter {
         if (current.hasPrimaryKey()) {
             lockNewKey(current, key);
         }
-        put(current, key, null, filled);
+        recordOperation(current, key, key, null, put(current, key, null, filled));
         count(table, Counter.ROWS_INSERTED);
+    }
+
+    /** See {@link OperationRecorder#record}. */
+    private void recordOperation(
+            TableDef table, byte[] key, byte[] newKey, byte @Nullable [] oldRow, byte @Nullable [] row) {
+        StreamedTable published = statement.writes().published(table);
+        if (published != null) {
+            if (operations == null) {
+                operations = new OperationRecorder(this, statement, view.writeSet());
+            }
+            operations.record(published, table, key, newKey, oldRow, row);
+        }
+    }
+
+    private void settleOperations() {
+        if (operations != null) {
+            operations.settle();
+        }
+    }
+
+    private void beforeWrite(TableDef table, byte[] key, byte @Nullable [] oldRow) {
+        if (nested != null) {
+            nested.beforeWrite(table, key, oldRow);
+        }
+        if (operations != null && oldRow != null) {
+            operations.beforeChange(table, key);
+        }
     }
 
     private void count(TableDef table, Counter kind) {
@@ -274,6 +305,7 @@ public final class RowWriter {
     /** Completes the rows written so far, so that a nested statement sees them. Foreign keys remain pending. */
     void suspend() {
         reinsertMovedRows();
+        settleOperations();
         uniqueChecks().run();
         transaction.views().advanceReadVersion(view.version());
         if (nested == null) {
@@ -435,10 +467,10 @@ public final class RowWriter {
         }
 
         if (newKey == key || Arrays.equals(key, newKey)) {
-            put(table, key, oldRow, filled);
+            recordOperation(table, key, key, oldRow, put(table, key, oldRow, filled));
         } else {
-            PublishedWrites.beforeKeyChange(transaction, table);
             remove(table, key, oldRow);
+            recordOperation(table, key, newKey, oldRow, filled);
             if (movedRows == null) {
                 movedRows = statement.writes().newQueue();
             }
@@ -494,6 +526,7 @@ public final class RowWriter {
             foreignKeys().beforeDelete(table, key, statement.values().attachKeys(table, oldRow));
         }
         remove(table, key, oldRow);
+        recordOperation(table, key, key, oldRow, null);
         recordMove(table, key, KeyMoves.DELETED);
         count(table, Counter.ROWS_DELETED);
     }
@@ -634,12 +667,11 @@ public final class RowWriter {
         }
     }
 
-    private void put(TableDef table, byte[] key, byte @Nullable [] oldRow, byte[] newRow) {
+    /** Returns the row as the write set has it. */
+    private byte[] put(TableDef table, byte[] key, byte @Nullable [] oldRow, byte[] newRow) {
         transaction.onRowWrite();
         KeyLengths.check(table, key.length);
-        if (nested != null) {
-            nested.beforeWrite(table, key, oldRow);
-        }
+        beforeWrite(table, key, oldRow);
         StatementValues.Separated separated = statement.values().separate(table, key, oldRow, newRow);
         byte[] stamped = transaction.stamp(table, separated == null ? newRow : separated.row());
         if (!table.filledIndexes().isEmpty()) {
@@ -651,13 +683,13 @@ public final class RowWriter {
         if (separated != null) {
             stamped = LargeValue.attachAll(stamped, separated.added());
         }
-        PublishedWrites.beforeWrite(statement, table, key, oldRow, false);
         lockUniqueKeys(table, key, oldRow, stamped);
         statement.writes().putRow(table, key, oldRow, stamped);
         Sandbox sandbox = transaction.sandbox();
         if (sandbox != null) {
             sandbox.listener().afterRow(key, stamped);
         }
+        return stamped;
     }
 
     byte[] fill(TableDef table, byte[] row, byte @Nullable [] oldRow, Cancellation cancellation) {
@@ -715,10 +747,7 @@ public final class RowWriter {
     }
 
     private void remove(TableDef table, byte[] key, byte[] oldRow) {
-        if (nested != null) {
-            nested.beforeWrite(table, key, oldRow);
-        }
-        PublishedWrites.beforeWrite(statement, table, key, oldRow, true);
+        beforeWrite(table, key, oldRow);
         lockUniqueKeys(table, key, oldRow, null);
         statement.writes().putRow(table, key, oldRow, WriteSet.DELETED);
     }
@@ -848,6 +877,7 @@ public final class RowWriter {
                 keys.check(); // The actions among the steps may have deferred checks.
             }
         }
+        settleOperations();
         statement.writes().endBatch();
     }
 

@@ -11,9 +11,8 @@ import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.version.DatabaseVersion;
-import org.tarndb.txn.capture.CapturedItem;
+import org.tarndb.txn.capture.Operation;
 import org.tarndb.txn.schema.SchemaEditor;
-import org.tarndb.txn.statement.PublishedWrites;
 import org.tarndb.txn.statement.RunningStatement;
 import org.tarndb.txn.statement.Sandbox;
 import org.tarndb.txn.statement.ScanGate;
@@ -144,9 +143,9 @@ public final class StatementScope {
     /** Adds a message to the change streams if the transaction commits. */
     public void emitMessage(String prefix, byte[] content) {
         statement.transaction().views().beforeRowChange();
-        PublishedWrites.addNote(
-                statement,
-                new CapturedItem(CapturedItem.Kind.MESSAGE, 0, prefix.getBytes(StandardCharsets.UTF_8), content));
+        if (statement.writes().isCapturing()) {
+            statement.writes().record(Operation.message(true, prefix.getBytes(StandardCharsets.UTF_8), content));
+        }
     }
 
     /** Returns the DDL operations. */

@@ -240,7 +240,12 @@ public final class Transaction {
     }
 
     public boolean hasChanges() {
-        return !state.changes().isEmpty();
+        return !state.changes().isEmpty() || !state.operations().isEmpty();
+    }
+
+    /** Returns whether the creation of a replication slot would wait for this transaction. */
+    public boolean hasWrittenRows() {
+        return state.hasWrittenRows();
     }
 
     /**

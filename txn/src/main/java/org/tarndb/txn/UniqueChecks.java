@@ -247,6 +247,28 @@ final class UniqueChecks {
                 : findConflict(statement.tip(), new AddedKey(table, index, key, noRow), own);
     }
 
+    /**
+     * Returns whether another row has had a row's unique key since the statement started. Does not end the batch.
+     *
+     * @param start the table's changes at the start of the statement
+     */
+    boolean isStillHeld(IndexEntries index, byte[] rowKey, byte[] row, TableWrites start) {
+        byte[] key = keyOf(index, row);
+        if (key == null || !index.mustBeUnique(key)) {
+            return false;
+        }
+        byte[] entry =
+                start.isEmpty() ? null : DuplicateKeys.findDuplicate(ownEntries(index, start), index, key, rowKey);
+        byte[] holder = entry != null
+                ? index.rowKey(entry)
+                : findConflict(statement.tip(), new AddedKey(index.table(), index, key, rowKey), start);
+        if (holder == null) {
+            return false;
+        }
+        byte[] changed = transaction.ownRow(index.table().id(), holder);
+        return changed == null || index.hasUnequalConflicts() || Arrays.equals(keyOf(index, changed), key);
+    }
+
     private SortedStore ownEntries(IndexEntries index, TableWrites own) {
         return transaction
                 .writeSetIndexes()
@@ -319,11 +341,11 @@ final class UniqueChecks {
             return null; // All rows are in the write set.
         }
         long indexId = added.index.index().id();
-        TableVersion data = transaction.changes().writeSet().baseIn(database, added.table.id());
+        TableVersion data = transaction.baseIn(database, added.table.id());
         IndexVersion index = data.index(indexId);
         if (index == null) {
             return findInBuilt(
-                    transaction.changes().builtIndexes().getOrDefault(indexId, SortedStore.empty()), added, own);
+                    transaction.recentChanges().builtIndexes().getOrDefault(indexId, SortedStore.empty()), added, own);
         }
 
         byte[] holder = findIn(index.entries(), added, own);

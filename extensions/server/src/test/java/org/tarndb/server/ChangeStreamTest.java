@@ -53,18 +53,21 @@ class ChangeStreamTest {
     }
 
     @Test
-    void streamsNetChangesOfCommittedTransactions() throws SQLException {
+    void streamsOperationsOfCommittedTransactionsInOrder() throws SQLException {
         publish("FOR TABLE t");
-        assertStream("B; I t N(1,a); I t N(2,b); C", "INSERT INTO t VALUES (2, 'b'), (1, 'a')");
+        assertStream("B; I t N(2,b); I t N(1,a); C", "INSERT INTO t VALUES (2, 'b'), (1, 'a')");
         assertStream("", "BEGIN; DELETE FROM t; ROLLBACK", "CREATE TABLE other AS SELECT 1 AS a");
         assertStream(
-                "B; U t N(1,c); C; B; D t K(2,); I t N(3,b); C",
+                "B; U t N(1,c); C; B; U t K(2,) N(3,b); C",
                 "UPDATE t SET v = 'c' WHERE id = 1",
                 "UPDATE t SET id = 3 WHERE id = 2");
         assertStream(
-                "B; I t N(9,event); D t K(9,); C", "INSERT INTO t VALUES (9, 'event'); DELETE FROM t WHERE id = 9");
+                "B; I t N(9,event); M a b; D t K(9,); C",
+                "BEGIN; INSERT INTO t VALUES (9, 'event'); SELECT pg_logical_emit_message(true, 'a', 'b')",
+                "SAVEPOINT s; DELETE FROM t; ROLLBACK TO s; DELETE FROM t WHERE id = 9; COMMIT");
         assertStream("B; D t O(1,c); C", "ALTER TABLE t REPLICA IDENTITY FULL", "DELETE FROM t WHERE id = 1");
-        assertStream("B; T t; I t N(4,); C", "TRUNCATE t; INSERT INTO t VALUES (4)");
+        assertStream(
+                "B; I t N(5,); T t; I t N(4,); C", "INSERT INTO t VALUES (5); TRUNCATE t; INSERT INTO t VALUES (4)");
         assertStream(
                 "B; M a b; C; M c d",
                 "SELECT pg_logical_emit_message(true, 'a', 'b')",
@@ -72,46 +75,67 @@ class ChangeStreamTest {
     }
 
     @Test
-    void splitsUpdatesThatExchangeUniqueKeys() throws SQLException {
+    void postponesRowsThatTakeKeysWhichAreStillInUse() throws SQLException {
         run("CREATE UNIQUE INDEX ON t (v); INSERT INTO t VALUES (1, 'a'), (2, 'b')");
         publish("FOR TABLE t");
         assertStream(
-                "B; D t K(1,); U t N(2,c); I t N(1,b); C",
-                "UPDATE t SET v = 'c' WHERE id = 2; UPDATE t SET v = 'b' WHERE id = 1");
-    }
-
-    @Test
-    void sendsTransientRowBeforeUpdateThatTakesItsKey() throws SQLException {
-        run("CREATE UNIQUE INDEX ON t (v); INSERT INTO t VALUES (1, 'a')");
-        publish("FOR TABLE t");
+                "B; D t K(1,); U t N(2,a); I t N(1,b); C", "UPDATE t SET v = CASE v WHEN 'a' THEN 'b' ELSE 'a' END");
+        assertStream("B; D t K(1,); U t K(2,) N(3,a); I t N(2,b); C", "UPDATE t SET id = id + 1");
         assertStream(
-                "B; D t K(1,); I t N(2,b); D t K(2,); I t N(1,b); C",
-                "INSERT INTO t VALUES (2, 'b'); DELETE FROM t WHERE id = 2; UPDATE t SET v = 'b'");
+                "B; D t K(3,); I t N(0,a); C",
+                "MERGE INTO t USING (VALUES (0), (2)) s (id) ON t.id = s.id WHEN NOT MATCHED THEN INSERT VALUES (s.id, 'a')"
+                        + " WHEN NOT MATCHED BY SOURCE THEN DELETE");
+        assertStream(
+                "B; U t N(0,x); I t N(7,a); D t K(7,); U t N(0,a); C",
+                "UPDATE t SET v = 'x' WHERE id = 0; INSERT INTO t VALUES (7, 'a'); DELETE FROM t WHERE id = 7;"
+                        + " UPDATE t SET v = 'a' WHERE id = 0");
+        assertStream(
+                "B; D t K(0,); U t N(2,c); I t N(0,b); C",
+                "ALTER TABLE t ALTER v TYPE text USING chr(ascii(v) + 1) ONLINE");
     }
 
     @Test
-    void keepsNotesOfOpenTransactionWhileSlotsComeAndGo() throws SQLException {
-        run("CREATE PUBLICATION p FOR TABLE t; CREATE TEMP TABLE scratch (a int)");
+    void waitsForOpenWriterBeforeSlotStarts() throws Exception {
+        run("CREATE PUBLICATION p FOR TABLE t");
+        String create = "SELECT * FROM pg_create_logical_replication_slot('s', 'pgoutput')";
+        String outbox =
+                "BEGIN; INSERT INTO t VALUES (1, 'e'); DELETE FROM t; SELECT pg_logical_emit_message(true, 'a', 'b')";
         try (Connection writer = DriverManager.getConnection("jdbc:tarn:" + name)) {
-            String outbox =
-                    "BEGIN; INSERT INTO t VALUES (1, 'e'); DELETE FROM t; SELECT pg_logical_emit_message(true, 'a', 'b')";
             TestServer.run(writer, outbox);
-            run("SELECT * FROM pg_create_logical_replication_slot('s', 'pgoutput')");
-            TestServer.run(writer, "COMMIT");
+            run("SET statement_timeout = 50");
+            assertState("57014", () -> run(create));
+            run("RESET statement_timeout");
+            assertEquals("", run("TABLE pg_replication_slots"));
+            assertState("25001", () -> TestServer.run(writer, create));
+            TestServer.run(writer, "ROLLBACK; BEGIN; TABLE t");
+            run(create);
+            TestServer.run(writer, outbox + "; COMMIT");
             assertStream("B; I t N(1,e); D t K(1,); M a b; C");
+
             TestServer.run(writer, outbox);
+            run("SET lock_timeout = 50");
+            assertState("55P03", () -> run("CREATE PUBLICATION q FOR TABLE t"));
             run("SELECT pg_drop_replication_slot('s')");
             TestServer.run(writer, "COMMIT");
         }
     }
 
     @Test
-    void storesUnchangedLargeValueOnce() throws SQLException {
-        run("ALTER TABLE t ADD n int, REPLICA IDENTITY FULL; INSERT INTO t VALUES (1, repeat('x', 100000), 1)");
+    void recordsUnchangedLargeValueOnlyIfReaderNeedsIt() throws SQLException {
+        String large = "x".repeat(100_000);
+        String backlog = "SELECT retained_bytes / 100000 FROM information_schema.tarn_replication_slots";
+        run("ALTER TABLE t ADD n int; INSERT INTO t VALUES (1, repeat('x', 100000), 1)");
         publish("FOR TABLE t");
-        run("UPDATE t SET n = 2");
-        assertEquals("t", run("SELECT retained_bytes < 110000 FROM information_schema.tarn_replication_slots"));
-        assertStream("B; U t O(1,@,1) N(1,@,2); C".replace("@", "x".repeat(100_000)));
+        run("UPDATE t SET n = 2; UPDATE t SET id = 2");
+        assertEquals("0", run(backlog));
+        assertStream("B; U t N(1,unchanged,2); U t K(1,,) N(2,unchanged,2); C");
+        run("ALTER TABLE t REPLICA IDENTITY FULL; UPDATE t SET n = 3");
+        assertEquals("1", run(backlog));
+        assertStream("B; U t O(2,@,2) N(2,unchanged,3); C".replace("@", large));
+        assertStream(
+                "B; I t N(2,@,4); C".replace("@", large),
+                "ALTER PUBLICATION p SET TABLE t WHERE (n > 3 AND v > 'a')",
+                "UPDATE t SET n = 4");
     }
 
     @Test
@@ -125,7 +149,7 @@ class ChangeStreamTest {
     }
 
     @Test
-    void trimsLargeTransactionInSteps() throws SQLException {
+    void skipsLargeTransaction() throws SQLException {
         publish("FOR TABLE t");
         run("INSERT INTO t SELECT i, repeat('x', 33000) FROM generate_series(1, 600) i");
         String position = run("SELECT pg_current_wal_lsn()");
@@ -141,37 +165,47 @@ class ChangeStreamTest {
         publish("FOR TABLE t (id, v) WHERE (v > 'm')");
         assertEquals("{id,v},(v > 'm'::text)", run("SELECT attnames, rowfilter FROM pg_publication_tables"));
         assertStream("B; I t N(2,x); C", "INSERT INTO t VALUES (1, 'a', 's'), (2, 'x', 's')");
-        assertStream("B; D t K(2,); I t N(1,y); C", "UPDATE t SET v = CASE id WHEN 1 THEN 'y' ELSE 'b' END");
-        assertStream("B; D t K(1,); I t N(2,b); C", "ALTER PUBLICATION p SET TABLE t (id, v) WHERE (v < 'm')");
-        assertStream("B; U t N(2,b); C", "ALTER TABLE t RENAME v TO w");
+        assertStream("B; I t N(1,y); D t K(2,); C", "UPDATE t SET v = CASE id WHEN 1 THEN 'y' ELSE 'b' END");
+        assertStream("", "ALTER PUBLICATION p SET TABLE t (id, v) WHERE (v < 'm')");
+        assertStream("B; C; B; U t N(2,c); C", "ALTER TABLE t RENAME v TO w", "UPDATE t SET w = 'c' WHERE id = 2");
         assertState("2BP01", () -> run("ALTER TABLE t DROP w"));
         assertState("0A000", () -> run("ALTER TABLE t ALTER w TYPE int USING 1"));
         assertState("42P17", () -> run("ALTER PUBLICATION p SET TABLE t WHERE (random() > 0.5)"));
     }
 
     @Test
-    void rejectsWritesThatPartialPublicationWouldLose() throws SQLException {
+    void sendsOnlyPublishedOperations() throws SQLException {
         run("INSERT INTO t VALUES (1, 'a')");
         publish("FOR TABLE t WITH (publish = 'update')");
-        assertState("0A000", () -> run("UPDATE t SET id = 2"));
-        assertState("0A000", () -> run("DELETE FROM t; INSERT INTO t VALUES (1, 'b')"));
-        assertState("0A000", () -> run("INSERT INTO t VALUES (2, 'b'); UPDATE t SET v = 'c'"));
-        assertState("0A000", () -> run("UPDATE t SET v = 'c'; DELETE FROM t"));
-        assertState("0A000", () -> run("ALTER TABLE t ALTER id TYPE text"));
-        assertState("0A000", () -> run("ALTER TABLE t ALTER id TYPE int USING id + 100"));
-        assertStream("B; U t N(1,c); C", "UPDATE t SET v = 'c'; INSERT INTO t VALUES (2, 'b')");
+        assertStream("B; U t K(1,) N(2,a); C", "UPDATE t SET id = 2");
+        assertStream("", "DELETE FROM t; INSERT INTO t VALUES (1, 'b')");
+        assertStream(
+                "B; U t N(1,c); C", "UPDATE t SET v = 'c'; INSERT INTO t VALUES (2, 'b'); DELETE FROM t WHERE id = 1");
+        assertState("55000", () -> assertStream("", "ALTER TABLE t ALTER id TYPE int USING id + 100"));
     }
 
     @Test
-    void sendsRowsThatEnterPublicationWithoutChanges() throws SQLException {
+    void neverRepeatsInsertions() throws SQLException {
+        run("INSERT INTO t VALUES (1, 'a'); CREATE TABLE k AS SELECT 1 AS a");
+        publish("FOR TABLE t, k WITH (publish = 'insert')");
+        assertStream("", "ALTER TABLE t ALTER id TYPE int USING id + 100");
+        assertStream("", "ALTER PUBLICATION p DROP TABLE t", "ALTER PUBLICATION p ADD TABLE t");
+        assertStream("B; C", "ALTER TABLE k ADD z int DEFAULT 1");
+        assertStream("B; I t N(2,b); C", "INSERT INTO t VALUES (2, 'b'); ALTER TABLE t ALTER id TYPE text");
+    }
+
+    @Test
+    void sendsNoOldRowsForNewNames() throws SQLException {
         run(
                 "INSERT INTO t VALUES (1, 'old'); CREATE SCHEMA x; CREATE TABLE x.t (LIKE t INCLUDING ALL); INSERT INTO x.t VALUES (2, 'new')");
         publish("FOR TABLES IN SCHEMA public");
-        assertStream("B; T t; I t N(2,new); C", "DROP TABLE t", "ALTER TABLE x.t SET SCHEMA public");
-        assertStream("B; T u; I u N(2,new); C", "ALTER TABLE t RENAME TO u");
-        assertStream("B; T t; C", "CREATE TABLE t (id int)");
-        assertStream("B; I w N(5); C", "CREATE TABLE x.w AS SELECT 5 AS a", "ALTER PUBLICATION p ADD TABLE x.w");
-        assertState("0A000", () -> run("DROP TABLE x.w; CREATE TABLE x.w (a int)"));
+        assertStream("", "DROP TABLE t", "ALTER TABLE x.t SET SCHEMA public");
+        assertStream("B; C; B; D u K(2,); C", "ALTER TABLE t RENAME TO u", "DELETE FROM u");
+        assertStream("", "CREATE TABLE x.w AS SELECT 5 AS a", "ALTER PUBLICATION p ADD TABLE x.w");
+        assertStream("B; I n N(6); C", "CREATE TABLE n AS SELECT 6 AS a");
+        assertStream(
+                "B; T n; I n N(7); C",
+                "CREATE TABLE c AS SELECT a + 1 AS a FROM n; DROP TABLE n; ALTER TABLE c RENAME TO n");
     }
 
     @Test
@@ -182,16 +216,32 @@ class ChangeStreamTest {
         assertStream("B; U t N(1,8,sad); C", "ALTER TABLE t ADD m mood DEFAULT 'sad'");
         assertStream("", "ALTER TYPE mood ADD VALUE 'ok'", "CREATE INDEX ON t (v)");
         assertStream("B; U t N(1,8,blue); C", "ALTER TYPE mood RENAME VALUE 'sad' TO 'blue'");
-        assertStream("B; T t; I t N(k1,8,blue); C", "ALTER TABLE t ALTER id TYPE text USING 'k' || id");
+        assertStream("B; U t N(1,8,); C", "ALTER TABLE t DROP m, ADD m text");
+        assertStream("B; D t K(1,,); I t N(k1,8,); C", "ALTER TABLE t ALTER id TYPE text USING 'k' || id");
+        assertStream("", "ALTER TABLE t DROP CONSTRAINT t_pkey");
+        assertStream("B; D t O(k1,8,); I t N(k1,8,); C", "ALTER TABLE t ALTER v TYPE text");
+        assertStream("B; C", "ALTER TABLE t RENAME v TO w");
+        assertStream("B; U t O(k1,8,,) N(k1,8,,1); C", "ALTER TABLE t ADD n int DEFAULT 1");
+    }
+
+    @Test
+    void sendsOutboxRowOfRewrittenTable() throws SQLException {
+        publish("FOR TABLE t");
         assertStream(
-                "B; T t; I t N(k1,8,blue); C",
-                "ALTER TABLE t REPLICA IDENTITY FULL",
-                "ALTER TABLE t ALTER v TYPE text");
-        assertStream("B; T t; I t N(k1,8,blue); C", "ALTER TABLE t RENAME v TO w");
-        assertState(
-                "0A000",
-                () -> run(
-                        "INSERT INTO t VALUES ('x'); DELETE FROM t WHERE id = 'x'; ALTER TABLE t ALTER w TYPE int USING 1"));
+                "B; I t N(1,e,); D t K(1,,); C",
+                "ALTER TABLE t ADD n int; INSERT INTO t VALUES (1, 'e'); DELETE FROM t; ALTER TABLE t ALTER id TYPE text");
+    }
+
+    @Test
+    void countsRetainedVersionsTowardLimit() throws SQLException {
+        String status = "SELECT wal_status FROM pg_replication_slots";
+        run("INSERT INTO t SELECT i, repeat('x', 500) FROM generate_series(1, 4000) i");
+        publish("FOR TABLE t");
+        run("SET DATABASE max_slot_wal_keep_size '1MB'");
+        run("ALTER TABLE t ADD n int DEFAULT 1");
+        assertEquals("reserved", run(status)); // Both versions share all rows with the table.
+        run("ALTER TABLE t ALTER n TYPE text");
+        assertEquals("lost", run(status));
     }
 
     @Test
@@ -207,12 +257,12 @@ class ChangeStreamTest {
     }
 
     @Test
-    void reportsPublicationThatIsNewerThanPosition() throws SQLException {
+    void appliesPublicationsAsOfEachCommit() throws SQLException {
         publish("FOR TABLE t");
         run("DROP PUBLICATION p");
         assertState("42704", () -> assertStream(""));
-        assertState("55000", () -> assertStream("", "INSERT INTO t VALUES (1)", "CREATE PUBLICATION p FOR TABLE t"));
-        assertStream("", "SELECT * FROM pg_replication_slot_advance('s', pg_current_wal_lsn())");
+        assertStream(
+                "B; D t K(1,); C", "INSERT INTO t VALUES (1)", "CREATE PUBLICATION p FOR TABLE t", "DELETE FROM t");
     }
 
     @Test
@@ -272,7 +322,7 @@ class ChangeStreamTest {
         String url = InProcessSocketFactory.url(name) + REPLICATION;
         try (Connection replication = DriverManager.getConnection(url, "tarn", "");
                 Connection open = DriverManager.getConnection("jdbc:tarn:" + name)) {
-            TestServer.run(open, "BEGIN; INSERT INTO t VALUES (2, 'b')");
+            TestServer.run(open, "BEGIN; TABLE t");
             ReplicationSlotInfo slot = replication
                     .unwrap(PGConnection.class)
                     .getReplicationAPI()
@@ -281,7 +331,7 @@ class ChangeStreamTest {
                     .withSlotName("s")
                     .withOutputPlugin("pgoutput")
                     .make();
-            TestServer.run(open, "COMMIT");
+            TestServer.run(open, "INSERT INTO t VALUES (2, 'b'); COMMIT");
             run("BEGIN ISOLATION LEVEL REPEATABLE READ; SET TRANSACTION SNAPSHOT '" + slot.getSnapshotName() + "'");
             assertEquals("1,a", run("TABLE t"));
             run("COMMIT");

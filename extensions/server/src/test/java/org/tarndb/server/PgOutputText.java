@@ -64,8 +64,8 @@ final class PgOutputText {
                     for (int i = in.getShort(); i > 0; i--) {
                         byte kind = in.get();
                         values.add(
-                                kind == 'n'
-                                        ? ""
+                                kind == 'n' || kind == 'u'
+                                        ? (kind == 'n' ? "" : "unchanged")
                                         : kind == 'b'
                                                 ? HexFormat.of().formatHex(bytes(in))
                                                 : new String(bytes(in), StandardCharsets.UTF_8));

@@ -3,7 +3,7 @@ package org.tarndb.planner.api;
 import java.time.Instant;
 
 /**
- * The net changes of one transaction to the subscribed tables. They are read on demand, so they can be iterated only
+ * The changes of one transaction to the subscribed tables. They are read on demand, so they can be iterated only
  * once, and only until the listener returns.
  */
 public interface CommittedTransaction extends Iterable<RowChange> {

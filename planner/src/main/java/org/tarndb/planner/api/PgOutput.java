@@ -99,6 +99,9 @@ public final class PgOutput {
         long truncation = 0;
         for (StreamEvent event; (event = transaction.next()) != null; ) {
             Relation relation = event.relation();
+            long position = event.kind() == StreamEvent.Kind.NONTRANSACTIONAL_MESSAGE
+                    ? transaction.end()
+                    : transaction.position();
             if (relation == null && !messages) {
                 continue;
             }
@@ -118,11 +121,11 @@ public final class PgOutput {
                 describe(relation, sink);
             }
             if (relation == null) {
-                byte[] content = Objects.requireNonNull(event.content());
-                sink.begin(event.position())
+                byte[] content = event.content();
+                sink.begin(position)
                         .int8('M')
                         .int8(begun ? 1 : 0)
-                        .int64(event.position())
+                        .int64(position)
                         .text(event.prefix())
                         .int8(0)
                         .int32(content.length)
@@ -130,9 +133,9 @@ public final class PgOutput {
                 sink.end();
             } else if (event.kind() == StreamEvent.Kind.TRUNCATE) {
                 truncated.add(relation);
-                truncation = event.position();
+                truncation = position;
             } else if (event.kind() != StreamEvent.Kind.DEFINITION) {
-                writeRow(event, relation, sink.begin(event.position()));
+                writeRow(event, relation, sink.begin(position));
                 sink.end();
             }
         }
@@ -221,6 +224,8 @@ public final class PgOutput {
         for (int i = 0; i < values.length; i++) {
             if (values[i] == null || (onlyKey && !table.key().contains(i))) {
                 out.int8('n');
+            } else if (values[i] == StreamEvent.UNCHANGED) {
+                out.int8('u');
             } else {
                 ColumnDef column = table.columns().get(i);
                 ValueEncoder.write(

@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
  * ResultSet.getObject} would return.
  *
  * @param columns the names of the table's columns
- * @param before the old row of an update or deletion, and otherwise an empty map
+ * @param before the old row of an update or deletion, whose values keep their old types; for a definition, the previous
+ *     name of each column, or null for a new one; otherwise an empty map
  * @param after the new row of an insertion or update, and otherwise an empty map
  */
 public record RowChange(
@@ -19,12 +20,12 @@ public record RowChange(
         List<String> columns,
         Map<String, @Nullable Object> before,
         Map<String, @Nullable Object> after) {
-    /** The kinds of changes. An update of the primary key is a deletion and an insertion. */
+    /** The kinds of changes. An update may change the primary key. */
     public enum Kind {
         INSERT,
         UPDATE,
         DELETE,
-        /** The table is empty, apart from the insertions that follow. */
+        /** The table is empty or has lost its name, apart from the insertions that follow. */
         TRUNCATE,
         /** The table has other columns. A new one is NULL in the rows for which no update follows. */
         DEFINITION

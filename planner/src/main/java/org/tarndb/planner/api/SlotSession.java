@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +17,7 @@ import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.env.ThreadScope;
+import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
@@ -33,6 +35,8 @@ public final class SlotSession {
     private final int processId;
     private final Supplier<Authorizer> user;
     private final Function<String, SchemaObject> relations;
+    private final BooleanSupplier hasWritten;
+    private final Cancellation sessionCancellation;
     private final ThreadScope threads;
 
     /** The position at which each temporary slot was created, which tells it from a later one with the same name. */
@@ -41,9 +45,20 @@ public final class SlotSession {
     private final Set<SlotSubscription> subscriptions = ConcurrentHashMap.newKeySet();
     private int lastSubscription;
 
-    /** @param relations resolves the SQL name of a relation */
+    /**
+     * @param relations resolves the SQL name of a relation
+     * @param hasWritten tests whether the session's open transaction has written rows
+     * @param cancellation ends with the session
+     */
     public SlotSession(
-            Database database, int processId, Supplier<Authorizer> user, Function<String, SchemaObject> relations) {
+            Database database,
+            int processId,
+            Supplier<Authorizer> user,
+            Function<String, SchemaObject> relations,
+            BooleanSupplier hasWritten,
+            Cancellation cancellation) {
+        this.hasWritten = hasWritten;
+        this.sessionCancellation = cancellation;
         this.database = database;
         this.processId = processId;
         this.user = user;
@@ -74,11 +89,21 @@ public final class SlotSession {
 
     /** See {@link Slots#create}. */
     public Slots.Created create(String name, boolean isTemporary) {
-        return create(name, isTemporary, List.of());
+        return create(name, isTemporary, sessionCancellation);
     }
 
-    private Slots.Created create(String name, boolean isTemporary, List<ObjectName> tables) {
-        Slots.Created created = authorize().create(name, isTemporary, tables);
+    public Slots.Created create(String name, boolean isTemporary, Cancellation cancellation) {
+        return create(name, isTemporary, List.of(), cancellation);
+    }
+
+    private Slots.Created create(String name, boolean isTemporary, List<ObjectName> tables, Cancellation cancellation) {
+        Slots slots = authorize();
+        if (hasWritten.getAsBoolean()) {
+            throw new TarnException(
+                    ErrorCode.ACTIVE_TRANSACTION,
+                    "cannot create logical replication slot in transaction that has performed writes");
+        }
+        Slots.Created created = slots.create(name, isTemporary, tables, cancellation);
         if (isTemporary) {
             temporary.put(name, created.position());
         }
@@ -151,7 +176,8 @@ public final class SlotSession {
                 existing = null;
             }
         }
-        Slots.Created created = existing == null && position == 0 ? create(slot, name == null, names) : null;
+        Slots.Created created =
+                existing == null && position == 0 ? create(slot, name == null, names, sessionCancellation) : null;
         SlotSubscription subscription;
         try {
             subscription = new SlotSubscription(

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Objects;
@@ -17,7 +18,6 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.collect.Lists;
 import org.tarndb.storage.catalog.ChangeStreams;
 import org.tarndb.storage.catalog.ColumnDef;
-import org.tarndb.storage.env.Clock;
 import org.tarndb.storage.env.Signal;
 import org.tarndb.storage.env.ThreadScope;
 import org.tarndb.storage.error.ErrorCode;
@@ -33,8 +33,7 @@ import org.tarndb.txn.stream.StreamTransaction;
 
 /** The thread that passes the transactions of a slot to a listener. Thread-safe. */
 final class SlotSubscription implements Subscription {
-    /** The shortest time between acknowledgments, each of which is a commit. */
-    private static final long ACKNOWLEDGE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+    private static final long WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final Database database;
     private final SlotReader reader;
@@ -51,8 +50,8 @@ final class SlotSubscription implements Subscription {
     /** The position up to which the listener has returned, or 0 before the end of the initial snapshot. */
     private volatile long processed;
 
-    /** The position of the last transaction that had changes for the listener.  */
-    private volatile long delivered;
+    /** The position of the last transaction that had changes for the listener. */
+    private long delivered;
 
     private volatile Signal progress = new Signal();
 
@@ -72,6 +71,7 @@ final class SlotSubscription implements Subscription {
         this.onEnd = onEnd;
         this.delivered = position;
         this.processed = snapshot == null ? reader.position() : 0;
+        reader.report(processed, delivered);
     }
 
     void start(ThreadScope owner) {
@@ -104,32 +104,14 @@ final class SlotSubscription implements Subscription {
     }
 
     private void deliverChanges() throws Exception {
-        Clock clock = database.env().clock();
-        long acknowledged = 0;
-        long dueNanos = clock.nanoTime();
         while (!stopped) {
-            if (processed > acknowledged && clock.nanoTime() - dueNanos >= 0) {
-                acknowledged = processed;
-                acknowledge();
-                dueNanos = clock.deadlineAfter(ACKNOWLEDGE_NANOS);
-            }
             StreamTransaction next = reader.next();
             if (next != null) {
                 deliver(new Delivery(next::next, next.end(), next.commitMicros(), false));
             } else if (!stopped) {
-                reader.await(processed > acknowledged ? ACKNOWLEDGE_NANOS : 5 * ACKNOWLEDGE_NANOS);
+                reader.await(WAIT_NANOS);
             }
         }
-    }
-
-    private void acknowledge() {
-        long position;
-        long last;
-        synchronized (this) {
-            position = processed;
-            last = delivered;
-        }
-        reader.acknowledge(position, last);
     }
 
     private void deliver(Delivery transaction) throws Exception {
@@ -144,10 +126,9 @@ final class SlotSubscription implements Subscription {
         if (transaction.error != null) {
             throw transaction.error; // The listener has caught it, but lacks the rest of the transaction.
         }
-        synchronized (this) {
-            processed = transaction.position;
-            delivered = hasChanges ? processed : delivered;
-        }
+        delivered = hasChanges ? transaction.position : delivered;
+        reader.report(transaction.position, delivered);
+        processed = transaction.position;
         Signal reached = progress;
         progress = new Signal();
         reached.set();
@@ -187,10 +168,8 @@ final class SlotSubscription implements Subscription {
             database.env().waits().awaitUninterruptibly(released);
             return;
         }
-        try (reader) {
-            acknowledge();
-        } catch (TarnException e) {
-            // The slot is invalid, or its next reader receives the transactions again.
+        try {
+            reader.close();
         } finally {
             try {
                 onEnd.accept(this);
@@ -273,21 +252,25 @@ final class SlotSubscription implements Subscription {
     }
 
     private RowChange convert(StreamEvent event, StreamEvent.Relation table) {
+        List<String> columns = Lists.map(table.columns(), ColumnDef::name);
+        List<SqlType> types = Lists.map(table.columns(), ColumnDef::type);
+        List<SqlType> oldTypes = Objects.requireNonNullElse(event.beforeTypes(), types);
+        boolean isDefinition = event.kind() == StreamEvent.Kind.DEFINITION;
         return new RowChange(
                 RowChange.Kind.valueOf(event.kind().name()),
                 table.name().schema(),
                 table.name().name(),
-                Lists.map(table.columns(), ColumnDef::name),
-                convert(table, event.before()),
-                convert(table, event.after()));
+                columns,
+                convert(columns, isDefinition ? null : oldTypes, event.before()),
+                convert(columns, types, event.after()));
     }
 
-    private Map<String, @Nullable Object> convert(StreamEvent.Relation table, @Nullable Object @Nullable [] values) {
+    private Map<String, @Nullable Object> convert(
+            List<String> columns, @Nullable List<SqlType> types, @Nullable Object @Nullable [] values) {
         Map<String, @Nullable Object> row = new LinkedHashMap<>();
         for (int i = 0; values != null && i < values.length; i++) {
-            ColumnDef column = table.columns().get(i);
             Object value = values[i];
-            row.put(column.name(), value == null ? null : converter.apply(column.type(), value));
+            row.put(columns.get(i), value == null || types == null ? value : converter.apply(types.get(i), value));
         }
         return Collections.unmodifiableMap(row);
     }

@@ -425,7 +425,9 @@ public final class DefaultSession implements Session {
                     () -> identity.authorizer(),
                     name -> new NameResolver(
                                     engine.database().confirmedVersion().catalog(), searchPath())
-                            .requireRelation(NameResolver.parse(name)));
+                            .requireRelation(NameResolver.parse(name)),
+                    () -> transaction.open() != null && transaction.open().hasWrittenRows(),
+                    sessionCancellation);
             slots = used;
         }
         return used;

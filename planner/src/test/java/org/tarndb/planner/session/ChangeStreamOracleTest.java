@@ -58,6 +58,9 @@ class ChangeStreamOracleTest {
                     Client client = new Client(new SqlEngine(database, () -> {}))) {
                 if (life == 0) {
                     StreamWorkload.SETUP.forEach(client::run);
+                    client.run("CREATE PUBLICATION roots FOR ALL TABLES WITH (publish_via_partition_root)");
+                    client.run("CREATE PUBLICATION leaves FOR ALL TABLES");
+                    client.run("SELECT * FROM pg_create_logical_replication_slot('idle', 'pgoutput')");
                 }
                 awaitResumedJobs(database);
                 for (int round = 0; round < 3; round++) {
@@ -70,6 +73,7 @@ class ChangeStreamOracleTest {
                     }
                     write(client, random, log);
                 }
+                assertReplayHasSameLog(client, seed, log);
                 files.cutPowerAt(files.changes() + random.nextInt(30));
                 write(client, random, log);
                 image = files.crash(seed + life);
@@ -81,6 +85,24 @@ class ChangeStreamOracleTest {
             }
             files = image;
         }
+    }
+
+    /** Compares the positions and messages of a slot with those that recovery derives from the journal. */
+    private void assertReplayHasSameLog(Client leader, long seed, List<String> log) {
+        try (Database database = Database.open(
+                        DIRECTORY,
+                        Env.system().withFiles(files.crash(seed)),
+                        TestStorage.forSeed(seed + 1).optionsWithShadowTables());
+                Client replay = new Client(new SqlEngine(database, () -> {}))) {
+            for (String publication : List.of("roots", "leaves")) {
+                String digest =
+                        "SELECT pg_current_wal_lsn(), count(*), count(DISTINCT lsn), sum(hashtext(lsn || md5(data)))"
+                                + " FROM pg_logical_slot_peek_binary_changes('idle', NULL, NULL, 'proto_version', '1',"
+                                + " 'messages', 'on', 'publication_names', '" + publication + "')";
+                assertEquals(leader.text(digest), replay.text(digest), () -> String.join("\n", log));
+            }
+        }
+        leader.run("SELECT * FROM pg_replication_slot_advance('idle', pg_current_wal_lsn())");
     }
 
     /** Waits for the jobs that the power failure has interrupted, which would change a table during the comparison. */
@@ -104,7 +126,8 @@ class ChangeStreamOracleTest {
 
     @Test
     void recoveryLogsNothingForFills() throws Exception {
-        String backlog = "SELECT pg_current_wal_lsn(), retained_bytes FROM information_schema.tarn_replication_slots";
+        String backlog = "SELECT pg_current_wal_lsn(), count(*) FROM pg_logical_slot_peek_binary_changes("
+                + "'s', NULL, NULL, 'proto_version', '1', 'publication_names', 'p')";
         String expected;
         try (Database database = Database.open(DIRECTORY, Env.system().withFiles(files), TestStorage.MEMORY.options());
                 Client client = new Client(new SqlEngine(database, () -> {}))) {

@@ -1,6 +1,5 @@
 package org.tarndb.planner.session;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.ZoneOffset;
@@ -41,25 +40,40 @@ public final class StreamConsumer implements ChangeListener {
             List<Map<String, String>> rows = tables.computeIfAbsent(change.table(), name -> new ArrayList<>());
             switch (change.kind()) {
                 case TRUNCATE -> rows.clear();
-                case DEFINITION -> rows.forEach(row -> row.keySet().retainAll(change.columns()));
+                case DEFINITION ->
+                    rows.replaceAll(row -> {
+                        Map<String, String> renamed = new TreeMap<>();
+                        change.before()
+                                .forEach((column, earlier) -> renamed.compute(
+                                        column, (same, none) -> earlier == null ? null : row.get(earlier)));
+                        return renamed;
+                    });
                 case INSERT -> rows.add(withoutNulls(change.after()));
                 case UPDATE, DELETE -> {
-                    // An old row lacks the values whose type has changed, which happens only if it has a key.
-                    Map<String, String> old = withoutNulls(change.before());
-                    if (!rows.remove(old)) {
-                        List<Map<String, String>> found = rows.stream()
-                                .filter(row -> row.entrySet().containsAll(old.entrySet()))
-                                .toList();
-                        assertEquals(1, found.size(), change::toString);
-                        rows.remove(found.get(0));
-                    }
+                    assertTrue(rows.remove(withoutNulls(change.before())), change::toString);
                     if (change.kind() == RowChange.Kind.UPDATE) {
                         rows.add(withoutNulls(change.after()));
                     }
                 }
             }
+            if (change.table().equals("a") || change.table().equals("p")) {
+                requireUnique(rows, "id", change);
+                requireUnique(rows, "u", change);
+            }
         }
         position = transaction.position();
+    }
+
+    /** Checks a key after each change, as a PostgreSQL subscriber does. */
+    private static void requireUnique(List<Map<String, String>> rows, String column, RowChange change) {
+        Object value = change.after().get(column);
+        assertTrue(
+                value == null
+                        || rows.stream()
+                                        .filter(row -> value.equals(row.get(column)))
+                                        .count()
+                                == 1,
+                change::toString);
     }
 
     @Override

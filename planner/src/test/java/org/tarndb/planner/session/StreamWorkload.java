@@ -33,6 +33,7 @@ public final class StreamWorkload {
                     "ALTER TABLE @ ALTER v TYPE bigint USING v + 1 ONLINE",
                     "ALTER TABLE @ ADD x float8 DEFAULT random() ONLINE",
                     "UPDATE @ SET v = v + 3 ONLINE",
+                    "ALTER TABLE a ALTER u TYPE bigint USING u + 1 ONLINE",
                     "CHECKPOINT",
                     "VACUUM");
             statements.add(online.get(random.nextInt(online.size())).replace("@", table));
@@ -60,6 +61,9 @@ public final class StreamWorkload {
                 "UPDATE @ SET s = s || '#' WHERE id % 7 = # % 7",
                 "UPDATE @ SET id = id + 100 WHERE id = #",
                 "UPDATE a SET u = -1 WHERE id = # + 1; UPDATE a SET u = # + 1 WHERE id = #; UPDATE a SET u = # WHERE u = -1",
+                "UPDATE a SET u = 61 - u",
+                "UPDATE @ SET id = id + 1",
+                "UPDATE @ SET v = # WHERE length(s) > 10000; UPDATE @ SET id = id + 300 WHERE length(s) > 10000",
                 "DELETE FROM @ WHERE id % 11 = # % 11",
                 "SAVEPOINT s; DELETE FROM @; ROLLBACK TO s",
                 "SELECT pg_logical_emit_message(true, 'p', '#')");
@@ -71,6 +75,10 @@ public final class StreamWorkload {
                 "ALTER TABLE @ ADD x int DEFAULT #",
                 "ALTER TABLE @ ADD x text; UPDATE @ SET x = 'x' || id",
                 "ALTER TABLE @ ADD x int",
+                "ALTER TABLE @ DROP IF EXISTS x; ALTER TABLE @ ADD x int",
+                "ALTER TABLE c ALTER id TYPE numeric; ALTER TABLE c ALTER id TYPE int",
+                "ALTER TABLE p DETACH PARTITION p2; TRUNCATE p; ALTER TABLE p ATTACH PARTITION p2 DEFAULT",
+                "ALTER TABLE b RENAME TO swap; DELETE FROM swap WHERE id = # % 9; ALTER TABLE swap RENAME TO b",
                 "ALTER TABLE @ DROP IF EXISTS x",
                 "ALTER TABLE @ DROP IF EXISTS y; ALTER TABLE @ RENAME x TO y",
                 "ALTER TABLE @ ALTER v TYPE numeric USING v * 1.0",

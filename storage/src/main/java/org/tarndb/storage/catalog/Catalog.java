@@ -31,6 +31,9 @@ import org.tarndb.storage.type.ExtensionType;
  */
 @StoredAs(CatalogCodec.StoredCatalog.class)
 public final class Catalog implements NameSource {
+    /** The lowest ID of a retained table. Commits derive these IDs, so they are above those that sessions draw. */
+    public static final long FIRST_RETAINED_ID = 1L << 34;
+
     /** The name of the main database, which is the first part of its fully qualified table names. */
     public static final String SQL_NAME = "tarn";
 
@@ -173,7 +176,7 @@ public final class Catalog implements NameSource {
     }
 
     /**
-     * Returns the tables that hold the rows of unfinished backfills. They are stored like other tables, but are not
+     * Returns the tables that hold the rows of unfinished backfills and of change streams. They are stored like other tables, but are not
      * schema objects.
      */
     public List<TableDef> shadows() {
@@ -185,7 +188,7 @@ public final class Catalog implements NameSource {
         return new Catalog(
                 schemas,
                 graph.withShadow(table),
-                Math.max(lastObjectId, table.id()),
+                table.id() < FIRST_RETAINED_ID ? Math.max(lastObjectId, table.id()) : lastObjectId,
                 properties,
                 publications,
                 comments,
@@ -226,8 +229,8 @@ public final class Catalog implements NameSource {
             }
         }
         return other.idsNotSharedWith(this).stream().allMatch(id -> object(id) != null)
-                && shadows().size() == (streams.hasLog() ? 1 : 0)
-                && other.shadows().size() == (other.streams.hasLog() ? 1 : 0)
+                && shadows().stream().allMatch(shadow -> streams.ownsTable(shadow.id()))
+                && other.shadows().stream().allMatch(shadow -> other.streams.ownsTable(shadow.id()))
                 && schemas.equals(other.schemas)
                 && properties.equals(other.properties)
                 && hasSameCommentsAndPrivileges(other);

@@ -13,16 +13,18 @@ import org.tarndb.storage.format.Stored;
 /**
  * The part of a catalog that defines change streams. Immutable. See docs/internals/change-streams.md.
  *
- * @param logId the hidden table that holds the slots and their changes, or 0 if there is no slot
- *
+ * @param logId the shadow table with the first segment of the change log, or 0 if there is no slot
+ * @param capturing whether a slot is valid, so that statements must record their operations
  */
 public record ChangeStreams(
         @Stored(1) SortedMap<String, LogicalPublication> publications,
-        @Stored(2) long logId) {
-    public static final ChangeStreams NONE = new ChangeStreams(new TreeMap<>(), 0);
+        @Stored(2) long logId,
+        @Stored(3) long secondLogId,
+        @Stored(4) boolean capturing) {
+    public static final ChangeStreams NONE = new ChangeStreams(new TreeMap<>(), 0, 0, false);
 
-    /** The table ID under which a write set passes notes to its commit. No version has such a table. */
-    public static final long NOTES_ID = 0;
+    /** The table ID under which a write set passes the chunks of its operations to the commit. No table has it. */
+    public static final long OPERATIONS_ID = 0;
 
     public ChangeStreams {
         publications = Collections.unmodifiableSortedMap(new TreeMap<>(publications));
@@ -33,19 +35,28 @@ public record ChangeStreams(
         return "\0" + slot;
     }
 
+    public static boolean isPublicationOfSlot(String publication) {
+        return publication.startsWith("\0");
+    }
+
     public boolean hasLog() {
         return logId != 0;
     }
 
+    /** Returns whether a shadow table is a segment of the change log, or a table that the log retains. */
     public boolean ownsTable(long tableId) {
-        return hasLog() && tableId == logId;
+        return tableId == logId || tableId == secondLogId || tableId >= Catalog.FIRST_RETAINED_ID;
+    }
+
+    public ChangeStreams withCapturing(boolean value) {
+        return new ChangeStreams(publications, logId, secondLogId, value);
     }
 
     /** Returns a copy with a publication added or replaced, or removed if it is null. */
     public ChangeStreams with(String name, @Nullable LogicalPublication publication) {
         SortedMap<String, LogicalPublication> changed = new TreeMap<>(publications);
         changed.compute(name, (same, old) -> publication);
-        return new ChangeStreams(changed, logId);
+        return new ChangeStreams(changed, logId, secondLogId, capturing);
     }
 
     /** Returns the publications that users have created. */

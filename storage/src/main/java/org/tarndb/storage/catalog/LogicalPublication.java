@@ -74,11 +74,6 @@ public record LogicalPublication(
         return !tableNames.isEmpty();
     }
 
-    /** Returns whether some, but not all, of INSERT, UPDATE and DELETE are published. */
-    public boolean isPartial() {
-        return actions.stream().filter(action -> action != Action.TRUNCATE).count() % 3 != 0;
-    }
-
     public @Nullable Member member(long tableId) {
         return members.stream()
                 .filter(member -> member.tableId == tableId)

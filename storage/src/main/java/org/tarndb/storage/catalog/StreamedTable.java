@@ -44,12 +44,6 @@ public final class StreamedTable {
             @Stored(7) boolean fullIdentity,
             @Stored(8) String filter,
             @Stored(9) List<Action> actions) {
-        /** Returns whether the publication can remove all rows of the table and insert them again. */
-        public boolean canReplaceRows() {
-            return actions.contains(Action.INSERT)
-                    && (actions.contains(Action.TRUNCATE) || actions.contains(Action.DELETE));
-        }
-
         public boolean hasSameTarget(Route other) {
             return targetId == other.targetId && name.equals(other.name);
         }
@@ -68,6 +62,8 @@ public final class StreamedTable {
 
     private final TableDef table;
     private final List<Route> routes;
+    private final boolean needsOldValues;
+    private volatile byte @Nullable [] encoded;
 
     /** The result of {@link #hash}, or 0. */
     private volatile long hash;
@@ -75,6 +71,11 @@ public final class StreamedTable {
     private StreamedTable(TableDef table, List<Route> routes) {
         this.table = table;
         this.routes = List.copyOf(routes);
+        this.needsOldValues = routes.stream()
+                .anyMatch(route -> route.fullIdentity
+                        || route.key.isEmpty()
+                        || !route.filter.isEmpty()
+                        || ChangeStreams.isPublicationOfSlot(route.publication));
     }
 
     /** Computes the result of {@link Catalog#published}. */
@@ -149,10 +150,16 @@ public final class StreamedTable {
                 .orElse(null);
     }
 
+    /** Returns the stored form, which must not be modified. */
     public byte[] encode() {
-        ByteWriter out = new ByteWriter();
-        RecordCodec.write(out, StreamedTable.class, this);
-        return out.toBytes();
+        byte[] known = encoded;
+        if (known == null) {
+            ByteWriter out = new ByteWriter();
+            RecordCodec.write(out, StreamedTable.class, this);
+            known = out.toBytes();
+            encoded = known;
+        }
+        return known;
     }
 
     /** Returns the first bits of the SHA-256 digest of the encoding. The result is never 0. */
@@ -176,54 +183,35 @@ public final class StreamedTable {
         return ComputedKey.CompilerHolder.COMPILER.compile(table, route.filter);
     }
 
-    /** Returns whether an unchanged row looks the same through a route as it did through an earlier one. */
-    public boolean hasSameRows(Route route, StreamedTable earlier, Route earlierRoute) {
-        return route.filter.equals(earlierRoute.filter)
-                && hasSameIdentity(route, earlier, earlierRoute)
-                && hasSameColumns(route, earlier, earlierRoute);
+    /** Returns whether a reader may need the large values of an old row, which an update might not change. */
+    public boolean needsOldValues() {
+        return needsOldValues;
     }
 
-    /** Returns whether a consumer can find the rows that it has received through an earlier route. */
-    public boolean hasSameIdentity(Route route, StreamedTable earlier, Route earlierRoute) {
-        return route.hasSameTarget(earlierRoute)
-                && route.key.equals(earlierRoute.key)
-                && (route.key.isEmpty()
-                        ? hasSameColumns(route, earlier, earlierRoute)
-                        : (route.fullIdentity ? route.columns : route.key)
-                                .stream()
-                                        .filter(name -> earlierRoute.columns.contains(name)
-                                                || table.columnId(table.ordinalOf(name))
-                                                        <= earlier.table.lastColumnId())
-                                        .allMatch(name -> hasSameType(name, earlier)));
-    }
-
-    /** Returns whether each column has kept its values, or is new and NULL in all rows. */
-    private boolean hasSameColumns(Route route, StreamedTable earlier, Route earlierRoute) {
+    /**
+     * Returns whether a row that was not rewritten has the same values as through an earlier route. Each column must
+     * have kept its values, possibly under another name, or be new and NULL in all rows.
+     */
+    public boolean hasSameValues(Route route, StreamedTable earlier, Route earlierRoute) {
         for (String name : route.columns) {
             int ordinal = table.ordinalOf(name);
-            int id = table.columnId(ordinal);
-            if (!(earlierRoute.columns.contains(name)
-                    ? earlier.table.columnId(earlier.table.ordinalOf(name)) == id && hasSameType(name, earlier)
-                    : id > earlier.table.lastColumnId() && table.missingValue(ordinal) == null)) {
+            int source = earlier.table.ordinalOfNumber(table.columnNumber(ordinal));
+            if ((earlierRoute.columns.contains(name) && earlier.table.ordinalOf(name) != source)
+                    || (source < 0
+                            ? table.missingValue(ordinal) != null
+                            : !isSameType(
+                                    earlier.table.columns().get(source).type(),
+                                    table.columns().get(ordinal).type()))) {
                 return false;
             }
         }
         return true;
     }
 
-    /** Returns whether an earlier definition has a column whose values have the same meaning and text in this one. */
-    public boolean hasSameType(String column, StreamedTable earlier) {
-        int ordinal = earlier.table.ordinalOf(column);
-        if (ordinal < 0) {
-            return false;
-        }
-        List<SqlType> before =
-                earlier.table.columns().get(ordinal).type().withNestedTypes().toList();
-        List<SqlType> after = table.columns()
-                .get(table.ordinalOf(column))
-                .type()
-                .withNestedTypes()
-                .toList();
+    /** Returns whether the values of a type keep their meaning and text in a later one. */
+    public static boolean isSameType(SqlType earlier, SqlType later) {
+        List<SqlType> before = earlier.withNestedTypes().toList();
+        List<SqlType> after = later.withNestedTypes().toList();
         return before.size() == after.size()
                 && IntStream.range(0, after.size()).allMatch(i -> hasSameText(before.get(i), after.get(i)));
     }

@@ -102,6 +102,11 @@ public final class LargeValue {
         return Arrays.copyOfRange(attached(), start, start + sizeBytes());
     }
 
+    /** Returns the bytes of an attached value, without a copy if they fill their array. They must not be modified. */
+    public byte[] sharedBytes() {
+        return attached().length == sizeBytes() ? attached() : toBytes();
+    }
+
     /** Decodes an attached value into internal form. */
     public Object decode(SqlType type) {
         return type.decode(attached(), start, start + sizeBytes());

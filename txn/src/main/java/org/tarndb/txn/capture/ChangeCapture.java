@@ -1,328 +1,317 @@
 package org.tarndb.txn.capture;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.UnaryOperator;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
-import org.tarndb.storage.catalog.ChangeStreams;
+import org.tarndb.storage.catalog.IndexEntries;
+import org.tarndb.storage.catalog.LogicalPublication;
+import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.StreamedTable;
+import org.tarndb.storage.catalog.StreamedTable.Route;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.error.Cancellation;
-import org.tarndb.storage.error.ErrorCode;
-import org.tarndb.storage.error.TarnException;
-import org.tarndb.storage.format.ByteWriter;
-import org.tarndb.storage.lsm.StoreManager;
-import org.tarndb.storage.run.Pin;
 import org.tarndb.storage.store.SortedStore;
-import org.tarndb.storage.store.StoreLoader;
-import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.TableVersion;
-import org.tarndb.txn.capture.CapturedCommit.Body;
+import org.tarndb.txn.capture.BulkChange.Effect;
 import org.tarndb.txn.capture.CapturedCommit.Section;
 import org.tarndb.txn.ddl.CatalogChange;
-import org.tarndb.txn.view.WriteSet;
 
 /**
- * The capture of one commit. It enforces the invariant of change streams: in every version, the change log leads from
+ * The derivation of the change log. It enforces the invariant of change streams: in every version, the log leads from
  * the position of each slot to the version's published rows, or the slot is marked as lost.
  *
- * <p>The leader and every replay of the journal run it on the versions before and after the commit. {@link #read}
- * does the work that grows with the commit, and needs no latch. Not thread-safe.
+ * <p>The result depends only on a commit's record and on the version before it, so the leader, recovery and followers
+ * agree. It reads no row, and its cost does not depend on the size of a table.
  */
 public final class ChangeCapture {
-    private static final int CHUNK_BYTES = 32 << 10;
-    private static final int MAX_HEAP_BYTES = 1 << 20;
+    private final DatabaseVersion before;
+    private final DatabaseVersion after;
+    private final Catalog old;
+    private final Catalog catalog;
+    private final ChangeLog.Editor log;
 
-    /** Separates the keys of the chunks that concurrent commits write, before they have positions. */
-    private static final AtomicLong SERIAL = new AtomicLong();
+    private final Set<Long> written = new HashSet<>();
+    private final Set<Long> truncated = new HashSet<>();
+    private final Set<Long> staged = new HashSet<>();
 
-    private final List<CatalogChange> ddl;
-    private final WriteSet writes;
-    private final StoreManager stores;
+    /** The tables whose values a rewrite has converted. */
+    private final Set<Long> converted = new HashSet<>();
 
-    /** The version from which the rows were read, or null. */
-    private @Nullable DatabaseVersion source;
+    /** For each rewritten table, the definitions that the rewrites have ended. */
+    private final Map<Long, List<StreamedTable>> rewritten = new HashMap<>();
 
-    private List<TableCapture> tables = List.of();
-    private Body body = Body.EMPTY;
-    private long bodyBytes;
-    private long limitBytes;
-
-    /** Whether a rewrite has discarded the format of a transient row. */
-    private boolean lacksNotes;
-
-    private UnaryOperator<SortedStore> chunks = UnaryOperator.identity();
-
-    private ChangeCapture(List<CatalogChange> ddl, WriteSet writes, StoreManager stores) {
-        this.ddl = ddl;
-        this.writes = writes;
-        this.stores = stores;
-    }
-
-    /** Returns the capture for changes, or null if there is no slot after them. */
-    public static @Nullable ChangeCapture of(
-            DatabaseVersion after, List<CatalogChange> ddl, WriteSet writes, StoreManager stores) {
-        return after.catalog().streams().hasLog() ? new ChangeCapture(ddl, writes, stores) : null;
-    }
-
-    /** Returns whether {@link #read} is unnecessary, or has read the same rows from earlier versions. */
-    public boolean isCurrent(DatabaseVersion before, DatabaseVersion after) {
-        DatabaseVersion earlier = source;
-        if (!isCapturing(before)
-                || (earlier != null
-                        && earlier.catalog() == before.catalog()
-                        && ddl.isEmpty()
-                        && !writes.hasTruncations())) {
-            return true;
-        }
-        if (earlier == null && before.catalog().streams() != after.catalog().streams()) {
-            return false; // Planning may visit many tables, which should first happen outside the latch.
-        }
-        List<TableCapture> planned = TableCapture.plan(before, after, ddl, writes);
-        if (earlier == null) {
-            return planned.isEmpty() && !writes.contains(ChangeStreams.NOTES_ID);
-        }
-        boolean same = planned.size() == tables.size() && limitBytes == ChangeLog.limitBytes(before.catalog(), stores);
-        for (int i = 0; same && i < planned.size(); i++) {
-            TableCapture table = planned.get(i);
-            // The transaction has locked the rows that it has written.
-            same = table.isSameAs(tables.get(i))
-                    && (table.scope() == TableCapture.Scope.WRITTEN || rowsOf(earlier, table) == rowsOf(before, table));
-        }
-        if (!same) {
-            source = null;
-            tables = List.of();
-            body = Body.EMPTY;
-        }
-        return same;
-    }
-
-    private static SortedStore rowsOf(DatabaseVersion version, TableCapture table) {
-        TableVersion data = version.table(table.tableId());
-        return data == null ? SortedStore.empty() : data.rows();
-    }
-
-    private boolean isCapturing(DatabaseVersion version) {
-        return logOf(version).isCapturing();
-    }
-
-    private ChangeLog logOf(DatabaseVersion version) {
-        try (Pin pin = stores.pin()) {
-            return ChangeLog.of(version);
-        }
+    private ChangeCapture(DatabaseVersion before, DatabaseVersion after, ChangeLog.Editor log) {
+        this.before = before;
+        this.after = after;
+        this.old = before.catalog();
+        this.catalog = after.catalog();
+        this.log = log;
     }
 
     /**
-     * Reads the changed rows, up to the size limit. Requires a pin until the result is installed. If the commit only
-     * writes rows, {@code after} may be the same version as {@code before}.
+     * Returns the version after a commit with its change log. Requires a pin.
+     *
+     * @param operations the {@linkplain Operations#header header} of the commit's operations, or null
+     * @param entries the {@link Operations#entries}
      */
-    public void read(DatabaseVersion before, DatabaseVersion after, Cancellation cancellation) {
-        tables = TableCapture.plan(before, after, ddl, writes);
-        limitBytes = ChangeLog.limitBytes(before.catalog(), stores);
-        bodyBytes = 0;
-        try (BodyWriter out = new BodyWriter(before)) {
-            Set<Long> transients = readNotes(out);
-            for (int i = 0; i < tables.size() && bodyBytes <= limitBytes; i++) {
-                TableCapture table = tables.get(i);
-                table.read(i, before, after, writes, transients.contains(table.tableId()), item -> {
-                    cancellation.throwIfCancelled();
-                    bodyBytes += item == null ? limitBytes + 1 : 0;
-                    return item != null && out.add(item);
-                });
-            }
-            out.finish();
+    public static DatabaseVersion apply(
+            DatabaseVersion before,
+            DatabaseVersion after,
+            List<CatalogChange> ddl,
+            byte @Nullable [] operations,
+            SortedStore entries,
+            long csn,
+            long micros) {
+        if (!after.catalog().streams().hasLog()) {
+            return before.catalog().streams().hasLog() ? ChangeLog.withoutSlots(after) : after;
         }
-        source = before;
+        if (operations == null && ddl.isEmpty()) {
+            return after;
+        }
+        ChangeLog.Editor log = ChangeLog.of(after).edit(after, csn, micros);
+        if (before.catalog().streams().capturing()) {
+            byte[] encoded = Objects.requireNonNullElse(operations, Operations.Header.EMPTY);
+            Operations.Header header = Operations.Header.read(ChangeLog.reader(encoded));
+            List<Section> sections = before.catalog() == after.catalog() && hasOnlyRowOperations(header)
+                    ? describeWrites(after.catalog(), header, log)
+                    : new ChangeCapture(before, after, log).describeAll(ddl, header);
+            if (header.bytes() > 0 || !sections.isEmpty()) {
+                log.append(sections, header, encoded, entries);
+            }
+        }
+        for (int i = 0; i < ddl.size(); i++) {
+            if (ddl.get(i) instanceof CatalogChange.ChangeSlot change) {
+                log.apply(change);
+            }
+        }
+        return log.build();
     }
 
-    /** Returns the IDs of the tables that have transient rows. */
-    private Set<Long> readNotes(BodyWriter out) {
-        Set<Long> transients = new HashSet<>(0);
-        for (Cursor<byte[]> notes = writes.writesOf(ChangeStreams.NOTES_ID).cursor();
-                bodyBytes <= limitBytes && notes.next(); ) {
-            CapturedItem note = Objects.requireNonNull(CapturedItem.read(ChangeLog.unwrap(notes.value())));
-            if (note.kind() != CapturedItem.Kind.TRANSIENT) {
-                out.add(note);
-                continue;
+    private static boolean hasOnlyRowOperations(Operations.Header header) {
+        for (int i = 0; i < header.tableCount(); i++) {
+            if (header.isTruncated(i) || header.isStaged(i)) {
+                return false;
             }
-            for (int i = 0; i < tables.size(); i++) {
-                StreamedTable table = tables.get(i).after();
-                if (table != null && table.table().id() == note.section()) {
-                    if (!table.table().layout().canRead(Objects.requireNonNull(note.after()))) {
-                        lacksNotes = true;
-                        continue;
-                    }
-                    out.add(new CapturedItem(note.kind(), i, null, note.after()));
-                    transients.add(note.section());
+        }
+        return true;
+    }
+
+    private static List<Section> describeWrites(Catalog catalog, Operations.Header header, ChangeLog.Editor log) {
+        List<Section> sections = new ArrayList<>(header.tableCount());
+        for (int i = 0; i < header.tableCount(); i++) {
+            long hash = log.define(catalog.published(header.tableId(i)));
+            if (hash != 0) {
+                sections.add(new Section(header.tableId(i), hash, hash, null));
+            }
+        }
+        return sections;
+    }
+
+    private List<Section> describeAll(List<CatalogChange> ddl, Operations.Header header) {
+        for (int i = 0; i < header.tableCount(); i++) {
+            (header.isStaged(i) ? staged : written).add(header.tableId(i));
+            if (header.isTruncated(i)) {
+                truncated.add(header.tableId(i));
+            }
+        }
+        findRewrites(ddl);
+        List<Section> sections = new ArrayList<>();
+        for (long id : changedIds()) {
+            StreamedTable from = old.published(id);
+            StreamedTable to = catalog.published(id);
+            BulkChange bulk = describeBulk(id, from, to);
+            if (bulk != null
+                    || (written.contains(id) && (from != null || to != null))
+                    || (from != null && to != null && from.hash() != to.hash())) {
+                sections.add(new Section(id, log.define(from), log.define(to), bulk));
+            }
+        }
+        return sections;
+    }
+
+    private void findRewrites(List<CatalogChange> ddl) {
+        if (ddl.stream().noneMatch(ChangeCapture::isRewrite)) {
+            return;
+        }
+        Catalog current = old;
+        for (CatalogChange change : ddl) {
+            Catalog next = current.after(change);
+            if (isRewrite(change)) {
+                long id = change.tableId();
+                List<StreamedTable> ended = rewritten.computeIfAbsent(id, same -> new ArrayList<>());
+                Stream.ofNullable(current.published(id)).forEach(ended::add);
+                // A rewrite either converts a column or changes the primary key.
+                if (Objects.requireNonNull(current.table(id))
+                        .primaryKey()
+                        .equals(Objects.requireNonNull(next.table(id)).primaryKey())) {
+                    converted.add(id);
                 }
             }
-        }
-        return transients;
-    }
-
-    /** The writer of a body, which moves to chunks, and then to runs, as it grows. */
-    private final class BodyWriter implements AutoCloseable {
-        private final DatabaseVersion before;
-        private ByteWriter chunk = new ByteWriter();
-        private long chunkStart;
-        private long items;
-        private Body stored = Body.EMPTY;
-        private @Nullable StoreLoader loader;
-
-        BodyWriter(DatabaseVersion before) {
-            this.before = before;
-        }
-
-        boolean add(CapturedItem item) {
-            items++;
-            bodyBytes += item.write(chunk);
-            if (bodyBytes - chunkStart >= CHUNK_BYTES) {
-                flush();
-            }
-            return bodyBytes <= limitBytes;
-        }
-
-        private StoreLoader flush() {
-            if (loader == null) {
-                loader = stores.space(ChangeLog.table(before.catalog())).loader(MAX_HEAP_BYTES);
-                // The chunks of earlier processes and of other nodes have lower CSNs.
-                stored = new Body(
-                        0,
-                        0,
-                        new ByteWriter()
-                                .putByte(ChangeLog.CHUNK)
-                                .putLong(before.csn())
-                                .putLong(SERIAL.incrementAndGet())
-                                .toBytes());
-            }
-            loader.add(
-                    stored.chunkKey(stored.chunks()),
-                    ChangeLog.wrap(chunk.putByte(0).toBytes()));
-            stored = new Body(items, stored.chunks() + 1, stored.data());
-            chunk = new ByteWriter();
-            chunkStart = bodyBytes;
-            return loader;
-        }
-
-        void finish() {
-            boolean isInline = loader == null || bodyBytes > limitBytes;
-            chunks = isInline ? UnaryOperator.identity() : flush().buildLayer();
-            body = isInline ? new Body(items, 0, chunk.putByte(0).toBytes()) : stored;
-        }
-
-        @Override
-        public void close() {
-            if (loader != null) {
-                loader.close();
-            }
+            current = next;
         }
     }
 
-    /** Rejects a commit that a publication cannot express. Only the leader checks. */
-    public void requireStreamable(DatabaseVersion after) {
-        if (lacksNotes) {
-            throw new TarnException(
-                    ErrorCode.FEATURE_NOT_SUPPORTED,
-                    "cannot rewrite a published table in a transaction that has inserted and deleted one of its rows");
-        }
-        Catalog catalog = after.catalog();
-        for (TableCapture table : ddl.isEmpty() ? List.<TableCapture>of() : tables) {
-            for (StreamedTable.Route route : table.before() == null
-                    ? List.<StreamedTable.Route>of()
-                    : table.before().routes()) {
-                requireReloadable(table, route, after);
-                TableDef successor = catalog.table(route.name());
-                StreamedTable published = successor == null ? null : catalog.published(successor.id());
-                if (successor != null
-                        && successor.id() != route.targetId()
-                        && (published == null || published.route(route.publication()) == null)
-                        && catalog.streams().visiblePublications().containsKey(route.publication())) {
-                    throw new TarnException(
-                                    ErrorCode.FEATURE_NOT_SUPPORTED,
-                                    "cannot replace " + successor.describe()
-                                            + " with a table that is not in publication \"" + route.publication()
-                                            + "\"")
-                            .withHint(
-                                    "Add the new table to the publication in the same transaction, or remove the old one first.");
-                }
-            }
-        }
+    private static boolean isRewrite(CatalogChange change) {
+        return change instanceof CatalogChange.AlterTable alter && alter.isRewrite();
     }
 
-    /** Rejects a new name or key, after which all rows are sent again, if the publication cannot replace them. */
-    private void requireReloadable(TableCapture table, StreamedTable.Route old, DatabaseVersion version) {
-        StreamedTable after = table.after();
-        StreamedTable.Route route = after == null ? null : after.route(old.publication());
-        if (after != null
-                && route != null
-                && route.targetId() == old.targetId()
-                && !route.canReplaceRows()
-                && (!after.hasSameIdentity(route, Objects.requireNonNull(table.before()), old)
-                        || version.isRewrittenSince(Objects.requireNonNull(source), table.tableId()))
-                && !rowsOf(version, table).isEmpty()) {
-            throw new TarnException(
-                            ErrorCode.FEATURE_NOT_SUPPORTED,
-                            "cannot rewrite or change the name or key of published table \"" + old.name() + "\"")
-                    .withDetail("Publication \"" + old.publication()
-                            + "\" does not publish the operations that would replace its rows.");
+    /** Returns the objects whose rows, definition or place under a partitioned table may have changed. */
+    private SortedSet<Long> changedIds() {
+        SortedSet<Long> ids = new TreeSet<>(written);
+        ids.addAll(staged);
+        ids.addAll(catalog.idsNotSharedWith(old));
+        ids.addAll(old.idsNotSharedWith(catalog));
+        for (long id : List.copyOf(ids)) {
+            if (old.object(id) instanceof TableDef was
+                    && catalog.object(id) instanceof TableDef table
+                    && (truncated.contains(id)
+                            || !was.name().equals(table.name())
+                            || parentId(was) != parentId(table))) {
+                catalog.withPartitions(table).forEach(partition -> ids.add(partition.id()));
+            }
         }
+        return ids;
     }
 
-    /** Returns the version after the commit with its change log. The capture must be {@linkplain #isCurrent current}. */
-    public DatabaseVersion install(DatabaseVersion before, DatabaseVersion after, long csn, long commitMicros) {
-        try (Pin pin = stores.pin()) {
-            ChangeLog log = ChangeLog.of(after);
-            if (log.isCapturing() && (bodyBytes > 0 || tables.stream().anyMatch(TableCapture::changesTable))) {
-                log = bodyBytes > limitBytes
-                        ? log.limit(-1)
-                        : append(log, before, after, csn, commitMicros).limit(limitBytes);
-            }
-            for (CatalogChange change : ddl) {
-                log = change instanceof CatalogChange.ChangeSlot slot ? log.apply(slot, csn, commitMicros) : log;
-            }
-            return log.installIn(after);
-        }
+    private static long parentId(TableDef table) {
+        return table.partitionBound() == null ? 0 : table.partitionBound().parentId();
     }
 
-    private ChangeLog append(
-            ChangeLog previous, DatabaseVersion before, DatabaseVersion after, long csn, long commitMicros) {
-        ChangeLog log = previous.withDefinitions(tables);
-        Set<String> vacated = new HashSet<>();
-        for (TableCapture table : tables) {
-
-            if (table.before() != table.after()) {
-                Set<String> names = TableCapture.namesOf(table.before());
-                names.removeAll(TableCapture.namesOf(table.after()));
-                vacated.addAll(names);
-            }
-        }
-        if (!vacated.isEmpty()) { // A Java subscription that has been dropped starts over with a snapshot.
-            before.catalog().streams().publications().forEach((name, publication) -> {
-                if (publication.isHidden()
-                        && !after.catalog().streams().publications().containsKey(name)) {
-                    vacated.removeIf(entry -> entry.startsWith(name + "\0"));
-                }
+    private @Nullable BulkChange describeBulk(long id, @Nullable StreamedTable from, @Nullable StreamedTable to) {
+        List<Effect> effects = new ArrayList<>();
+        if (from != null || to != null) {
+            catalog.streams().publications().forEach((name, publication) -> {
+                Effect effect = old.streams().publications().containsKey(name)
+                        ? effectOn(name, publication, id, from, to)
+                        : null;
+                Stream.ofNullable(effect).forEach(effects::add);
             });
         }
-        log = vacated.isEmpty() ? log : log.withVacated(vacated);
-        List<Section> sections = new ArrayList<>(tables.size());
-        for (TableCapture table : tables) {
-            sections.add(new Section(
-                    TableCapture.hash(table.before()),
-                    TableCapture.hash(table.after()),
-                    table.scope() == TableCapture.Scope.NEW
-                            || table.scope() == TableCapture.Scope.ALL
-                            || (rowsOf(before, table).isEmpty() && table.scope() != TableCapture.Scope.NONE),
-                    table.truncated(),
-                    table.before() != table.after()
-                            && TableCapture.namesOf(table.after()).stream().anyMatch(log::isVacated)));
+        List<StreamedTable> ended = written.contains(id) ? rewritten.getOrDefault(id, List.of()) : List.of();
+        if (effects.isEmpty() && ended.isEmpty()) {
+            return null;
         }
-        return log.append(csn, commitMicros, sections, body, bodyBytes, chunks);
+        boolean hasOld = effects.stream().anyMatch(Effect::hasOld);
+        boolean hasNew = effects.stream().anyMatch(Effect::hasNew);
+        return new BulkChange(
+                effects,
+                hasOld ? retain(before, id) : 0,
+                hasNew ? retain(after, id) : 0,
+                rewritten.containsKey(id),
+                staged.contains(id),
+                ended.stream().map(log::define).toList(),
+                hasOld && hasNew ? uniqueKeys(id) : List.of());
+    }
+
+    private long retain(DatabaseVersion version, long id) {
+        TableVersion data = version.table(id);
+        return data == null || data.rows().isEmpty() ? 0 : log.retain(version, id);
+    }
+
+    /** Returns null if the table's operations suffice for the readers of a publication. */
+    private @Nullable Effect effectOn(
+            String name,
+            LogicalPublication publication,
+            long id,
+            @Nullable StreamedTable from,
+            @Nullable StreamedTable to) {
+        Route was = from == null ? null : from.route(name);
+        Route now = to == null ? null : to.route(name);
+        boolean followsNames = publication.isHidden();
+        if (was != null && now != null && (followsNames ? now.hasSameTarget(was) : now.targetId() == was.targetId())) {
+            boolean isEmptied = truncated.contains(now.targetId());
+            return changesValues(id, Objects.requireNonNull(from), was, Objects.requireNonNull(to), now)
+                            || (now.height() > 0 && (isEmptied || truncated.contains(id)))
+                    ? new Effect(name, !isEmptied, true, false, false)
+                    : null;
+        }
+        // A table that only enters or leaves a publication sends nothing, but the rows under a name must stay correct.
+        boolean isDetached = was != null
+                && was.height() > 0
+                && !isBelow(catalog, id, was.targetId())
+                && keepsRows(name, was, followsNames);
+        boolean isAttached = now != null && now.height() > 0 && !isBelow(old, id, now.targetId());
+        boolean isCreated = old.object(id) == null;
+        boolean replaces = now != null && isCreated && now.height() == 0 && hasOtherTable(old, name, now);
+        boolean hasOld =
+                isDetached || (!followsNames && isAttached && was != null && !truncated.contains(was.targetId()));
+        boolean hasNew = now != null
+                && (followsNames
+                        || isAttached
+                        || replaces
+                        || (isCreated && (staged.contains(id) || rewritten.containsKey(id))));
+        boolean vacates = was != null && (followsNames || (now == null && hasOtherTable(catalog, name, was)));
+        if (!hasOld && !hasNew && !vacates) {
+            return null;
+        }
+        SchemaObject successor = followsNames && was != null ? catalog.object(was.name()) : null;
+        return new Effect(
+                name,
+                hasOld,
+                hasNew,
+                followsNames ? was != null && was.height() == 0 : replaces,
+                successor != null && !LogicalPublication.isPublishable(successor));
+    }
+
+    private boolean changesValues(long id, StreamedTable from, Route was, StreamedTable to, Route now) {
+        return staged.contains(id)
+                || converted.contains(id)
+                || !to.hasSameValues(now, from, was)
+                // A new primary key keeps the values, but it hides the format of earlier rows and new defaults.
+                || (rewritten.containsKey(id)
+                        && (written.contains(id)
+                                || to.table().lastColumnId() != from.table().lastColumnId()));
+    }
+
+    private static boolean isBelow(Catalog in, long id, long ancestorId) {
+        return in.object(id) instanceof TableDef table
+                && in.withAncestors(table).stream().anyMatch(ancestor -> ancestor.id() == ancestorId);
+    }
+
+    /** Returns whether the consumer still has the rows that it has received for the target of an earlier route. */
+    private boolean keepsRows(String publication, Route was, boolean followsNames) {
+        StreamedTable target = catalog.published(was.targetId());
+        Route route = target == null ? null : target.route(publication);
+        return route != null && !truncated.contains(was.targetId()) && (!followsNames || route.hasSameTarget(was));
+    }
+
+    /** Returns whether a catalog publishes another table under the name of a route. */
+    private static boolean hasOtherTable(Catalog in, String publication, Route route) {
+        TableDef table = in.table(route.name());
+        StreamedTable other = table == null || table.id() == route.targetId() ? null : in.published(table.id());
+        return other != null && other.route(publication) != null;
+    }
+
+    /** Returns the keys of both definitions, because a consumer may or may not have applied the same DDL. */
+    private List<BulkChange.UniqueKey> uniqueKeys(long id) {
+        return Stream.of(old, catalog)
+                .flatMap(each -> Objects.requireNonNull(each.table(id)).entries().stream())
+                .filter(index -> index.index().unique()
+                        && index.index().isActive()
+                        && !index.isTask()
+                        && !index.index().deferral().isDeferrable())
+                .map(ChangeCapture::uniqueKey)
+                .distinct()
+                .toList();
+    }
+
+    private static BulkChange.UniqueKey uniqueKey(IndexEntries index) {
+        TableDef table = index.table();
+        return new BulkChange.UniqueKey(
+                IntStream.range(0, table.columns().size())
+                        .filter(index::usesColumn)
+                        .mapToObj(table::columnNumber)
+                        .toList(),
+                !index.isComputed() && !index.hasUnequalConflicts() && !index.hasValues());
     }
 }

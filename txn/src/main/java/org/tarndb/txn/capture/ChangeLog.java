@@ -2,11 +2,8 @@ package org.tarndb.txn.capture;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -18,32 +15,29 @@ import org.tarndb.storage.catalog.DatabaseProperty;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.StreamedTable;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.codec.RowLayout;
 import org.tarndb.storage.format.ByteReader;
 import org.tarndb.storage.format.ByteWriter;
 import org.tarndb.storage.format.FileErrors;
 import org.tarndb.storage.format.RecordCodec;
 import org.tarndb.storage.format.Stored;
-import org.tarndb.storage.lsm.StoreManager;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.store.StoreEditor;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
+import org.tarndb.storage.tree.Tree;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.storage.version.RetainedTables;
 import org.tarndb.storage.version.TableVersion;
-import org.tarndb.txn.capture.CapturedCommit.Body;
 import org.tarndb.txn.capture.CapturedCommit.Section;
 import org.tarndb.txn.ddl.CatalogChange;
 
 /**
- * The slots and their retained changes in one database version. They are the rows of a shadow table, which each node
- * derives from the journal records as it derives index entries. Immutable. Reading requires a pin.
+ * The slots and their retained changes in one database version. They are the entries of two shadow tables, the
+ * <i>segments</i>. Commits go to one segment until no slot needs the other, which is then emptied and takes its place.
+ * Immutable. Reading requires a pin.
  */
 public final class ChangeLog {
-    /** The definition under which a statement writes notes. */
-    public static final TableDef NOTES = newTable(ChangeStreams.NOTES_ID);
-
     // The first byte of a key
     private static final byte STATE = 0;
     private static final byte DEFINITION = 1;
@@ -51,101 +45,109 @@ public final class ChangeLog {
     private static final byte COMMIT = 3;
 
     private static final byte[] STATE_KEY = {STATE};
-    private static final RowLayout LAYOUT = new RowLayout(List.of(SqlType.BYTEA));
     private static final long DEFAULT_LIMIT_BYTES = 1L << 30;
 
-    /** The approximate size of an entry apart from its items. */
+    /** The approximate size of a commit's entry, and of each of its sections. */
     private static final int ENTRY_BYTES = 64;
 
     /** The number of positions for each microsecond of commit time, as a power of two. */
     private static final int POSITION_BITS = 10;
 
-    /** The number of chunks that one acknowledgment deletes under the commit latch. */
-    private static final int MAX_TRIMMED = 512;
-
-    /** The size of the commits, without their chunks, that it reads and deletes. */
-    private static final int TRIMMED_BYTES = 64 << 10;
-
-    private static final int MAX_VACATED = 1000;
-
-    /** An element of the vacated names that stands for all names. */
-    private static final String ANY_NAME = "";
-
     /**
-     * The entry that changes only with the slots or the published names.
+     * The entry that does not change with ordinary commits. It is in the first segment.
      *
-     * @param trimmed the position up to which commits have been deleted
-     * @param trimmedBytes the cumulative size of the log when it was last emptied
-     * @param vacated the names under which a consumer may still hold the rows of a table that is no longer published
-     * @param trimmedChunks the number of deleted chunks of the commit after {@code trimmed}
+     * @param isSecond whether commits go to the second segment
+     * @param boundary the position up to which the commits are in the other segment, or have been deleted
+     * @param boundaryBytes the cumulative size of the log at that position
+     * @param retainedCount the number of tables that have ever been retained
      */
     record State(
             @Stored(1) List<Slot> slots,
-            @Stored(2) long trimmed,
-            @Stored(3) long trimmedBytes,
-            @Stored(4) Set<String> vacated,
-            @Stored(5) int trimmedChunks) {}
+            @Stored(2) boolean isSecond,
+            @Stored(3) long boundary,
+            @Stored(4) long boundaryBytes,
+            @Stored(5) List<Retained> retained,
+            @Stored(6) long retainedCount) {
+        State with(List<Slot> newSlots, List<Retained> newRetained, long count) {
+            return new State(newSlots, isSecond, boundary, boundaryBytes, newRetained, count);
+        }
+    }
 
-    private final SortedStore rows;
+    /** A version of a table, which is kept until the slots have passed the commit that follows a position. */
+    record Retained(
+            @Stored(1) long id,
+            @Stored(2) long tableId,
+            @Stored(3) long position) {}
+
+    private final SortedStore current;
+    private final SortedStore older;
     private final State state;
     private final long head;
     private final long totalBytes;
 
-    /** The hashes of some definitions that are known to be stored. */
-    private final Set<Long> definitions;
+    /** The keys of some definitions that the current segment is known to have. */
+    private final Tree<Boolean> definitions;
 
-    private ChangeLog(SortedStore rows, State state, long head, long totalBytes, Set<Long> definitions) {
-        this.rows = rows;
+    private ChangeLog(
+            SortedStore current, SortedStore older, State state, long head, long totalBytes, Tree<Boolean> defined) {
+        this.current = current;
+        this.older = older;
         this.state = state;
         this.head = head;
         this.totalBytes = totalBytes;
-        this.definitions = definitions;
+        this.definitions = defined;
     }
 
     /** Returns the log of a version, which is empty if the version has no slot. */
     public static ChangeLog of(DatabaseVersion version) {
-        long id = version.catalog().streams().logId();
-        TableVersion data = id == 0 ? null : version.table(id);
-        SortedStore rows = data == null ? SortedStore.empty() : data.rows();
-        ChangeLog cached = data == null ? null : cache(version).get();
-        if (cached != null && cached.rows == rows) {
+        ChangeStreams streams = version.catalog().streams();
+        SortedStore first = streams.hasLog() ? rowsOf(version, streams.logId()) : SortedStore.empty();
+        SortedStore second = streams.hasLog() ? rowsOf(version, streams.secondLogId()) : SortedStore.empty();
+        ChangeLog cached = streams.hasLog() ? cache(version).get() : null;
+        if (cached != null && cached.segment(false) == first && cached.segment(true) == second) {
             return cached;
         }
-        byte[] stored = rows.get(STATE_KEY);
+        byte[] stored = first.get(STATE_KEY);
         State state = stored == null
-                ? new State(List.of(), 0, 0, Set.of(), 0)
-                : RecordCodec.read(unwrap(stored), State.class);
-        ChangeLog log = new ChangeLog(rows, state, state.trimmed, state.trimmedBytes, Set.of());
-        CapturedCommit last = log.lastUpTo(Long.MAX_VALUE);
-        return last == null ? log : new ChangeLog(rows, state, last.end(), last.totalBytes(), Set.of());
+                ? new State(List.of(), false, 0, 0, List.of(), 0)
+                : RecordCodec.read(reader(stored), State.class);
+        SortedStore current = state.isSecond ? second : first;
+        CapturedCommit last = lastIn(current, Long.MAX_VALUE);
+        return new ChangeLog(
+                current,
+                state.isSecond ? first : second,
+                state,
+                last == null ? state.boundary : last.end(),
+                last == null ? state.boundaryBytes : last.totalBytes(),
+                Tree.empty());
     }
 
-    /** Returns the holder of the newest log, which saves a commit from reading the store. */
+    private static SortedStore rowsOf(DatabaseVersion version, long id) {
+        return Objects.requireNonNull(version.table(id)).rows();
+    }
+
+    private SortedStore segment(boolean isSecond) {
+        return isSecond == state.isSecond ? current : older;
+    }
+
+    /** Returns the holder of the newest log, which saves a commit from reading the segments. */
     private static AtomicReference<@Nullable ChangeLog> cache(DatabaseVersion version) {
-        return table(version.catalog()).derive(ChangeLog.class, table -> new AtomicReference<>());
+        Catalog catalog = version.catalog();
+        return Objects.requireNonNull(catalog.table(catalog.streams().logId()))
+                .derive(ChangeLog.class, table -> new AtomicReference<>());
     }
 
-    static TableDef table(Catalog catalog) {
-        return Objects.requireNonNull(catalog.table(catalog.streams().logId()));
+    /** Returns the changes that create an empty log with two unused object IDs. */
+    public static List<CatalogChange> creation(long id, long secondId) {
+        return List.of(newSegment(id), newSegment(secondId), new CatalogChange.SetChangeLog(id, secondId));
     }
 
-    DatabaseVersion installIn(DatabaseVersion version) {
-        cache(version).set(this);
-        return version.withTable(
-                version.catalog().streams().logId(), TableVersion.empty().withRows(rows));
-    }
-
-    /** Returns the changes that create an empty log. */
-    public static List<CatalogChange> creation(long id) {
-        return List.of(
-                new CatalogChange.CreateShadow(newTable(id), CatalogChange.NO_TABLE),
-                new CatalogChange.SetChangeLog(id));
-    }
-
-    private static TableDef newTable(long id) {
-        return TableDef.builder(id, new ObjectName(Catalog.PG_CATALOG, "change_log"))
-                .columns(List.of(new ColumnDef("data", SqlType.BYTEA, false, null)))
-                .build();
+    private static CatalogChange newSegment(long id) {
+        return new CatalogChange.CreateShadow(
+                TableDef.builder(id, new ObjectName(Catalog.PG_CATALOG, "change_log"))
+                        .columns(List.of(new ColumnDef("data", SqlType.BYTEA, false, null)))
+                        .build(),
+                CatalogChange.NO_TABLE);
     }
 
     /** Returns the changes that drop the slots that match, and the log if no other remains. */
@@ -154,37 +156,41 @@ public final class ChangeLog {
         List<CatalogChange> changes = new ArrayList<>();
         List<Slot> slots = of(version).slots();
         for (Slot slot : slots.stream().filter(dropped).toList()) {
-            changes.add(new CatalogChange.ChangeSlot(slot.name(), CatalogChange.ChangeSlot.Operation.DROP, 0));
+            changes.add(new CatalogChange.ChangeSlot(slot.name(), CatalogChange.ChangeSlot.Operation.DROP));
             String publication = ChangeStreams.publicationOfSlot(slot.name());
             if (streams.publications().containsKey(publication)) {
                 changes.add(new CatalogChange.PutLogicalPublication(publication, null));
             }
         }
         if (streams.hasLog() && slots.stream().allMatch(dropped)) {
-            changes.add(new CatalogChange.SetChangeLog(0));
+            changes.add(new CatalogChange.SetChangeLog(0, 0));
             changes.add(new CatalogChange.DropTable(streams.logId()));
+            changes.add(new CatalogChange.DropTable(streams.secondLogId()));
         }
         return changes;
     }
 
-    /** Returns the version for a copy of a database, which starts another history and so has no slots. */
+    /** Returns a version without a log and retained tables, as for a copy that starts another history. */
     public static DatabaseVersion withoutSlots(DatabaseVersion version) {
         ChangeStreams streams = version.catalog().streams();
-        if (!streams.hasLog()) {
-            return version;
+        DatabaseVersion result = version;
+        for (TableDef table : version.catalog().shadows()) {
+            result = streams.ownsTable(table.id()) ? RetainedTables.release(result, table.id()) : result;
         }
-        Catalog catalog = version.catalog().withoutObject(streams.logId());
-        return version.withCatalog(catalog.withStreams(new ChangeStreams(streams.visiblePublications(), 0)))
-                .withoutTable(streams.logId());
+        return result == version
+                ? version
+                : result.withCatalog(
+                        result.catalog().withStreams(new ChangeStreams(streams.visiblePublications(), 0, 0, false)));
     }
 
-    /** Returns the size of the unacknowledged changes above which a slot is lost. */
-    public static long limitBytes(Catalog catalog, StoreManager stores) {
+    /** Returns the size of the unacknowledged changes above which any slot is lost. */
+    public static long limitBytes(Catalog catalog) {
         String text = catalog.property(DatabaseProperty.MAX_SLOT_WAL_KEEP_SIZE);
-        long bytes = text == null ? DEFAULT_LIMIT_BYTES : Long.parseLong(text);
-        return stores.hasDirectory()
-                ? bytes
-                : Math.min(bytes, Runtime.getRuntime().maxMemory() / 8);
+        return text == null ? DEFAULT_LIMIT_BYTES : Long.parseLong(text);
+    }
+
+    public static long limitBytes(Catalog catalog, Slot slot) {
+        return Math.min(limitBytes(catalog), slot.maxBytes());
     }
 
     /** Returns the position of a version: the end of the last captured commit or, without a slot, its commit time. */
@@ -192,12 +198,8 @@ public final class ChangeLog {
         return version.catalog().streams().hasLog() ? of(version).head : version.commitMicros() << POSITION_BITS;
     }
 
-    static byte[] wrap(byte[] data) {
-        return LAYOUT.encode(new Object[] {data});
-    }
-
-    static ByteReader unwrap(byte[] row) {
-        return new ByteReader((byte[]) LAYOUT.getObject(row, 0), "change log");
+    public static ByteReader reader(byte[] bytes) {
+        return new ByteReader(bytes, "change log");
     }
 
     private static byte[] key(byte kind, long number) {
@@ -220,212 +222,262 @@ public final class ChangeLog {
                 .orElse(null);
     }
 
-    /** Returns the size of the changes that a slot has not acknowledged. */
-    public long retainedBytes(Slot slot) {
-        return slot.lost() ? 0 : totalBytes - slot.confirmedBytes();
+    public boolean retainsTables() {
+        return !state.retained.isEmpty();
+    }
+
+    /** Returns the size of a slot's unacknowledged commits, and of their retained tables on this node. */
+    public long retainedBytes(Slot slot, DatabaseVersion version) {
+        long bytes = totalBytes - slot.confirmedBytes();
+        for (int i = 0; i < state.retained.size(); i++) {
+            Retained table = state.retained.get(i);
+            long successorId = state.retained.subList(i + 1, state.retained.size()).stream()
+                    .filter(later -> later.tableId == table.tableId)
+                    .mapToLong(Retained::id)
+                    .findFirst()
+                    .orElse(table.tableId);
+            if (table.position >= slot.confirmed()) {
+                bytes += RetainedTables.bytesNotIn(version.table(table.id), version.table(successorId));
+            }
+        }
+        return slot.lost() ? 0 : bytes;
     }
 
     /** Returns the first commits that end after a position, up to a total size. */
     public List<CapturedCommit> commitsAfter(long position, long maxBytes) {
         List<CapturedCommit> commits = new ArrayList<>();
         long bytes = 0;
-        for (Cursor<byte[]> cursor = cursorAfter(position); bytes < maxBytes && cursor.next(); ) {
-            bytes += cursor.value().length;
-            commits.add(CapturedCommit.decode(unwrap(cursor.value())));
+        Cursor<byte[]> cursor = (position < state.boundary ? older : current)
+                .cursor(new KeyRange(key(COMMIT, position), false, null, false));
+        while (bytes < maxBytes && cursor.next()) {
+            byte[] entry = cursor.value();
+            bytes += entry.length;
+            commits.add(CapturedCommit.decode(entry));
         }
         return commits;
     }
 
-    private Cursor<byte[]> cursorAfter(long position) {
-        return rows.cursor(new KeyRange(key(COMMIT, position), false, null, false));
+    /** Returns the last commit that ends at or before a position, unless it has been deleted. */
+    public @Nullable CapturedCommit lastUpTo(long position) {
+        CapturedCommit last = lastIn(current, position);
+        return last != null ? last : lastIn(older, position);
     }
 
-    private @Nullable CapturedCommit lastUpTo(long position) {
-        Cursor<byte[]> cursor =
-                rows.cursor(new KeyRange(key(COMMIT, state.trimmed), false, key(COMMIT, position), true), true);
-        return cursor.next() ? CapturedCommit.decode(unwrap(cursor.value())) : null;
-    }
-
-    public ByteReader chunk(Body body, int index) {
-        return require(body.chunkKey(index));
+    private static @Nullable CapturedCommit lastIn(SortedStore segment, long position) {
+        Cursor<byte[]> cursor = segment.cursor(new KeyRange(key(COMMIT, 0), false, key(COMMIT, position), true), true);
+        return cursor.next() ? CapturedCommit.decode(cursor.value()) : null;
     }
 
     public StreamedTable definition(long hash) {
-        return RecordCodec.read(require(key(DEFINITION, hash)), StreamedTable.class);
+        return RecordCodec.read(reader(entry(key(DEFINITION, hash))), StreamedTable.class);
     }
 
-    private ByteReader require(byte[] key) {
-        byte[] row = rows.get(key);
-        if (row == null) {
+    /** Returns an entry that must exist. */
+    public byte[] entry(byte[] key) {
+        byte[] value = current.get(key);
+        value = value != null ? value : older.get(key);
+        if (value == null) {
             throw FileErrors.corrupted("an entry of the change log is missing");
         }
-        return unwrap(row);
+        return value;
     }
 
-    /** Returns the position up to which no slot needs the commits. */
-    private long obsoleteUpTo() {
-        return state.slots.stream()
-                .filter(slot -> !slot.lost())
-                .map(Slot::confirmed)
-                .reduce(head, Math::min);
+    Editor edit(DatabaseVersion version, long csn, long micros) {
+        return new Editor(this, version, csn, micros);
     }
 
-    /** Returns whether another acknowledgment would delete more commits. */
-    public boolean hasObsoleteCommits() {
-        return state.trimmed < obsoleteUpTo();
-    }
+    /** The changes of one commit to the log. They read no run, except to store a definition for the first time. */
+    static final class Editor {
+        private final ChangeLog original;
+        private final long csn;
+        private final long micros;
+        private DatabaseVersion version;
+        private SortedStore current;
+        private SortedStore older;
+        private State state;
+        private long head;
+        private long totalBytes;
+        private Tree<Boolean> definitions;
 
-    boolean isCapturing() {
-        for (Slot slot : state.slots) {
-            if (!slot.lost()) {
-                return true;
-            }
+        /** The number of rows in the tables that this commit has retained. */
+        private long retainedRows;
+
+        private Editor(ChangeLog log, DatabaseVersion version, long csn, long micros) {
+            this.original = log;
+            this.version = version;
+            this.csn = csn;
+            this.micros = micros;
+            this.current = log.current;
+            this.older = log.older;
+            this.state = log.state;
+            this.head = log.head;
+            this.totalBytes = log.totalBytes;
+            this.definitions = log.definitions;
         }
-        return false;
-    }
 
-    boolean isVacated(String name) {
-        return state.vacated.contains(name) || state.vacated.contains(ANY_NAME);
-    }
-
-    ChangeLog withVacated(Set<String> names) {
-        Set<String> all = new TreeSet<>(state.vacated);
-        all.addAll(names);
-        return with(
-                rows,
-                new State(
-                        state.slots,
-                        state.trimmed,
-                        state.trimmedBytes,
-                        all.size() > MAX_VACATED ? Set.of(ANY_NAME) : all,
-                        state.trimmedChunks),
-                definitions);
-    }
-
-    private ChangeLog with(SortedStore store, State changed, Set<Long> stored) {
-        ByteWriter out = new ByteWriter();
-        RecordCodec.write(out, State.class, changed);
-        return new ChangeLog(store.put(STATE_KEY, wrap(out.toBytes())), changed, head, totalBytes, stored);
-    }
-
-    private ChangeLog withSlots(List<Slot> slots) {
-        return with(
-                rows,
-                new State(slots, state.trimmed, state.trimmedBytes, state.vacated, state.trimmedChunks),
-                definitions);
-    }
-
-    /** Returns a log that has the definitions of some tables. Definitions remain until the log is next emptied. */
-    ChangeLog withDefinitions(List<TableCapture> tables) {
-        Set<Long> known = null;
-        SortedStore store = rows;
-        for (int i = 0; i < 2 * tables.size(); i++) {
-            StreamedTable table =
-                    i % 2 == 0 ? tables.get(i / 2).before() : tables.get(i / 2).after();
-            if (table != null && !definitions.contains(table.hash())) {
-                known = known == null ? new HashSet<>(definitions) : known;
-                store = known.add(table.hash())
-                        ? store.put(key(DEFINITION, table.hash()), wrap(table.encode()))
-                        : store;
+        /** Stores a definition in the current segment, and returns its hash, or 0 for null. */
+        long define(@Nullable StreamedTable table) {
+            if (table == null) {
+                return 0;
             }
+            byte[] key = key(DEFINITION, table.hash());
+            if (definitions.get(key) == null) {
+                current = current.put(key, table.encode());
+                definitions = definitions.put(key, true);
+            }
+            return table.hash();
         }
-        return known == null ? this : new ChangeLog(store, state, head, totalBytes, known);
-    }
 
-    /**
-     * Appends a commit. Its positions derive from its commit time, which all nodes read from the journal, so a history
-     * that continues from an earlier state never assigns them again. That also holds while the clock is behind the
-     * log, because the time then selects the size of a gap.
-     *
-     * @param chunks adds the chunks of the body to the store
-     */
-    ChangeLog append(
-            long csn,
-            long micros,
-            List<Section> sections,
-            Body body,
-            long bodyBytes,
-            UnaryOperator<SortedStore> chunks) {
-        long earliest = micros << POSITION_BITS;
-        long start = earliest > head ? earliest : head + (micros * 0x9E3779B97F4A7C15L >>> 44);
-        long end = start + 3 + 2 * CapturedCommit.PASSES * (body.items() + sections.size());
-        long total = totalBytes + ENTRY_BYTES + bodyBytes;
-        StoreEditor editor = chunks.apply(rows).edit();
-        editor.insert(
-                key(COMMIT, end), wrap(new CapturedCommit(start, end, csn, micros, total, sections, body).encode()));
-        return new ChangeLog(editor.build(), state, end, total, definitions);
-    }
-
-    /** Invalidates the slots that retain more than a size. */
-    ChangeLog limit(long limitBytes) {
-        for (Slot slot : state.slots) {
-            if (!slot.lost() && retainedBytes(slot) > limitBytes) {
-                return withSlots(state.slots.stream()
-                                .map(other -> retainedBytes(other) > limitBytes ? other.invalidate() : other)
-                                .toList())
-                        .trim();
-            }
+        /** Retains a table of a version for the commit that is appended next, and returns the ID of the copy. */
+        long retain(DatabaseVersion source, long tableId) {
+            long id = Catalog.FIRST_RETAINED_ID + state.retainedCount;
+            version = RetainedTables.retain(version, id, source, tableId);
+            retainedRows += rowsOf(source, tableId).size();
+            List<Retained> retained = new ArrayList<>(state.retained);
+            retained.add(new Retained(id, tableId, head));
+            state = state.with(state.slots, retained, state.retainedCount + 1);
+            return id;
         }
-        return this;
-    }
 
-    ChangeLog apply(CatalogChange.ChangeSlot change, long csn, long micros) {
-        Slot slot = slot(change.name());
-        List<Slot> slots = new ArrayList<>(state.slots);
-        slots.remove(slot);
-        ChangeLog log = this;
-        switch (change.operation()) {
-            case CREATE, CREATE_TEMPORARY -> {
-                log = append(csn, micros, List.of(), Body.EMPTY, 0, UnaryOperator.identity());
-                boolean temporary = change.operation() != CatalogChange.ChangeSlot.Operation.CREATE;
-                slots.add(new Slot(
-                        change.name(), temporary, log.head, log.head, log.totalBytes, false, false, change.stamp(), 0));
+        /** Appends the commit, and invalidates the slots whose backlog then exceeds their limit. */
+        void append(List<Section> sections, Operations.Header header, byte[] operations, SortedStore entries) {
+            if (header.bytes() == Operations.TOO_LARGE) {
+                changeSlots(Slot::invalidate);
+                return;
             }
-            case ADVANCE -> {
-                if (slot == null) {
-                    return trim();
+            if (!entries.isEmpty()) {
+                current = entries.asLayer(entries.size()).apply(current);
+            }
+            totalBytes += header.bytes() + (long) ENTRY_BYTES * sections.size();
+            addCommit(sections, operations, 2 * (header.count() + sections.size()) + retainedRows);
+            long limitBytes = limitBytes(version.catalog());
+            for (int i = 0; i < state.slots.size(); i++) {
+                Slot slot = state.slots.get(i);
+                if (!slot.lost() && totalBytes - slot.confirmedBytes() > Math.min(limitBytes, slot.maxBytes())) {
+                    changeSlot(slot.name(), Slot::invalidate);
                 }
-                CapturedCommit last =
-                        slot.lost() || change.position() <= slot.confirmed() ? null : lastUpTo(change.position());
-                slots.add(
-                        last == null
-                                ? slot.advance(slot.confirmed(), slot.confirmedBytes(), 0)
-                                : slot.advance(last.end(), last.totalBytes(), change.delivered()));
             }
-            case DROP -> {}
         }
-        return log.withSlots(slots).trim();
-    }
 
-    /** Deletes a bounded number of the commits that no slot needs, or all at once if none is needed. */
-    private ChangeLog trim() {
-        long obsolete = obsoleteUpTo();
-        if (obsolete == head) {
-            return with(SortedStore.empty(), new State(state.slots, head, totalBytes, state.vacated, 0), Set.of());
+        /**
+         * Adds the entry. Its positions derive from the commit time, which all nodes read from the journal, so a
+         * history that continues from an earlier state never assigns them again. That also holds while the clock is
+         * behind the log, because the time then selects the size of a gap.
+         */
+        private void addCommit(List<Section> sections, byte[] operations, long maxEvents) {
+            long earliest = micros << POSITION_BITS;
+            long start = earliest > head ? earliest : head + (micros * 0x9E3779B97F4A7C15L >>> 44);
+            head = start + 3 + maxEvents;
+            totalBytes += ENTRY_BYTES;
+            StoreEditor editor = current.edit();
+            editor.insert(
+                    key(COMMIT, head),
+                    new CapturedCommit(start, head, csn, micros, totalBytes, sections, operations).encode());
+            current = editor.build();
         }
-        StoreEditor editor = rows.edit();
-        long trimmed = state.trimmed;
-        int chunk = state.trimmedChunks;
-        int count = 0;
-        for (CapturedCommit commit :
-                trimmed < obsolete ? commitsAfter(trimmed, TRIMMED_BYTES) : List.<CapturedCommit>of()) {
-            for (; trimmed < obsolete && chunk < commit.body().chunks() && count < MAX_TRIMMED; count++) {
-                editor.delete(commit.body().chunkKey(chunk++));
-            }
-            if (trimmed == obsolete || chunk < commit.body().chunks()) {
-                break;
-            }
-            editor.delete(key(COMMIT, commit.end()));
-            trimmed = commit.end();
-            chunk = 0;
-        }
-        return with(
-                editor.build(), new State(state.slots, trimmed, state.trimmedBytes, state.vacated, chunk), definitions);
-    }
 
-    /** Loads the blocks that an acknowledgment reads under the commit latch into the cache. */
-    public void prefetch(long position) {
-        commitsAfter(state.trimmed, TRIMMED_BYTES);
-        lastUpTo(Math.max(position, state.trimmed));
+        void apply(CatalogChange.ChangeSlot change) {
+            switch (change.operation()) {
+                case ADVANCE ->
+                    changeSlot(
+                            change.name(), slot -> slot.advance(change.position(), change.bytes(), change.delivered()));
+                case INVALIDATE -> // The slot may have advanced since it was measured.
+                    changeSlot(change.name(), slot -> slot.confirmed() == change.position() ? slot.invalidate() : slot);
+                case DROP -> replaceSlot(change.name(), null);
+                case CREATE, CREATE_TEMPORARY -> {
+                    addCommit(List.of(), Operations.Header.EMPTY, 0);
+                    boolean temporary = change.operation() != CatalogChange.ChangeSlot.Operation.CREATE;
+                    replaceSlot(
+                            change.name(),
+                            new Slot(
+                                    change.name(),
+                                    temporary,
+                                    head,
+                                    head,
+                                    totalBytes,
+                                    false,
+                                    false,
+                                    change.stamp(),
+                                    0,
+                                    change.bytes()));
+                }
+            }
+        }
+
+        private void changeSlot(String name, UnaryOperator<Slot> change) {
+            changeSlots(slot -> slot.name().equals(name) ? change.apply(slot) : slot);
+        }
+
+        private void changeSlots(UnaryOperator<Slot> change) {
+            state = state.with(state.slots.stream().map(change).toList(), state.retained, state.retainedCount);
+        }
+
+        private void replaceSlot(String name, @Nullable Slot slot) {
+            List<Slot> slots = new ArrayList<>(state.slots);
+            slots.removeIf(other -> other.name().equals(name));
+            if (slot != null) {
+                slots.add(slot);
+            }
+            state = state.with(slots, state.retained, state.retainedCount);
+        }
+
+        /** Returns the version with the changed log. */
+        DatabaseVersion build() {
+            if (state != original.state) {
+                trim();
+                storeState();
+            }
+            ChangeLog log = new ChangeLog(current, older, state, head, totalBytes, definitions);
+            ChangeStreams streams = version.catalog().streams();
+            install(streams.logId(), original.segment(false), log.segment(false));
+            install(streams.secondLogId(), original.segment(true), log.segment(true));
+            cache(version).set(log);
+            return version;
+        }
+
+        private void install(long id, SortedStore before, SortedStore after) {
+            version = before == after
+                    ? version
+                    : version.withTable(id, TableVersion.empty().withRows(after));
+        }
+
+        /** Releases the segments and the retained tables that no slot needs. */
+        private void trim() {
+            List<Slot> valid = state.slots.stream().filter(slot -> !slot.lost()).toList();
+            long obsolete = valid.stream().map(Slot::confirmed).reduce(head, Math::min);
+            List<Retained> retained = new ArrayList<>();
+            for (Retained table : state.retained) {
+                if (table.position < obsolete || valid.isEmpty()) {
+                    version = RetainedTables.release(version, table.id);
+                } else {
+                    retained.add(table);
+                }
+            }
+            state = state.with(state.slots, retained, state.retainedCount);
+            if (obsolete >= state.boundary) {
+                older = obsolete == head ? SortedStore.empty() : current;
+                current = SortedStore.empty();
+                definitions = Tree.empty();
+                state = new State(state.slots, !state.isSecond, head, totalBytes, retained, state.retainedCount);
+            }
+            ChangeStreams streams = version.catalog().streams();
+            if (streams.capturing() == valid.isEmpty()) {
+                version = version.withCatalog(version.catalog().withStreams(streams.withCapturing(!valid.isEmpty())));
+            }
+        }
+
+        private void storeState() {
+            ByteWriter out = new ByteWriter();
+            RecordCodec.write(out, State.class, state);
+            SortedStore first = state.isSecond ? older : current;
+            StoreEditor editor = first.edit();
+            // The first segment has the state unless it has just been emptied, or the log is new.
+            editor.change(STATE_KEY, !first.isEmpty() && !original.state.slots.isEmpty(), out.toBytes());
+            if (state.isSecond) {
+                older = editor.build();
+            } else {
+                current = editor.build();
+            }
+        }
     }
 }

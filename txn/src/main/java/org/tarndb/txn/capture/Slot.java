@@ -1,5 +1,6 @@
 package org.tarndb.txn.capture;
 
+import org.tarndb.storage.checkpoint.Lineage;
 import org.tarndb.storage.format.Stored;
 
 /**
@@ -12,6 +13,7 @@ import org.tarndb.storage.format.Stored;
  * @param lost whether the slot has exceeded the size limit, and its changes have been discarded
  * @param stamp a {@link Lineage} stamp, which a copy of the directory has not issued
  * @param delivered the last acknowledged transaction that a Java listener has received, or 0
+ * @param maxBytes a limit that applies in addition to that of the database
  */
 public record Slot(
         @Stored(1) String name,
@@ -22,13 +24,24 @@ public record Slot(
         @Stored(6) boolean acknowledged,
         @Stored(7) boolean lost,
         @Stored(8) String stamp,
-        @Stored(9) long delivered) {
+        @Stored(9) long delivered,
+        @Stored(10) long maxBytes) {
     Slot advance(long position, long totalBytes, long lastDelivered) {
         return new Slot(
-                name, temporary, created, position, totalBytes, true, lost, stamp, Math.max(delivered, lastDelivered));
+                name,
+                temporary,
+                created,
+                Math.max(confirmed, position),
+                Math.max(confirmedBytes, totalBytes),
+                true,
+                lost,
+                stamp,
+                Math.max(delivered, lastDelivered),
+                maxBytes);
     }
 
     public Slot invalidate() {
-        return new Slot(name, temporary, created, confirmed, confirmedBytes, acknowledged, true, stamp, delivered);
+        return new Slot(
+                name, temporary, created, confirmed, confirmedBytes, acknowledged, true, stamp, delivered, maxBytes);
     }
 }

@@ -30,8 +30,22 @@ public class ActiveTransaction {
     /** The DDL of the completed statements, until the transaction prepares. Read under the commit latch. */
     private Changes pendingDdl = Changes.NONE;
 
+    private volatile boolean hasWrittenRows;
+
     public ActiveTransaction(TransactionId id) {
         this.startId = id;
+    }
+
+    /** Returns whether a new replication slot must wait for the transaction, which may have unrecorded changes. */
+    public final boolean hasWrittenRows() {
+        return hasWrittenRows;
+    }
+
+    /** Must precede the test of whether a slot exists, so that the writer or the slot's creator sees the other. */
+    public final void setHasWrittenRows() {
+        if (!hasWrittenRows) {
+            hasWrittenRows = true;
+        }
     }
 
     /** Returns the ID under which the outcome is recorded. {@link CommitPipeline#disclose} may replace it once. */

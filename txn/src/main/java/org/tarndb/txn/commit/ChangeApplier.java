@@ -260,9 +260,9 @@ public final class ChangeApplier {
                 ErrorCode.SCHEMA_CHANGED, "a table modified by this transaction was dropped concurrently");
     }
 
-    /** Returns whether a commit stores no rows for a table. Notes belong to no table. */
+    /** Returns whether a commit stores no rows for a table. The change log takes those of the operations. */
     static boolean isDropped(Changes changes, long tableId) {
-        return tableId == ChangeStreams.NOTES_ID
+        return tableId == ChangeStreams.OPERATIONS_ID
                 || changes.catalogChanges().contains(new CatalogChange.DropTable(tableId));
     }
 

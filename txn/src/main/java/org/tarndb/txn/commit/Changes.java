@@ -14,9 +14,14 @@ import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.version.BuildCursor;
+import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.storage.version.TableVersion;
+import org.tarndb.txn.capture.ChangeCapture;
+import org.tarndb.txn.capture.Operations;
 import org.tarndb.txn.ddl.CatalogChange;
+import org.tarndb.txn.status.TransactionId;
+import org.tarndb.txn.view.TableWrites;
 import org.tarndb.txn.view.WriteSet;
 
 /**
@@ -28,12 +33,16 @@ import org.tarndb.txn.view.WriteSet;
  *     expression fails. An index that is absent here is built when the changes are applied.
  * @param deferredKeys the listed checks of deferred foreign keys, and the events of deferred triggers. They are not
  *     journaled.
+ * @param operations the {@linkplain Operations#header header} of the operations for change streams, or null. It is
+ *     added at commit.
  */
+@SuppressWarnings("ArrayRecordComponent") // equals() is not used.
 public record Changes(
         List<CatalogChange> catalogChanges,
         WriteSet writeSet,
         Map<Long, SortedStore> builtIndexes,
-        SortedStore deferredKeys) {
+        SortedStore deferredKeys,
+        byte @Nullable [] operations) {
     /** The estimated heap size of an index entry: the index key, the row key and a share of a tree node. */
     public static final long INDEX_ENTRY_BYTES = 64;
 
@@ -45,7 +54,8 @@ public record Changes(
                 catalogChanges instanceof ChangeList ? catalogChanges : List.copyOf(catalogChanges),
                 writeSet,
                 Map.copyOf(builtIndexes),
-                SortedStore.empty());
+                SortedStore.empty(),
+                null);
     }
 
     public static Changes ofCatalog(CatalogChange change) {
@@ -83,23 +93,52 @@ public record Changes(
     }
 
     public Changes withWriteSet(WriteSet changed) {
-        return changed == writeSet ? this : new Changes(catalogChanges, changed, builtIndexes, deferredKeys);
+        return changed == writeSet
+                ? this
+                : new Changes(catalogChanges, changed, builtIndexes, deferredKeys, operations);
     }
 
     public Changes withDeferredKeys(SortedStore changed) {
-        return new Changes(catalogChanges, writeSet, builtIndexes, changed);
+        return new Changes(catalogChanges, writeSet, builtIndexes, changed, operations);
+    }
+
+    /** Returns the changes of a transaction as it commits them. */
+    public Changes withOperations(Operations recorded, TransactionId id) {
+        if (recorded.isEmpty()) {
+            return this;
+        }
+        SortedStore entries = recorded.entries();
+        return withWriteSet(entries.isEmpty() ? writeSet : writeSet.with(ChangeStreams.OPERATIONS_ID, entries))
+                .withOperations(recorded.header(id));
+    }
+
+    Changes withOperations(byte @Nullable [] header) {
+        return new Changes(catalogChanges, writeSet, builtIndexes, deferredKeys, header);
+    }
+
+    /** Returns the version that these changes have produced from another, with its change log. Requires a pin. */
+    public DatabaseVersion capture(DatabaseVersion before, DatabaseVersion after, long csn, long commitMicros) {
+        TableWrites entries = writeSet.writesOf(ChangeStreams.OPERATIONS_ID);
+        return ChangeCapture.apply(
+                before,
+                after,
+                catalogChanges,
+                operations,
+                entries.isEmpty() ? SortedStore.empty() : entries.rows(),
+                csn,
+                commitMicros);
     }
 
     /** Returns a copy with a catalog change appended. */
     public Changes with(CatalogChange change) {
-        return new Changes(ChangeList.append(catalogChanges, change), writeSet, builtIndexes, deferredKeys);
+        return new Changes(ChangeList.append(catalogChanges, change), writeSet, builtIndexes, deferredKeys, operations);
     }
 
     /** Returns a copy with the entries that have been built for an index. */
     public Changes withEntries(long indexId, SortedStore entries) {
         Map<Long, SortedStore> built = new HashMap<>(builtIndexes);
         built.put(indexId, entries);
-        return new Changes(catalogChanges, writeSet, Map.copyOf(built), deferredKeys);
+        return new Changes(catalogChanges, writeSet, Map.copyOf(built), deferredKeys, operations);
     }
 
     /** Returns the data to which the write set applies, with the entries that have been built for it. */
@@ -125,7 +164,7 @@ public record Changes(
         List<CatalogChange> changed = new ArrayList<>(catalogChanges);
         changed.remove(earlier);
         changed.add(0, new CatalogChange.CutOver(tableId, jobIds));
-        return new Changes(List.copyOf(changed), writeSet, builtIndexes, deferredKeys);
+        return new Changes(List.copyOf(changed), writeSet, builtIndexes, deferredKeys, operations);
     }
 
     public CatalogChange.@Nullable CutOver cutOverOf(long tableId) {
@@ -191,7 +230,7 @@ public record Changes(
         return retainRows(tableId -> {
             TableDef table = catalog.table(tableId);
             return table == null
-                    ? tableId == ChangeStreams.NOTES_ID
+                    ? tableId == ChangeStreams.OPERATIONS_ID
                     : !table.name().isTemporary();
         });
     }

@@ -12,13 +12,11 @@ import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.journal.Durability;
 import org.tarndb.storage.journal.JournalRecord;
 import org.tarndb.storage.journal.RecordSpool;
-import org.tarndb.storage.lsm.StoreManager;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.TableVersion;
-import org.tarndb.txn.capture.ChangeCapture;
 import org.tarndb.txn.index.DuplicateKeys;
 import org.tarndb.txn.index.KeyHints;
 import org.tarndb.txn.index.SortSpace;
@@ -77,7 +75,6 @@ public final class ChangesPreparation implements Preparation {
     private @Nullable DatabaseVersion base;
     private @Nullable DatabaseVersion applied;
     private @Nullable PrefetchedRows[] prefetched = PrefetchedRows.NONE;
-    private @Nullable ChangeCapture capture;
     private boolean lastRound;
     private boolean mayReadRuns;
 
@@ -222,13 +219,6 @@ public final class ChangesPreparation implements Preparation {
         if (round == 0 && !pipeline.keyHints().isEmpty()) {
             checkHints(pipeline);
         }
-        if (round == 0 && transaction != null && changes.catalogChanges().isEmpty() && !allRows.hasTruncations()) {
-            DatabaseVersion tip = pipeline.tip();
-            ChangeCapture early = capture(tip, pipeline.stores());
-            if (early != null && !early.isCurrent(tip, tip)) {
-                early.read(tip, tip, cancellation);
-            }
-        }
         if (small && changes.catalogChanges().isEmpty()) {
             // Without a transaction there are no row locks that keep the old rows valid.
             prefetched = lastRound || transaction == null
@@ -363,14 +353,6 @@ public final class ChangesPreparation implements Preparation {
     }
 
     @Override
-    public @Nullable ChangeCapture capture(DatabaseVersion changed, StoreManager stores) {
-        if (capture == null || !changed.catalog().streams().hasLog()) {
-            capture = ChangeCapture.of(changed, changes.catalogChanges(), allRows, stores);
-        }
-        return capture;
-    }
-
-    @Override
     public @Nullable JournalRecord record() {
         return record;
     }
@@ -386,8 +368,8 @@ public final class ChangesPreparation implements Preparation {
     }
 
     @Override
-    public WriteSet writeSet() {
-        return allRows;
+    public Changes changes() {
+        return changes.withWriteSet(allRows);
     }
 
     /** Signals that the tip changed too much since the work done outside the latch. */

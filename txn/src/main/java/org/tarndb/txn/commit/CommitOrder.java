@@ -17,7 +17,6 @@ import org.tarndb.storage.journal.JournalRecord;
 import org.tarndb.storage.type.DateTimes;
 import org.tarndb.storage.type.TransactionSnapshot;
 import org.tarndb.storage.version.DatabaseVersion;
-import org.tarndb.txn.capture.ChangeCapture;
 import org.tarndb.txn.status.TransactionId;
 import org.tarndb.txn.status.TransactionOutcomes;
 import org.tarndb.txn.status.TransactionStatus;
@@ -128,7 +127,6 @@ final class CommitOrder {
     PendingCommit add(
             Preparation preparation,
             DatabaseVersion changed,
-            @Nullable ChangeCapture capture,
             long nowNanos,
             Clock clock,
             LongUnaryOperator deadlines,
@@ -143,15 +141,9 @@ final class CommitOrder {
         if (transaction != null && transaction.xid() != 0 && preparation.transactionId() != null) {
             ended = disclosed.next(ended, transaction.xid());
         }
-        long micros = preparation.isLocal() ? 0 : DateTimes.toMicros(clock.now());
-        DatabaseVersion captured = changed;
-        if (capture != null) {
-            capture.requireStreamable(changed);
-            captured = capture.install(before, changed, lastCsn + 1, micros);
-        }
         DatabaseVersion version = preparation.isLocal()
                 ? changed.withCsnsOf(before).withTransactions(ended)
-                : captured.withCommit(++lastCsn, micros, ended);
+                : nextVersion(preparation, changed, DateTimes.toMicros(clock.now()), ended);
         JournalRecord record = journal != null ? preparation.record() : null;
         if (record != null) {
             CommitRecord.setCommitMicros(record, version.commitMicros());
@@ -168,6 +160,14 @@ final class CommitOrder {
             confirmEligible();
         }
         return commit;
+    }
+
+    private DatabaseVersion nextVersion(
+            Preparation preparation, DatabaseVersion changed, long micros, @Nullable TransactionSnapshot ended) {
+        boolean hasLog =
+                tip.catalog().streams().hasLog() || changed.catalog().streams().hasLog();
+        DatabaseVersion logged = hasLog ? preparation.changes().capture(tip, changed, lastCsn + 1, micros) : changed;
+        return logged.withCommit(++lastCsn, micros, ended);
     }
 
     private static void beforeVisible(ActiveTransaction transaction, PendingCommit commit) {

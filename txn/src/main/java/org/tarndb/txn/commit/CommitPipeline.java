@@ -14,15 +14,12 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.env.Clock;
 import org.tarndb.storage.env.Waits;
-import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.journal.Durability;
 import org.tarndb.storage.journal.Journal;
-import org.tarndb.storage.lsm.StoreManager;
 import org.tarndb.storage.type.TransactionSnapshot;
 import org.tarndb.storage.version.DatabaseVersion;
-import org.tarndb.txn.capture.ChangeCapture;
 import org.tarndb.txn.index.KeyHints;
 import org.tarndb.txn.status.TransactionId;
 import org.tarndb.txn.status.TransactionStatus;
@@ -38,10 +35,6 @@ public final class CommitPipeline implements Journal.Listener {
     /** The size of the unconfirmed records above which the committers of a replicated database wait. */
     static final long MAX_LIMBO_BYTES = 16 << 20;
 
-    /** The number of times that a commit reads its changes for the slots outside the latch. */
-    private static final int MAX_CAPTURES = 16;
-
-    private volatile StoreManager stores = StoreManager.HEAP;
     private final CommitLatch latch = new CommitLatch();
     private final Clock clock;
     private final long timeoutNanos;
@@ -198,49 +191,23 @@ public final class CommitPipeline implements Journal.Listener {
      * @throws TarnException the preparation's error, DEPENDENCY_ROLLED_BACK, DATABASE_READ_ONLY or DATABASE_CLOSED
      */
     public PendingCommit prepare(Preparation preparation, @Nullable ActiveTransaction transaction) {
-        for (int attempt = 1; ; attempt++) {
-            DatabaseVersion before;
-            DatabaseVersion changed;
-            ChangeCapture capture;
-            latch.lock();
-            try {
-                throwIfPresent(preparation.isLocal() ? order.failure() : order.writeError());
-                if (transaction != null) {
-                    requireCurrentEpoch(transaction);
-                    transaction.abortSignal().throwIfCancelled();
-                }
-                long nowNanos = clock.nanoTime();
-                before = order.tip();
-                changed = preparation.applyTo(before);
-                capture = preparation.capture(changed, stores);
-
-                if (capture == null || capture.isCurrent(before, changed)) {
-                    PendingCommit commit =
-                            order.add(preparation, changed, capture, nowNanos, clock, deadlines, transaction);
-                    if (transaction != null) {
-                        transaction.setPendingDdl(List.of());
-                    }
-                    return commit;
-                }
-            } finally {
-                latch.unlock();
+        latch.lock();
+        try {
+            throwIfPresent(preparation.isLocal() ? order.failure() : order.writeError());
+            if (transaction != null) {
+                requireCurrentEpoch(transaction);
+                transaction.abortSignal().throwIfCancelled();
             }
-            if (attempt > MAX_CAPTURES) {
-                throw new TarnException(
-                        ErrorCode.SERIALIZATION_FAILURE,
-                        "could not capture changes due to concurrent changes of published tables");
+            long nowNanos = clock.nanoTime();
+            DatabaseVersion changed = preparation.applyTo(order.tip());
+            PendingCommit commit = order.add(preparation, changed, nowNanos, clock, deadlines, transaction);
+            if (transaction != null) {
+                transaction.setPendingDdl(List.of());
             }
-            capture.read(before, changed, transaction == null ? Cancellation.never() : transaction.abortSignal());
+            return commit;
+        } finally {
+            latch.unlock();
         }
-    }
-
-    /** Sets the storage for captured changes. Call this before the first commit. */
-    public void setStores(StoreManager manager) {
-        stores = manager;
-    }
-
-    public StoreManager stores() {
-        return stores;
     }
 
     /** Writes the record of a prepared transaction, which should first release its locks. See {@link Journal#flush}. */

@@ -49,6 +49,7 @@ public final class CommitRecord {
     // Commit flags.
     private static final int HAS_ID = 1;
     private static final int HAS_FIELDS = 2;
+    private static final int HAS_OPERATIONS = 4;
 
     // Table flags.
     private static final int TRUNCATED = 1;
@@ -109,10 +110,16 @@ public final class CommitRecord {
         ByteWriter writer = new ByteWriter(JournalRecord.MAX_PART_BYTES);
         TransactionId id = entry.id();
         List<CatalogChange> catalogChanges = entry.changes().catalogChanges();
-        int flags = (id == null ? 0 : HAS_ID) | (catalogChanges.isEmpty() ? 0 : HAS_FIELDS);
+        byte[] operations = entry.changes().operations();
+        int flags = (id == null ? 0 : HAS_ID)
+                | (catalogChanges.isEmpty() ? 0 : HAS_FIELDS)
+                | (operations == null ? 0 : HAS_OPERATIONS);
         writer.putByte(VERSION).putByte(COMMIT).putByte(flags).putLong(0);
         if (id != null) {
             writer.putVarint(id.epoch()).putVarint(id.number());
+        }
+        if (operations != null) {
+            writer.putBytes(operations);
         }
         if ((flags & HAS_FIELDS) != 0) {
             RecordCodec.write(writer, CommitFields.class, new CommitFields(catalogChanges));
@@ -182,7 +189,8 @@ public final class CommitRecord {
         JournalEntry header = readHeader(reader, substitution);
         Changes changes = readChanges(reader, header.changes().catalogChanges(), catalog, sorts);
         reader.requireEnd();
-        return new JournalEntry(header.id(), changes);
+        return new JournalEntry(
+                header.id(), changes.withOperations(header.changes().operations()));
     }
 
     /** Throws FILE_FORMAT_UNKNOWN if a record requires a later release. Does not read the rows. */
@@ -213,16 +221,18 @@ public final class CommitRecord {
             throw reader.unsupportedError("record kind " + kind);
         }
         int flags = reader.getByte();
-        if ((flags & ~(HAS_ID | HAS_FIELDS)) != 0) {
+        if ((flags & ~(HAS_ID | HAS_FIELDS | HAS_OPERATIONS)) != 0) {
             throw reader.unsupportedError("commit flags " + flags);
         }
         reader.getLong(); // See commitMicros.
         TransactionId id = (flags & HAS_ID) == 0 ? null : readId(reader);
+        byte[] operations = (flags & HAS_OPERATIONS) == 0 ? null : reader.getBytes();
         if ((flags & HAS_FIELDS) == 0) {
-            return new JournalEntry(id, Changes.NONE);
+            return new JournalEntry(id, Changes.NONE.withOperations(operations));
         }
         CommitFields fields = RecordCodec.read(reader.substituting(substitution), CommitFields.class);
-        return new JournalEntry(id, new Changes(fields.catalogChanges(), WriteSet.EMPTY, Map.of()));
+        return new JournalEntry(
+                id, new Changes(fields.catalogChanges(), WriteSet.EMPTY, Map.of()).withOperations(operations));
     }
 
     private static TransactionId readId(ByteReader reader) {

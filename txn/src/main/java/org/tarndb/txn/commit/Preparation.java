@@ -3,10 +3,8 @@ package org.tarndb.txn.commit;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.journal.Durability;
 import org.tarndb.storage.journal.JournalRecord;
-import org.tarndb.storage.lsm.StoreManager;
 import org.tarndb.storage.type.TransactionSnapshot;
 import org.tarndb.storage.version.DatabaseVersion;
-import org.tarndb.txn.capture.ChangeCapture;
 import org.tarndb.txn.status.TransactionId;
 import org.tarndb.txn.view.WriteSet;
 
@@ -48,18 +46,14 @@ public interface Preparation {
         return tip;
     }
 
-    /**
-     * Returns the capture for the result of {@link #applyTo}, or null if there is no slot or the commit can change no
-     * definition and no value. A replay captures every record, but logs nothing for such a commit.
-     * {@link #applyTo} is called again if the capture must read rows.
-     */
-    default @Nullable ChangeCapture capture(DatabaseVersion changed, StoreManager stores) {
-        return null;
+    /** Returns the changes in the {@link #record}, from which the change log is derived as in a replay. */
+    default Changes changes() {
+        return Changes.NONE;
     }
 
     /** Returns the changed rows. */
     default WriteSet writeSet() {
-        return WriteSet.EMPTY;
+        return changes().writeSet();
     }
 
     /** Receives the outcome, in CSN order and before the committer does. Repeated after OutOfMemoryError. */

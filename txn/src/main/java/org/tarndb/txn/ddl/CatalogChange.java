@@ -731,33 +731,40 @@ public sealed interface CatalogChange extends Catalog.Change {
         }
     }
 
-    /** Names the shadow table that holds the change log, or none with an ID of 0. */
+    /** Names the shadow tables that hold the change log, or none with IDs of 0. */
     @Stored(103)
-    record SetChangeLog(@Stored(1) long logId) implements CatalogChange {
+    record SetChangeLog(@Stored(1) long logId, @Stored(2) long secondLogId) implements CatalogChange {
         @Override
         public Catalog applyTo(Catalog catalog) {
-            return catalog.withStreams(new ChangeStreams(catalog.streams().publications(), logId));
+            return catalog.withStreams(new ChangeStreams(catalog.streams().publications(), logId, secondLogId, false));
         }
     }
 
-    /** Changes a replication slot. Slots are kept in the change log, so that cached plans stay valid. */
+    /**
+     * Changes a replication slot. Slots are kept in the change log, so that cached plans stay valid.
+     *
+     * @param position the end of the last acknowledged commit
+     * @param bytes the cumulative size of the log at that position, or the limit of a new slot
+     */
     @Stored(104)
     record ChangeSlot(
             @Stored(1) String name,
             @Stored(2) Operation operation,
             @Stored(3) long position,
             @Stored(4) String stamp,
-            @Stored(5) long delivered)
+            @Stored(5) long delivered,
+            @Stored(6) long bytes)
             implements CatalogChange {
         public enum Operation {
             ADVANCE,
             CREATE,
             CREATE_TEMPORARY,
-            DROP
+            DROP,
+            INVALIDATE
         }
 
-        public ChangeSlot(String name, Operation operation, long position) {
-            this(name, operation, position, "", 0);
+        public ChangeSlot(String name, Operation operation) {
+            this(name, operation, 0, "", 0, 0);
         }
 
         @Override

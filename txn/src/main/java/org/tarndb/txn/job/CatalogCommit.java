@@ -5,23 +5,19 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.journal.Durability;
 import org.tarndb.storage.journal.JournalRecord;
-import org.tarndb.storage.lsm.StoreManager;
 import org.tarndb.storage.version.DatabaseVersion;
-import org.tarndb.txn.capture.ChangeCapture;
 import org.tarndb.txn.commit.ChangeApplier;
 import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.commit.CommitPipeline;
 import org.tarndb.txn.commit.CommitRecord;
 import org.tarndb.txn.commit.Preparation;
 import org.tarndb.txn.ddl.CatalogChange;
-import org.tarndb.txn.view.WriteSet;
 
 /** A journaled commit of catalog changes that are computed from the tip under the commit latch. */
 public final class CatalogCommit implements Preparation {
     private final Function<DatabaseVersion, List<CatalogChange>> changesForTip;
     private final Durability durability;
     private Changes changes = Changes.NONE;
-    private @Nullable ChangeCapture capture;
 
     /** Creates a commit. If the function throws, nothing is prepared. */
     CatalogCommit(Function<DatabaseVersion, List<CatalogChange>> changesForTip) {
@@ -52,21 +48,16 @@ public final class CatalogCommit implements Preparation {
 
     @Override
     public DatabaseVersion applyTo(DatabaseVersion tip) {
-        List<CatalogChange> earlier = changes.catalogChanges();
         changes = Changes.NONE;
         for (CatalogChange change : changesForTip.apply(tip)) {
             changes = changes.with(change);
         }
-        capture = earlier.equals(changes.catalogChanges()) ? capture : null;
         return ChangeApplier.apply(tip, changes);
     }
 
     @Override
-    public @Nullable ChangeCapture capture(DatabaseVersion changed, StoreManager stores) {
-        if (capture == null || !changed.catalog().streams().hasLog()) {
-            capture = ChangeCapture.of(changed, changes.catalogChanges(), WriteSet.EMPTY, stores);
-        }
-        return capture;
+    public Changes changes() {
+        return changes;
     }
 
     @Override

@@ -216,8 +216,8 @@ final class Filler {
         }
 
         @Override
-        public WriteSet writeSet() {
-            return changes.writeSet();
+        public Changes changes() {
+            return changes;
         }
     }
 }

@@ -182,6 +182,7 @@ final class StagedTable {
         TableVersion result = round.fork(table, Objects.requireNonNull(synced));
         transaction.views().beforeRowChange();
         transaction.keyMoves().add(Map.of(LockKey.table(table.id()), KeyMoves.DELETED));
+        statement.writes().recordStages(table);
         Changes changes = transaction.changes();
         if (shadow != null) {
             changes = changes.with(new CatalogChange.AdoptRows(table.id(), shadow.id()))

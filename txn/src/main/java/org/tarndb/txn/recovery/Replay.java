@@ -3,13 +3,11 @@ package org.tarndb.txn.recovery;
 import java.util.EnumSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCategory;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.journal.JournalRecord;
 import org.tarndb.storage.version.DatabaseVersion;
-import org.tarndb.txn.capture.ChangeCapture;
 import org.tarndb.txn.commit.ChangeApplier;
 import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.commit.CommitRecord;
@@ -67,20 +65,8 @@ public final class Replay {
                     ? ChangeApplier.replay(version, commit.changes(), sorts)
                     : recover(version, commit.changes());
             long micros = CommitRecord.commitMicros(record);
-            ChangeCapture capture = captures
-                    ? ChangeCapture.of(
-                            changed,
-                            commit.changes().catalogChanges(),
-                            commit.changes().writeSet(),
-                            sorts.stores())
-                    : null;
-            if (capture != null) {
-                if (!capture.isCurrent(version, changed)) {
-                    capture.read(version, changed, Cancellation.never());
-                }
-                changed = capture.install(version, changed, csn, micros);
-            }
-            return new Commit(changed.withCommit(csn, micros), commit.id(), commit.changes());
+            DatabaseVersion logged = captures ? commit.changes().capture(version, changed, csn, micros) : changed;
+            return new Commit(logged.withCommit(csn, micros), commit.id(), commit.changes());
         } catch (TarnException | IllegalArgumentException e) {
             if (e instanceof TarnException error && ErrorCategory.of(error) == ErrorCategory.DATA) {
                 throw expressionError(csn, error);

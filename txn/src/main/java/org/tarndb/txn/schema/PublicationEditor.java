@@ -94,15 +94,14 @@ public final class PublicationEditor {
     }
 
     /**
-     * Creates, replaces or drops a locked publication in PostgreSQL's form. Excludes the writers of a table whose rows
-     * the commit must capture, or whose open transactions may have combined operations that the publication separates.
+     * Creates, replaces or drops a locked publication in PostgreSQL's form. Waits for the writers of each affected
+     * table, because they record their operations as the publications require at the time.
      */
     public void putLogical(String name, @Nullable LogicalPublication publication) {
         CatalogChange change = new CatalogChange.PutLogicalPublication(name, publication);
         Catalog before = latest();
         Catalog after = before.after(change);
-        boolean exists = before.streams().publications().containsKey(name);
-        if (publication != null && (exists || publication.isPartial())) {
+        if (publication != null) {
             for (TableDef table : before.tables()) {
                 if (!Objects.equals(route(before, table, name), route(after, table, name))) {
                     new SchemaEditor(statement).lock(table, LockMode.SHARE);

@@ -48,6 +48,7 @@ import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.NamedStore;
 import org.tarndb.storage.version.SequencePosition;
+import org.tarndb.txn.capture.Operation;
 import org.tarndb.txn.constraint.ForeignKeyEnforcer;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.ddl.CatalogLocks;
@@ -716,6 +717,9 @@ public final class SchemaEditor {
                         .noneMatch(listed -> listed.id() == reference.table().id())) {
                     throw referencedError(table, reference);
                 }
+            }
+            if (statement.writes().published(table) != null) {
+                statement.writes().record(Operation.truncation(table.id()));
             }
             if (table.isPartitioned()) {
                 continue;

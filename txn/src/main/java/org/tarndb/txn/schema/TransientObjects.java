@@ -11,7 +11,6 @@ import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.StatementJobDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.journal.Durability;
-import org.tarndb.storage.run.Pin;
 import org.tarndb.txn.capture.ChangeLog;
 import org.tarndb.txn.capture.Slot;
 import org.tarndb.txn.commit.Changes;
@@ -34,9 +33,7 @@ public final class TransientObjects {
         Catalog catalog = pipeline.tip().catalog();
         List<TableDef> shadows = new ArrayList<>(catalog.shadows());
         shadows.removeIf(shadow -> catalog.streams().ownsTable(shadow.id()));
-        try (Pin pin = pipeline.stores().pin()) {
-            changes.addAll(ChangeLog.removal(pipeline.tip(), Slot::temporary));
-        }
+        changes.addAll(ChangeLog.removal(pipeline.tip(), Slot::temporary));
         for (TableDef table : catalog.tablesWithJobs()) {
             StatementJobDef statement = table.jobs().statement();
             if (statement != null) {

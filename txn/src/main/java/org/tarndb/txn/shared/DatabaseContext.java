@@ -92,6 +92,8 @@ public final class DatabaseContext {
     private final Map<Long, AtomicLong> lastRowIds = new ConcurrentHashMap<>();
 
     /** Drawn on first use, because that loads the security providers. */
+    private final RetentionLimit retentionLimit;
+
     private final AtomicLong instanceId = new AtomicLong();
 
     public DatabaseContext(
@@ -113,6 +115,7 @@ public final class DatabaseContext {
         this.env = env;
         this.openedNanos = env.clock().nanoTime();
         this.pipeline = pipeline;
+        this.retentionLimit = new RetentionLimit(pipeline, stores, env.clock());
         this.locks = locks;
         this.exclusiveCommits = new ExclusiveCommits(pipeline);
         this.releasedLocks = new ReleasedLocks(() -> pipeline.confirmed().csn());
@@ -222,7 +225,7 @@ public final class DatabaseContext {
     /** Starts the background work that is due after a commit. {@code before} is any version that precedes it. */
     public void afterCommit(Changes changes, DatabaseVersion before) {
         if (scheduler == null) {
-            history.trim(); // Only a scheduler needs the size of the commit.
+            afterCommit(0); // Only a scheduler needs the size of the commit.
             return;
         }
         if (!changes.builtIndexes().isEmpty()
@@ -240,6 +243,7 @@ public final class DatabaseContext {
     /** Starts the background work that is due after commits of an estimated size. */
     public void afterCommit(long bytes) {
         history.trim();
+        retentionLimit.enforce();
         if (scheduler != null) {
             scheduler.afterCommit(bytes);
         }

@@ -93,7 +93,8 @@ public final class StatementValues {
         return filled;
     }
 
-    private LargeValue load(TableDef table, LargeValue value) {
+    /** Returns a large value with its bytes attached. */
+    public LargeValue load(TableDef table, LargeValue value) {
         LargeValue found = in(statement.readVersion(), table).find(value);
         if (found != null) {
             return found;

@@ -17,6 +17,7 @@ import org.tarndb.storage.sort.SortFiles;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.activity.SessionActivity;
+import org.tarndb.txn.capture.Operations;
 import org.tarndb.txn.commit.ActiveTransaction;
 import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.commit.PendingCommit;
@@ -55,6 +56,8 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
     private MigrationHooks migration = MigrationHooks.NONE;
     /** The changes without the {@link #batch}. */
     private Changes changes = Changes.NONE;
+
+    private Operations operations = Operations.NONE;
 
     /** The latest row changes of the running statement, which are all in one table. */
     private WriteSet.@Nullable Editor batch;
@@ -216,6 +219,16 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
             batch = null;
         }
         return changes;
+    }
+
+    /** Returns the operations that have been recorded for change streams. */
+    public Operations operations() {
+        return operations;
+    }
+
+    void setOperations(Operations changed) {
+        operations = changed;
+        reserveMemory(0);
     }
 
     /** Returns the changes, possibly without the latest rows of a running statement. Thread-safe. */
@@ -402,7 +415,12 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
         WriteSet now = changed.writeSet();
         long bytesBefore = before.bytes();
         long replaced = bytesBefore == 0 ? 0 : bytesBefore + now.writtenBytes() - before.writtenBytes() - now.bytes();
-        return changed.bytes() + Math.max(0, Math.min(bytesBefore, replaced)) + lockBytes() + eventBytes + stageBytes();
+        return changed.bytes()
+                + Math.max(0, Math.min(bytesBefore, replaced))
+                + lockBytes()
+                + eventBytes
+                + stageBytes()
+                + operations.heapBytes();
     }
 
     /** Accounts for the trigger events of the running statement until it ends. Throws OUT_OF_MEMORY. */
@@ -491,6 +509,7 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
         public static final Mark START = new Mark();
 
         private final Changes changes;
+        private final Operations operations;
         private final DeferredWork deferred;
         private final ConstraintModes constraintModes;
         private final int notificationCount;
@@ -498,6 +517,7 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
 
         private Mark() {
             this.changes = Changes.NONE;
+            this.operations = Operations.NONE;
             this.deferred = DeferredWork.NONE;
             this.constraintModes = ConstraintModes.INITIAL;
             this.notificationCount = 0;
@@ -506,6 +526,7 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
 
         Mark(TransactionState state) {
             this.changes = state.changes();
+            this.operations = state.operations;
             this.deferred = state.deferred;
             this.constraintModes = state.constraintModes;
             this.notificationCount = state.notifications == null ? 0 : state.notifications.size();
@@ -528,6 +549,7 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
     /** Restores an earlier state without adjusting the memory reservation. */
     public void restore(Mark earlier) {
         changes = earlier.changes;
+        operations = earlier.operations;
         discardBatch();
         deferred = earlier.deferred;
         if (sandbox == null) {
@@ -637,6 +659,7 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
             commitFiles.deleteAll();
         }
         changes = Changes.NONE;
+        operations = Operations.NONE;
         discardBatch();
         deferred = DeferredWork.NONE;
         views.clear();

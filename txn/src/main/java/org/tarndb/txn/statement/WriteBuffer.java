@@ -2,11 +2,15 @@ package org.tarndb.txn.statement;
 
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.StreamedTable;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableEngine;
 import org.tarndb.storage.sort.SpillQueue;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.store.StoreEditor;
+import org.tarndb.txn.capture.ChangeLog;
+import org.tarndb.txn.capture.Operation;
+import org.tarndb.txn.capture.Operations;
 import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.index.SortSpace;
 import org.tarndb.txn.view.WriteSet;
@@ -102,6 +106,44 @@ public final class WriteBuffer {
         }
         if (spillableBytes > sorts.spillBytes()) {
             sorts.stores().changeSpace().spill(largest, statement::throwIfCancelled);
+        }
+    }
+
+    /** Returns whether a replication slot needs the changes that the statement is making. */
+    public boolean isCapturing() {
+        transaction.setHasWrittenRows();
+        return statement.tip().catalog().streams().capturing() && !transaction.isInSandbox();
+    }
+
+    /** Returns a table as it is published before or after the transaction's DDL, or null if no slot needs its rows. */
+    public @Nullable StreamedTable published(TableDef table) {
+        if (!isCapturing()) {
+            return null;
+        }
+        StreamedTable committed = statement.tip().catalog().published(table.id());
+        StreamedTable own = statement.catalog().published(table.id());
+        return own == null || (committed != null && committed.needsOldValues()) ? committed : own;
+    }
+
+    /** Appends an operation for the change streams. Fails like {@link #setWriteSet}. */
+    public void record(Operation operation) {
+        Operations before = transaction.operations();
+        Operations after = before.with(operation, transaction.startId());
+        if (after.entries() != before.entries()) {
+            SortSpace sorts = transaction.sorts();
+            if (after.sizeBytes() > ChangeLog.limitBytes(statement.catalog())) {
+                after = Operations.tooLarge();
+            } else if (sorts.stores().hasDirectory() && after.heapBytes() > sorts.spillBytes()) {
+                sorts.stores().changeSpace().spill(after.entries(), statement::throwIfCancelled);
+            }
+        }
+        transaction.setOperations(after);
+    }
+
+    /** Tells the change streams that a table has changes for which there are no operations. */
+    public void recordStages(TableDef table) {
+        if (isCapturing()) {
+            transaction.setOperations(transaction.operations().withStagedTable(table.id()));
         }
     }
 

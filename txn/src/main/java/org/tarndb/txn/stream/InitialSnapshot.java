@@ -11,11 +11,11 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.storage.version.TableVersion;
 
 /** The published rows of a version, as a truncation of each table followed by insertions. Requires a pin. */
 public final class InitialSnapshot {
     private final DatabaseVersion version;
-    private final long position;
     private final List<Projection> tables = new ArrayList<>();
     private final Queue<StreamEvent> truncations = new ArrayDeque<>();
     private int index = -1;
@@ -24,15 +24,13 @@ public final class InitialSnapshot {
     /** Creates the snapshot for a publication without row filters. */
     public InitialSnapshot(Slots.Created slot, String publication) {
         this.version = slot.version();
-        this.position = slot.position();
         for (TableDef table : version.catalog().tables()) {
             StreamedTable streamed = version.catalog().published(table.id());
             Projection projection = streamed == null ? null : Projection.of(streamed, List.of(publication));
             if (projection != null) {
                 tables.add(projection);
                 if (projection.isTarget()) {
-                    truncations.add(
-                            StreamEvent.of(StreamEvent.Kind.TRUNCATE, position, projection.relation, null, null));
+                    truncations.add(StreamEvent.of(StreamEvent.Kind.TRUNCATE, projection.relation, null, null));
                 }
             }
         }
@@ -48,12 +46,14 @@ public final class InitialSnapshot {
             if (index + 1 == tables.size()) {
                 return null;
             }
-            TableDef table = tables.get(++index).source.table();
-            rows = Objects.requireNonNull(version.table(table.id()))
-                    .rows(table, ordinal -> true)
-                    .uncachedCursor(KeyRange.all());
+            rows = dataOf(tables.get(++index)).rows().uncachedCursor(KeyRange.all());
         }
         Projection table = tables.get(index);
-        return StreamEvent.of(StreamEvent.Kind.INSERT, position, table.relation, null, table.decode(rows.value()));
+        StreamedRow row = new StreamedRow(rows.value(), dataOf(table).largeValues()::load);
+        return StreamEvent.of(StreamEvent.Kind.INSERT, table.relation, null, table.decode(row));
+    }
+
+    private TableVersion dataOf(Projection table) {
+        return Objects.requireNonNull(version.table(table.source.table().id()));
     }
 }

@@ -3,17 +3,21 @@ package org.tarndb.txn.stream;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.ChangeStreams;
 import org.tarndb.storage.catalog.LogicalPublication.Action;
 import org.tarndb.storage.catalog.RowExpression;
 import org.tarndb.storage.catalog.StreamedTable;
 import org.tarndb.storage.catalog.StreamedTable.Route;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.codec.RowReader;
+import org.tarndb.storage.codec.LargeValue;
+import org.tarndb.storage.codec.RowLayout;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.version.LargeValues;
 
 /** One version of a table through all publications of a reader. Immutable. */
 final class Projection {
@@ -23,6 +27,10 @@ final class Projection {
     final Route route;
 
     final StreamEvent.Relation relation;
+
+    /** Whether the reader is a Java subscription, which gets all values and knows a table only by its name. */
+    final boolean followsNames;
+
     private final List<Route> routes;
     private final List<@Nullable RowExpression> filters = new ArrayList<>();
     private final int[] ordinals;
@@ -31,6 +39,7 @@ final class Projection {
         this.source = source;
         this.routes = routes;
         this.route = routes.get(0);
+        this.followsNames = ChangeStreams.isPublicationOfSlot(route.publication());
         TableDef table = source.table();
         for (Route other : routes) {
             if (!other.columns().equals(route.columns())) {
@@ -79,41 +88,176 @@ final class Projection {
         return false;
     }
 
+    /** Returns whether the consumer receives all that it needs to keep a copy of the rows. */
+    boolean mirrors() {
+        return publishes(Action.INSERT) && publishes(Action.UPDATE) && publishes(Action.DELETE);
+    }
+
     /** Returns whether a publication sends an action for a row. */
-    boolean matches(Action action, byte[] row) {
+    boolean matches(Action action, StreamedRow row) {
         for (int i = 0; i < routes.size(); i++) {
             RowExpression filter = filters.get(i);
-            if (routes.get(i).actions().contains(action)
-                    && (filter == null
-                            || Boolean.TRUE.equals(
-                                    filter.evaluate(source.table().layout(), row)))) {
+            if (routes.get(i).actions().contains(action) && (filter == null || test(filter, row))) {
                 return true;
             }
         }
         return false;
     }
 
-    /** Returns whether the same unchanged rows are visible as through an earlier projection, with the same values. */
-    boolean hasSameRows(Projection earlier) {
-        Set<String> conditions = conditions();
-        return conditions.equals(earlier.conditions())
-                && routes.stream()
-                        .anyMatch(now ->
-                                earlier.routes.stream().anyMatch(old -> source.hasSameRows(now, earlier.source, old)));
+    private boolean test(RowExpression filter, StreamedRow row) {
+        TableDef table = source.table();
+        byte[] attached = LargeValue.isReferencedBy(row.bytes())
+                ? LargeValues.attach(table, row.bytes(), filter.columns()::contains, value -> load(row, value))
+                : row.bytes();
+        return Boolean.TRUE.equals(filter.evaluate(table.layout(), attached));
     }
 
-    private Set<String> conditions() {
-        Set<String> all = routes.stream().map(Route::filter).collect(Collectors.toSet());
-        return all.contains("") ? Set.of("") : all;
+    /** Returns whether the consumer takes this for the same table as an earlier projection. */
+    boolean continues(Projection earlier) {
+        return followsNames ? route.hasSameTarget(earlier.route) : route.targetId() == earlier.route.targetId();
+    }
+
+    boolean hasSameValues(Projection earlier) {
+        return route.filter().equals(earlier.route.filter())
+                && source.hasSameValues(route, earlier.source, earlier.route);
+    }
+
+    /** Returns whether both tables store their rows under the same columns, in the same encoding. */
+    boolean hasSameRowKeys(Projection earlier) {
+        TableDef table = source.table();
+        TableDef old = earlier.source.table();
+        return table.primaryKey().size() == old.primaryKey().size()
+                && IntStream.range(0, table.primaryKey().size()).allMatch(i -> {
+                    int ordinal = table.primaryKey().get(i);
+                    int oldOrdinal = old.primaryKey().get(i);
+                    return table.columnNumber(ordinal) == old.columnNumber(oldOrdinal)
+                            && StreamedTable.isSameType(
+                                    old.columns().get(oldOrdinal).type(),
+                                    table.columns().get(ordinal).type());
+                });
+    }
+
+    boolean hasSameDefinition(Projection earlier) {
+        int[] sources = sourcesIn(earlier);
+        return route.name().equals(earlier.route.name())
+                && route.columns().equals(earlier.route.columns())
+                && IntStream.range(0, sources.length)
+                        .allMatch(i -> sources[i] == i
+                                && type(i).toString().equals(earlier.type(i).toString()));
+    }
+
+    /** Returns, for each column, the index of the same column in an earlier projection, or -1. */
+    int[] sourcesIn(Projection earlier) {
+        List<Integer> earlierNumbers = Arrays.stream(earlier.ordinals)
+                .mapToObj(earlier.source.table()::columnNumber)
+                .toList();
+        return Arrays.stream(ordinals)
+                .map(ordinal -> earlierNumbers.indexOf(source.table().columnNumber(ordinal)))
+                .toArray();
     }
 
     @Nullable
-    Object[] decode(byte[] row) {
-        RowReader reader = source.table().layout().reader(row);
+    Object[] earlierNames(Projection earlier) {
+        return Arrays.stream(sourcesIn(earlier))
+                .mapToObj(index -> index < 0 ? null : earlier.route.columns().get(index))
+                .toArray();
+    }
+
+    SqlType type(int column) {
+        return relation.columns().get(column).type();
+    }
+
+    void insert(StreamedRow row, Consumer<StreamEvent> events) {
+        if (matches(Action.INSERT, row)) {
+            events.accept(StreamEvent.of(StreamEvent.Kind.INSERT, relation, null, decode(row)));
+        }
+    }
+
+    void delete(StreamedRow row, Consumer<StreamEvent> events) {
+        if (matches(Action.DELETE, row)) {
+            events.accept(StreamEvent.of(StreamEvent.Kind.DELETE, relation, decodeOld(row), null));
+        }
+    }
+
+    @Nullable
+    Object[] decode(StreamedRow row) {
         @Nullable Object[] values = new @Nullable Object[ordinals.length];
         for (int i = 0; i < values.length; i++) {
-            values[i] = reader.get(row, ordinals[i]);
+            values[i] = get(row, i);
         }
         return values;
+    }
+
+    /** Returns whether the consumer receives the old value of a column. */
+    boolean sendsOld(int column) {
+        return followsNames || relation.fullIdentity() || relation.key().contains(column);
+    }
+
+    @Nullable
+    Object[] decodeOld(StreamedRow row) {
+        @Nullable Object[] values = new @Nullable Object[ordinals.length];
+        for (int i = 0; i < values.length; i++) {
+            values[i] = sendsOld(i) ? get(row, i) : null;
+        }
+        return values;
+    }
+
+    /** Decodes the new row of an update, without reading the large values that the consumer has under their names. */
+    @Nullable
+    Object[] decodeNew(StreamedRow row, Projection old, StreamedRow oldRow, @Nullable Object[] oldValues) {
+        @Nullable Object[] values = new @Nullable Object[ordinals.length];
+        for (int i = 0; i < values.length; i++) {
+            LargeValue large = largeValue(row, i);
+            int namesake = large == null
+                    ? -1
+                    : old.route.columns().indexOf(route.columns().get(i));
+            if (large == null
+                    || namesake < 0
+                    || !large.equals(old.largeValue(oldRow, namesake))
+                    || !StreamedTable.isSameType(old.type(namesake), type(i))) {
+                values[i] = get(row, i);
+            } else {
+                values[i] = followsNames || relation.key().contains(i) ? oldValues[i] : StreamEvent.UNCHANGED;
+            }
+        }
+        return values;
+    }
+
+    @Nullable
+    LargeValue largeValue(StreamedRow row, int column) {
+        return LargeValue.isReferencedBy(row.bytes())
+                ? source.table().layout().largeValue(row.bytes(), ordinals[column])
+                : null;
+    }
+
+    @Nullable
+    Object get(StreamedRow row, int column) {
+        return getStored(row, ordinals[column]);
+    }
+
+    /** Reads a column by its ordinal in the table, whether or not it is published. */
+    @Nullable
+    Object getStored(StreamedRow row, int ordinal) {
+        RowLayout layout = source.table().layout();
+        LargeValue large = LargeValue.isReferencedBy(row.bytes()) ? layout.largeValue(row.bytes(), ordinal) : null;
+        return large == null
+                ? layout.get(row.bytes(), ordinal)
+                : load(row, large).decode(layout.type(ordinal));
+    }
+
+    private LargeValue load(StreamedRow row, LargeValue value) {
+        LargeValue found = row.values().apply(value);
+        if (found == null) {
+            throw cannotStream(
+                    "A transaction has changed a row with a large value before it changed the table's replica identity or row filter.");
+        }
+        return found;
+    }
+
+    /** Returns the error for a change that this reader cannot receive. */
+    TarnException cannotStream(String reason) {
+        return new TarnException(
+                        ErrorCode.OBJECT_NOT_IN_STATE, "cannot stream a change of table \"" + route.name() + "\"")
+                .withDetail(reason);
     }
 }

@@ -6,6 +6,8 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.env.Signal;
@@ -17,6 +19,7 @@ import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.capture.CapturedCommit;
 import org.tarndb.txn.capture.ChangeLog;
 import org.tarndb.txn.capture.Slot;
+import org.tarndb.txn.ddl.CatalogChange.ChangeSlot;
 import org.tarndb.txn.shared.DatabaseContext;
 
 /**
@@ -27,6 +30,18 @@ public final class SlotReader implements AutoCloseable {
     private static final int BATCH_BYTES = 128 << 10;
     private static final int MAX_CACHED_TABLES = 4096;
 
+    /** The shortest time between two acknowledgments of reported positions, each of which is a commit. */
+    private static final long ACKNOWLEDGE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    /** The time for which a busy reader lets commits gather, because waking it would cost more than a short commit. */
+    private static final long GATHER_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+
+    private static final ChangeSlot NO_CHANGE = new ChangeSlot("", ChangeSlot.Operation.ADVANCE);
+
+    /** A position that the consumer has processed, and the last transaction before it that a listener has received. */
+    private record Report(long position, long delivered) {}
+
+    final Signal released = new Signal();
     private final Slots slots;
     private final DatabaseContext context;
     private final String name;
@@ -37,6 +52,11 @@ public final class SlotReader implements AutoCloseable {
     private Iterator<CapturedCommit> batch = Collections.emptyIterator();
     private volatile Signal changed = new Signal();
     private volatile long position;
+    private volatile boolean gathers;
+    private volatile @Nullable Report reported;
+    private volatile @Nullable Report acknowledged;
+    private long acknowledgeNanos;
+    private boolean hasFound;
     private long created;
 
     SlotReader(Slots slots, String name, List<String> publications, int processId) {
@@ -46,10 +66,12 @@ public final class SlotReader implements AutoCloseable {
         this.publications = List.copyOf(publications);
         this.processId = processId;
         this.epoch = context.pipeline.epoch();
+        this.acknowledgeNanos = context.env.clock().nanoTime();
     }
 
     void start(long requested) {
-        position = read(log -> {
+        position = read(version -> {
+            ChangeLog log = ChangeLog.of(version);
             Slot slot = Slots.require(log, name);
             if (slots.isCopied(slot)) {
                 throw lost("The database directory has been copied or restored since the slot was created.");
@@ -84,21 +106,17 @@ public final class SlotReader implements AutoCloseable {
                 .withHint("Create a new slot, and copy the tables again.");
     }
 
-    /** Applies a function to the confirmed log, if the slot and the publications are still valid. */
-    <T> T read(Function<ChangeLog, T> function) {
+    /** Applies a function to the confirmed version, if the slot and the publications are still valid. */
+    <T> T read(Function<DatabaseVersion, T> function) {
         context.pipeline.requireWritable();
         if (context.pipeline.epoch() != epoch) {
             throw new TarnException(ErrorCode.OBJECT_NOT_IN_STATE, "the leader has changed since the stream started");
         }
         try (Pin pin = context.stores.pin()) {
             DatabaseVersion version = context.pipeline.confirmed();
-            ChangeLog log = ChangeLog.of(version);
-            Slot slot = Slots.require(log, name);
+            Slot slot = Slots.require(ChangeLog.of(version), name);
             if (slot.lost() || (created != 0 && slot.created() != created)) {
-                throw lost(
-                        slot.lost()
-                                ? "Its changes have exceeded max_slot_wal_keep_size, or a row has exceeded 16 MB."
-                                : "It has been dropped.");
+                throw lost(slot.lost() ? "Its changes have exceeded max_slot_wal_keep_size." : "It has been dropped.");
             }
             for (String publication : publications) {
                 if (!version.catalog().streams().publications().containsKey(publication)) {
@@ -106,7 +124,7 @@ public final class SlotReader implements AutoCloseable {
                             ErrorCode.UNDEFINED_OBJECT, "publication \"" + publication + "\" does not exist");
                 }
             }
-            return function.apply(log);
+            return function.apply(version);
         }
     }
 
@@ -132,9 +150,16 @@ public final class SlotReader implements AutoCloseable {
     /** Returns the next transaction, which may have no events for this reader, or null if there is none yet. */
     public @Nullable StreamTransaction next() {
         if (!batch.hasNext()) {
+            gathers = hasFound;
             changed = new Signal();
-            batch = read(log -> log.commitsAfter(position, BATCH_BYTES)).iterator();
-            if (!batch.hasNext()) {
+            if (hasReport() && context.env.clock().nanoTime() - acknowledgeNanos >= 0) {
+                acknowledgeNanos = context.env.clock().deadlineAfter(ACKNOWLEDGE_NANOS);
+                acknowledgeReport();
+            }
+            batch = read(version -> ChangeLog.of(version).commitsAfter(position, BATCH_BYTES))
+                    .iterator();
+            hasFound = batch.hasNext();
+            if (!hasFound) {
                 return null;
             }
         }
@@ -145,20 +170,51 @@ public final class SlotReader implements AutoCloseable {
         List<TableDecoder> tables = new ArrayList<>(commit.sections().size());
         for (CapturedCommit.Section section : commit.sections()) {
             tables.add(decoders.computeIfAbsent(
-                    section, same -> read(log -> new TableDecoder(log, section, publications))));
+                    section, same -> read(version -> new TableDecoder(ChangeLog.of(version), section, publications))));
         }
         StreamTransaction transaction = new StreamTransaction(this, commit, tables);
         position = commit.end();
         return transaction;
     }
 
-    /** Waits, after {@link #next} has returned null, for a commit, a call of {@link #wake} or a timeout. */
+    /**
+     * Waits, after {@link #next} has returned null, for a commit, a call of {@link #wake} or a timeout. It may return
+     * earlier.
+     */
     public void await(long timeoutNanos) {
-        context.env.waits().awaitUninterruptibly(changed, context.env.clock().deadlineAfter(timeoutNanos));
+        long nanos = Math.min(timeoutNanos, gathers ? GATHER_NANOS : hasReport() ? ACKNOWLEDGE_NANOS : Long.MAX_VALUE);
+        context.env.waits().awaitUninterruptibly(changed, context.env.clock().deadlineAfter(nanos));
     }
 
     public void wake() {
         changed.set();
+    }
+
+    void onConfirmed() {
+        if (!gathers) {
+            wake();
+        }
+    }
+
+    /** Notes a position for {@link #next} or {@link #close} to {@link #acknowledge} soon. Thread-safe. */
+    public void report(long processed) {
+        report(processed, 0);
+        wake();
+    }
+
+    /** Also notes the last transaction that the consumer has received, before which it cannot start again. */
+    public void report(long processed, long delivered) {
+        reported = new Report(processed, delivered);
+    }
+
+    private boolean hasReport() {
+        return !Objects.equals(reported, acknowledged);
+    }
+
+    private void acknowledgeReport() {
+        Report report = Objects.requireNonNull(reported);
+        acknowledge(report.position, report.delivered);
+        acknowledged = report;
     }
 
     /** Releases the transactions that end at or before a position, which must belong to this history. */
@@ -166,22 +222,40 @@ public final class SlotReader implements AutoCloseable {
         acknowledge(processed, 0);
     }
 
-    /** Also records the last of these transactions that the consumer has received, before which it cannot start again. */
-    public void acknowledge(long processed, long delivered) {
-        if (read(log -> {
+    private void acknowledge(long processed, long delivered) {
+        ChangeSlot change = read(version -> {
+            ChangeLog log = ChangeLog.of(version);
             Slot slot = Slots.require(log, name);
-            if (processed > slot.confirmed()) {
-                requireOwnHistory(log, slot, processed);
+            if (processed < slot.confirmed() || (processed == slot.confirmed() && slot.acknowledged())) {
+                return NO_CHANGE;
             }
-            return processed > slot.confirmed() || (processed == slot.confirmed() && !slot.acknowledged());
-        })) {
-            slots.advance(name, processed, delivered);
+            requireOwnHistory(log, slot, processed);
+            CapturedCommit last = log.lastUpTo(processed);
+            return new ChangeSlot(
+                    name,
+                    ChangeSlot.Operation.ADVANCE,
+                    last == null ? 0 : last.end(),
+                    "",
+                    delivered,
+                    last == null ? 0 : last.totalBytes());
+        });
+        if (!change.equals(NO_CHANGE)) {
+            slots.advance(change);
         }
     }
 
-    /** Releases the slot for other readers. */
+    /** Acknowledges the last reported position if the slot is still valid, and releases the slot for other readers. */
     @Override
     public void close() {
-        slots.release(name, this);
+        try {
+            if (hasReport() && !released.isSet()) {
+                acknowledgeReport();
+            }
+        } catch (TarnException e) {
+            // The slot is invalid, or its next reader receives the transactions again.
+        } finally {
+            slots.release(name, this);
+            released.set();
+        }
     }
 }

@@ -3,9 +3,11 @@ package org.tarndb.txn.stream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -13,18 +15,19 @@ import org.tarndb.storage.catalog.ChangeStreams;
 import org.tarndb.storage.catalog.LogicalPublication;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.checkpoint.Lineage;
-import org.tarndb.storage.codec.KeyCodec;
+import org.tarndb.storage.env.Signal;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.journal.Durability;
 import org.tarndb.storage.run.Pin;
-import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.capture.CapturedCommit;
-import org.tarndb.txn.capture.CapturedItem;
 import org.tarndb.txn.capture.ChangeLog;
+import org.tarndb.txn.capture.Operation;
+import org.tarndb.txn.capture.Operations;
 import org.tarndb.txn.capture.Slot;
+import org.tarndb.txn.commit.ActiveTransaction;
 import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.commit.PendingCommit;
 import org.tarndb.txn.ddl.CatalogChange;
@@ -32,12 +35,13 @@ import org.tarndb.txn.ddl.CatalogChange.ChangeSlot;
 import org.tarndb.txn.job.CatalogCommit;
 import org.tarndb.txn.shared.DatabaseContext;
 import org.tarndb.txn.status.TransactionId;
-import org.tarndb.txn.view.WriteSet;
 
 /** The replication slots of a database. Only the leader can change or read a slot. Thread-safe. */
 public final class Slots {
     /** The maximum number of slots in a database. */
     public static final int MAX_SLOTS = 100;
+
+    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
     /**
      * A monitoring snapshot of a slot.
@@ -81,6 +85,13 @@ public final class Slots {
         }
     }
 
+    /** Tells the readers of a new confirmed version. Non-blocking. */
+    public void onConfirmed() {
+        if (!readers.isEmpty()) {
+            readers.values().forEach(SlotReader::onConfirmed);
+        }
+    }
+
     /** Returns the position of the newest confirmed version. */
     public long position() {
         try (Pin pin = context().stores.pin()) {
@@ -93,15 +104,14 @@ public final class Slots {
         try (Pin pin = context().stores.pin()) {
             DatabaseVersion version = context().pipeline.confirmed();
             ChangeLog log = ChangeLog.of(version);
-            long limitBytes = ChangeLog.limitBytes(version.catalog(), context().stores);
             List<Status> all = new ArrayList<>();
             for (Slot slot : log.slots()) {
                 List<CapturedCommit> next = slot.lost() ? List.of() : log.commitsAfter(slot.confirmed(), 1);
                 all.add(new Status(
                         isCopied(slot) ? slot.invalidate() : slot,
                         readers.get(slot.name()),
-                        log.retainedBytes(slot),
-                        limitBytes,
+                        log.retainedBytes(slot, version),
+                        ChangeLog.limitBytes(version.catalog(), slot),
                         next.isEmpty() ? null : next.get(0).commitMicros()));
             }
             all.sort(Comparator.comparing(status -> status.slot.name()));
@@ -117,13 +127,14 @@ public final class Slots {
     }
 
     /**
-     * Creates a slot durably, without waiting for open transactions. The caller must close the result.
+     * Creates a slot durably. As in PostgreSQL, this waits for the transactions that have already written rows, which
+     * may not have recorded them. The caller must not be one of these, and must close the result.
      *
      * @param temporary whether a restart or an election drops the slot
      * @param tables the tables of the slot's {@linkplain ChangeStreams#publicationOfSlot own publication}, if any
      * @throws TarnException INVALID_NAME, DUPLICATE_OBJECT or LIMIT_EXCEEDED
      */
-    public Created create(String name, boolean temporary, List<ObjectName> tables) {
+    public Created create(String name, boolean temporary, List<ObjectName> tables, Cancellation cancellation) {
         if (!name.matches("[a-z0-9_]{1,63}")) {
             throw new TarnException(ErrorCode.INVALID_NAME, "invalid replication slot name \"" + name + "\"")
                     .withHint("A name consists of at most 63 lower case letters, digits and underscores.");
@@ -131,10 +142,32 @@ public final class Slots {
         DatabaseContext context = context();
         context.pipeline.requireWritable();
         String stamp = temporary ? "" : lineage.issue();
-        long logId = context.nextObjectId();
+        // Without a directory, there is neither a replay nor another node, and the backlog is on the heap.
+        long maxBytes = context.stores.hasDirectory()
+                ? Long.MAX_VALUE
+                : Runtime.getRuntime().maxMemory() / 8;
+        long reserved = reserve(name, tables, maxBytes);
+        try {
+            awaitWriters(cancellation);
+            ChangeSlot.Operation operation =
+                    temporary ? ChangeSlot.Operation.CREATE_TEMPORARY : ChangeSlot.Operation.CREATE;
+            return start(new ChangeSlot(name, operation, 0, stamp, 0, maxBytes), reserved);
+        } catch (RuntimeException e) {
+            try {
+                commit(Durability.OFF, tip -> ChangeLog.removal(tip, slot -> slot.created() == reserved));
+            } catch (TarnException failure) {
+                e.addSuppressed(failure); // The next open or the next leader drops the slot.
+            }
+            throw e;
+        }
+    }
 
+    /** Creates a temporary slot, which makes statements record their operations, and returns its position. */
+    private long reserve(String name, List<ObjectName> tables, long maxBytes) {
+        DatabaseContext context = context();
+        List<CatalogChange> creation = ChangeLog.creation(context.nextObjectId(), context.nextObjectId());
         try (Pin pin = context.stores.pin()) {
-            DatabaseVersion version = commit(Durability.SYNC, tip -> {
+            return ChangeLog.positionOf(commit(Durability.OFF, tip -> {
                 ChangeLog log = ChangeLog.of(tip);
                 if (log.slot(name) != null) {
                     throw new TarnException(ErrorCode.DUPLICATE_OBJECT, describe(name) + " already exists");
@@ -143,18 +176,58 @@ public final class Slots {
                     throw new TarnException(ErrorCode.LIMIT_EXCEEDED, "all replication slots are in use");
                 }
                 List<CatalogChange> changes =
-                        new ArrayList<>(tip.catalog().streams().hasLog() ? List.of() : ChangeLog.creation(logId));
+                        new ArrayList<>(tip.catalog().streams().hasLog() ? List.of() : creation);
                 if (!tables.isEmpty()) {
                     changes.add(new CatalogChange.PutLogicalPublication(
                             ChangeStreams.publicationOfSlot(name), LogicalPublication.ofNames(tables)));
                 }
-                changes.add(new ChangeSlot(
-                        name,
-                        temporary ? ChangeSlot.Operation.CREATE_TEMPORARY : ChangeSlot.Operation.CREATE,
-                        0,
-                        stamp,
-                        0));
+                changes.add(new ChangeSlot(name, ChangeSlot.Operation.CREATE_TEMPORARY, 0, "", 0, maxBytes));
                 return changes;
+            }));
+        }
+    }
+
+    private void awaitWriters(Cancellation cancellation) {
+        DatabaseContext context = context();
+        List<ActiveTransaction> writers = new ArrayList<>(context.pipeline.activeTransactions());
+        writers.removeIf(transaction -> !transaction.hasWrittenRows());
+        while (!writers.isEmpty()) {
+            await(new Signal(), cancellation);
+            context.pipeline.requireWritable();
+            writers.retainAll(new HashSet<>(context.pipeline.activeTransactions()));
+        }
+    }
+
+    /** Waits a short time for a signal. */
+    private void await(Signal signal, Cancellation cancellation) {
+        cancellation.throwIfCancelled();
+        try {
+            context().env.waits().await(signal, context().env.clock().deadlineAfter(POLL_NANOS));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new TarnException(ErrorCode.QUERY_CANCELED, "canceling statement due to an interrupt", e);
+        }
+    }
+
+    /** Waits until a slot has no reader, or the one that it has now has ended. */
+    public void awaitRelease(String name, Cancellation cancellation) {
+        SlotReader reader = readers.get(name);
+        while (reader != null && !reader.released.isSet()) {
+            await(reader.released, cancellation);
+        }
+    }
+
+    private Created start(ChangeSlot change, long reserved) {
+        DatabaseContext context = context();
+        try (Pin pin = context.stores.pin()) {
+            DatabaseVersion version = commit(Durability.SYNC, tip -> {
+                Slot slot = require(ChangeLog.of(tip), change.name());
+                if (slot.lost() || slot.created() != reserved) {
+                    throw new TarnException(
+                            ErrorCode.OBJECT_NOT_IN_STATE,
+                            describe(change.name()) + " was invalidated while it waited for open transactions");
+                }
+                return List.of(change);
             });
             long position = ChangeLog.of(version).head();
             TransactionId exporter = context.nextTransactionId();
@@ -168,8 +241,7 @@ public final class Slots {
 
     /** Drops a slot. Throws UNDEFINED_OBJECT or OBJECT_IN_USE. */
     public void drop(String name) {
-        long logId = context().pipeline.tip().catalog().streams().logId();
-        context().releaseDiskReserveFor(Changes.ofCatalog(new CatalogChange.DropTable(logId)));
+        releaseDiskReserve();
         commit(Durability.SYNC, tip -> {
             require(ChangeLog.of(tip), name);
             if (readers.containsKey(name)) {
@@ -177,30 +249,18 @@ public final class Slots {
             }
             return ChangeLog.removal(tip, slot -> slot.name().equals(name));
         });
-        trim();
     }
 
-    /** Acknowledges the transactions that end at or before a position. A crash can undo this. */
-    void advance(String name, long position, long delivered) {
-        commitAdvance(name, position, delivered);
-        trim();
+    /** Makes room for the record on a disk that the backlog has filled. */
+    private void releaseDiskReserve() {
+        long logId = context().pipeline.tip().catalog().streams().logId();
+        context().releaseDiskReserveFor(Changes.ofCatalog(new CatalogChange.DropTable(logId)));
     }
 
-    private void commitAdvance(String name, long position, long delivered) {
-        try (Pin pin = context().stores.pin()) {
-            ChangeLog.of(context().pipeline.tip()).prefetch(position);
-            commit(
-                    Durability.OFF,
-                    tip -> List.of(new ChangeSlot(name, ChangeSlot.Operation.ADVANCE, position, "", delivered)));
-        }
-    }
-
-    private void trim() {
-        try (Pin pin = context().stores.pin()) {
-            while (ChangeLog.of(context().pipeline.tip()).hasObsoleteCommits()) {
-                commitAdvance("", 0, 0);
-            }
-        }
+    /** Commits an acknowledgment. A crash can undo it. */
+    void advance(ChangeSlot change) {
+        releaseDiskReserve();
+        commit(Durability.OFF, tip -> List.of(change));
     }
 
     private DatabaseVersion commit(Durability durability, Function<DatabaseVersion, List<CatalogChange>> changes) {
@@ -220,15 +280,10 @@ public final class Slots {
         context.pipeline.requireWritable();
         try (Pin pin = context.stores.pin()) {
             DatabaseVersion before = context.pipeline.confirmed();
-            if (before.catalog().streams().hasLog()) {
-                byte[] note = new CapturedItem(
-                                CapturedItem.Kind.NONTRANSACTIONAL_MESSAGE,
-                                0,
-                                prefix.getBytes(StandardCharsets.UTF_8),
-                                content)
-                        .toNote();
-                Changes changes = Changes.ofRows(WriteSet.EMPTY.with(
-                        ChangeStreams.NOTES_ID, SortedStore.empty().put(KeyCodec.ROW_ID.encode(0L), note)));
+            if (before.catalog().streams().capturing()) {
+                TransactionId id = context.nextTransactionId();
+                Operation message = Operation.message(false, prefix.getBytes(StandardCharsets.UTF_8), content);
+                Changes changes = Changes.NONE.withOperations(Operations.NONE.with(message, id), id);
                 context.awaitWriteCapacity(Cancellation.never());
                 context.pipeline.prepare(changes, Durability.DEFAULT, null).awaitConfirmed(context.env.waits());
                 context.afterCommit(changes, before);

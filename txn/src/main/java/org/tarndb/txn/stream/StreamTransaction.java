@@ -2,51 +2,94 @@ package org.tarndb.txn.stream;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
-import java.util.HashSet;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
-import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.format.ByteReader;
+import org.tarndb.storage.type.SystemType;
 import org.tarndb.txn.capture.CapturedCommit;
-import org.tarndb.txn.capture.CapturedItem;
-import org.tarndb.txn.stream.StreamEvent.Kind;
+import org.tarndb.txn.capture.ChangeLog;
+import org.tarndb.txn.capture.Operation;
+import org.tarndb.txn.capture.Operations;
+import org.tarndb.txn.stream.TableComparison.Pass;
 
 /**
- * The events of one committed transaction, which are decoded as they are requested. Truncations come first, then
- * deletions, updates, and finally messages and insertions, so that a consumer never holds a duplicate key. Not
- * thread-safe.
+ * The events of one committed transaction, which are decoded as they are requested. Definitions come first, then the
+ * operations in their order, and finally the differences of the tables that have changed in bulk. Not thread-safe.
  */
 public final class StreamTransaction {
-    private static final List<Kind> PASSES = List.of(Kind.TRUNCATE, Kind.DELETE, Kind.UPDATE, Kind.INSERT);
-
     private final SlotReader reader;
     private final CapturedCommit commit;
-    private final List<TableDecoder> tables;
-    private final Set<Long> voided = new HashSet<>();
+    private final Map<Long, TableDecoder> tables = new HashMap<>(4);
     private final Queue<StreamEvent> events = new ArrayDeque<>(2);
-    private int pass;
-    private int nextChunk;
-    private @Nullable ByteReader chunk;
-    private long index;
+    private final Consumer<StreamEvent> sink = events::add;
 
-    /** Whether an item has an old row. Otherwise the pass for updates is unnecessary. */
-    private boolean hasOldRows;
+    /** The remaining work. Each step adds a bounded number of events, and returns whether it has more. */
+    private final Queue<BooleanSupplier> steps = new ArrayDeque<>(2);
 
-    StreamTransaction(SlotReader reader, CapturedCommit commit, List<TableDecoder> tables) {
+    private long position;
+
+    StreamTransaction(SlotReader reader, CapturedCommit commit, List<TableDecoder> decoders) {
         this.reader = reader;
         this.commit = commit;
-        this.tables = tables;
-        for (TableDecoder table : tables) {
-            table.requireNoGap(commit.end());
-            Long target = table.voidedTarget();
-            if (target != null) {
-                voided.add(target);
+        this.position = begin();
+        Map<Long, TableComparison> compared = new LinkedHashMap<>();
+        for (TableDecoder table : decoders) {
+            tables.put(table.tableId, table);
+            if (table.effect != null) {
+                compared.put(table.tableId, new TableComparison(table));
             }
-            table.describe(nextPosition(), events);
         }
-        startPass(1);
+        steps.add(() -> {
+            decoders.forEach(table -> table.describe(sink));
+            return false;
+        });
+        steps.add(new OperationCursor(this::decode));
+        if (!compared.isEmpty()) {
+            addComparisons(compared);
+        }
+    }
+
+    private void addComparisons(Map<Long, TableComparison> compared) {
+        for (Pass pass : Pass.values()) {
+            for (TableComparison table : compared.values()) {
+                boolean[] started = {false};
+                steps.add(() -> (started[0] || (started[0] = table.start(pass)))
+                        && reader.read(version -> table.next(version, sink)));
+            }
+            if (pass == Pass.DELETE) {
+                steps.add(new OperationCursor(operation -> decodeTransient(operation, compared)));
+            }
+        }
+    }
+
+    private void decode(Operation operation) {
+        TableDecoder table = tables.get(operation.tableId());
+        if (operation.isMessage()) {
+            events.add(StreamEvent.message(
+                    operation.kind() == Operation.Kind.MESSAGE,
+                    new String(Objects.requireNonNull(operation.before()), StandardCharsets.UTF_8),
+                    Objects.requireNonNull(operation.after())));
+        } else if (table != null) {
+            table.decode(operation, sink);
+        }
+    }
+
+    /** Sends a row of a compared table that the transaction has inserted and deleted again, as in an outbox. */
+    private void decodeTransient(Operation operation, Map<Long, TableComparison> compared) {
+        TableComparison table = operation.kind() == Operation.Kind.INSERT ? compared.get(operation.tableId()) : null;
+        if (table != null
+                && !reader.read(version -> table.hasNewRow(version, Objects.requireNonNull(operation.key())))) {
+            Objects.requireNonNull(tables.get(operation.tableId())).decodeTransient(operation, sink);
+        }
     }
 
     /** Returns the position that precedes the events. */
@@ -59,6 +102,11 @@ public final class StreamTransaction {
         return commit.end();
     }
 
+    /** Returns the position of the last event, which is the same for every reader with these publications. */
+    public long position() {
+        return position;
+    }
+
     public long csn() {
         return commit.csn();
     }
@@ -67,57 +115,52 @@ public final class StreamTransaction {
         return commit.commitMicros();
     }
 
-    /** Returns a position that depends only on the pass and the item, so that all nodes agree on it. */
-    private long nextPosition() {
-        return commit.start() + 2 + 2 * (pass * (commit.body().items() + tables.size()) + index++);
-    }
-
-    private void startPass(int number) {
-        pass = number;
-        nextChunk = 0;
-        index = 0;
-    }
-
     /** Returns the next event, or null after the last. */
     public @Nullable StreamEvent next() {
-        while (events.isEmpty() && pass < CapturedCommit.PASSES) {
-            CapturedItem item = nextItem();
-            Kind kind = PASSES.get(pass);
-            if (item == null) {
-                startPass(kind == Kind.DELETE && !hasOldRows ? pass + 2 : pass + 1);
-                continue;
+        try {
+            while (events.isEmpty() && !steps.isEmpty()) {
+                if (!steps.element().getAsBoolean()) {
+                    steps.remove();
+                }
             }
-            long position = nextPosition();
-            hasOldRows |= item.before() != null;
-            if (item.kind() != CapturedItem.Kind.MESSAGE && item.kind() != CapturedItem.Kind.NONTRANSACTIONAL_MESSAGE) {
-                tables.get((int) item.section()).decode(item, kind, position, voided, events);
-            } else if (kind == Kind.INSERT) {
-                String prefix = new String(Objects.requireNonNull(item.before()), StandardCharsets.UTF_8);
-                events.add(
-                        item.kind() == CapturedItem.Kind.MESSAGE
-                                ? new StreamEvent(Kind.MESSAGE, position, null, null, null, prefix, item.after())
-                                : new StreamEvent(
-                                        Kind.NONTRANSACTIONAL_MESSAGE, end(), null, null, null, prefix, item.after()));
-            }
+        } catch (TarnException e) {
+            throw e.code() == ErrorCode.OBJECT_NOT_IN_STATE && e.hint() == null
+                    ? e.withHint("Copy the tables again, or skip the transaction by advancing the slot to "
+                            + SystemType.formatLsn(end()) + ".")
+                    : e;
         }
+        position += events.isEmpty() ? 0 : 1;
         return events.poll();
     }
 
-    private @Nullable CapturedItem nextItem() {
-        CapturedCommit.Body body = commit.body();
-        while (true) {
-            CapturedItem item = chunk == null ? null : CapturedItem.read(chunk);
-            if (item != null) {
-                return item;
+    /** A step that passes one operation at a time to an action. */
+    private final class OperationCursor implements BooleanSupplier {
+        private final Consumer<Operation> action;
+        private final ByteReader lastChunk = ChangeLog.reader(commit.operations());
+        private final Operations.Header header = Operations.Header.read(lastChunk);
+        private @Nullable ByteReader chunk;
+        private int number = -1;
+
+        OperationCursor(Consumer<Operation> action) {
+            this.action = action;
+        }
+
+        @Override
+        public boolean getAsBoolean() {
+            if (chunk == null) {
+                chunk = ++number < header.chunks() ? ChangeLog.reader(entry(0)) : lastChunk;
             }
-            chunk = null;
-            int number = nextChunk++;
-            if (number >= Math.max(1, body.chunks())) {
-                return null;
+            Operation operation = Operation.read(chunk, this::entry);
+            if (operation == null) {
+                chunk = null;
+                return number < header.chunks();
             }
-            chunk = body.chunks() == 0
-                    ? new ByteReader(body.data(), "change log")
-                    : reader.read(log -> log.chunk(body, number));
+            action.accept(operation);
+            return true;
+        }
+
+        private byte[] entry(int array) {
+            return reader.read(version -> ChangeLog.of(version).entry(header.entryKey(number, array)));
         }
     }
 }

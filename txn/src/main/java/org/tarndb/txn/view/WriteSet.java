@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.Objects;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.ChangeStreams;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.store.StoreEditor;
@@ -186,13 +187,19 @@ public final class WriteSet {
             TableVersion newer = after.table(tableId(i));
             indexBytes += older == null || newer == null ? 0 : newer.indexGrowthBytes(older);
         }
-        long logId = after.catalog().streams().logId();
-        TableVersion log = logId == 0 ? null : after.table(logId);
-        TableVersion earlier = logId == 0 ? null : before.table(logId);
-        long logBytes = log == null || earlier == null
+        ChangeStreams streams = after.catalog().streams();
+        long logBytes = streams.hasLog()
+                ? growthBytes(before, after, streams.logId()) + growthBytes(before, after, streams.secondLogId())
+                : 0;
+        return Math.max(writtenBytes, indexBytes) + logBytes;
+    }
+
+    private static long growthBytes(DatabaseVersion before, DatabaseVersion after, long tableId) {
+        TableVersion older = before.table(tableId);
+        TableVersion newer = after.table(tableId);
+        return older == null || newer == null || older == newer
                 ? 0
-                : log.rows().heapBytes() - earlier.rows().heapBytes();
-        return Math.max(writtenBytes, indexBytes) + Math.max(0, logBytes);
+                : Math.max(0, newer.rows().heapBytes() - older.rows().heapBytes());
     }
 
     /** Returns the cumulative size of all rows that have been written, including those overwritten or spilled since. */

@@ -45,7 +45,8 @@ final class ReplicationFunctions implements FunctionLibrary {
                         "Creates a [slot](change-streams.md#slots).",
                         a -> {
                             SlotSession.requireSupported(a.text(1), a.bool(3));
-                            try (Slots.Created slot = slots(a).create(a.text(0), a.bool(2))) {
+                            try (Slots.Created slot = slots(a).create(
+                                            a.text(0), a.bool(2), a.context().cancellation())) {
                                 return row(a.text(0), SystemType.formatLsn(slot.position()));
                             }
                         })

@@ -1,0 +1,47 @@
+package org.tarndb.txn.capture;
+
+import java.util.List;
+import org.tarndb.storage.format.Stored;
+
+/**
+ * A change to a table that no operations describe. A reader finds its rows by comparing the retained versions.
+ *
+ * @param effects the publications that the change concerns
+ * @param beforeId the retained table with the old rows, or 0 if no reader needs any
+ * @param afterId the retained table with the new rows, or 0
+ * @param rewritten whether the rows have been converted, so that equal keys need not denote the same row
+ * @param staged whether data statements have changed rows without recording operations
+ * @param earlier the hashes of the definitions that rewrites have ended, which can read the rows of older operations
+ */
+public record BulkChange(
+        @Stored(1) List<Effect> effects,
+        @Stored(2) long beforeId,
+        @Stored(3) long afterId,
+        @Stored(4) boolean rewritten,
+        @Stored(5) boolean staged,
+        @Stored(6) List<Long> earlier,
+        @Stored(7) List<UniqueKey> uniqueKeys) {
+    /**
+     * The meaning of the change for the readers of one publication, for whom it replaces the table's operations.
+     *
+     * @param hasOld whether the consumer has the old rows and must see them change or disappear
+     * @param hasNew whether the consumer must end up with the new rows
+     * @param empties whether the name of the table has passed to another table or, in a Java subscription, to none
+     * @param fails whether the name now denotes a relation that cannot be streamed
+     */
+    public record Effect(
+            @Stored(1) String publication,
+            @Stored(2) boolean hasOld,
+            @Stored(3) boolean hasNew,
+            @Stored(4) boolean empties,
+            @Stored(5) boolean fails) {}
+
+    /**
+     * A unique key or exclusion constraint that a consumer may have too.
+     *
+     * @param isPlain whether two rows conflict only if their values in these columns are equal
+     */
+    public record UniqueKey(
+            @Stored(1) List<Integer> columnNumbers,
+            @Stored(2) boolean isPlain) {}
+}
