@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -23,8 +22,6 @@ import org.tarndb.planner.api.SlotSession;
 import org.tarndb.planner.api.ValueEncoder;
 import org.tarndb.server.protocol.MessageWriter;
 import org.tarndb.storage.env.Env;
-import org.tarndb.storage.env.Signal;
-import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
@@ -40,7 +37,6 @@ final class ReplicationCommands {
             "(?i)\\s*(IDENTIFY_SYSTEM|(CREATE|ALTER|DROP|READ)_REPLICATION_SLOT|START_REPLICATION|BASE_BACKUP|TIMELINE_HISTORY|UPLOAD_MANIFEST)\\b");
     private static final Pattern TOKEN =
             Pattern.compile("\\G\\s*+(\"(?:[^\"]++|\"\")*+\"|'(?:[^']++|'')*+'|[\\w/.$]++|[(),]|;?\\s*+\\z)");
-    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
     private final RemoteSession remote;
     private final Transport transport;
@@ -147,7 +143,7 @@ final class ReplicationCommands {
                     "CREATE_REPLICATION_SLOT ... (SNAPSHOT '" + snapshot + "') must " + (inBlock ? "not " : "")
                             + "be called inside a transaction");
         }
-        Slots.Created created = slots.create(name, temporary);
+        Slots.Created created = slots.create(name, temporary, remote.session().newCancellation());
         exported = created;
         try {
             if (snapshot.equals("use")) {
@@ -195,19 +191,10 @@ final class ReplicationCommands {
         String name = word();
         boolean waits = accept("wait");
         requireEnd();
-        Cancellation cancellation = remote.session().newCancellation();
-        while (true) {
-            try {
-                slots.drop(name);
-                return;
-            } catch (TarnException e) {
-                if (!waits || e.code() != ErrorCode.OBJECT_IN_USE) {
-                    throw e;
-                }
-                cancellation.throwIfCancelled();
-                env.waits().awaitUninterruptibly(new Signal(), env.clock().deadlineAfter(POLL_NANOS));
-            }
+        if (waits) {
+            slots.authorize().awaitRelease(name, remote.session().newCancellation());
         }
+        slots.drop(name);
     }
 
     private void start(SlotSession slots) throws IOException {

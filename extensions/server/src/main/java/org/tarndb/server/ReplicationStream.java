@@ -25,10 +25,8 @@ final class ReplicationStream implements PgOutput.Sink<IOException> {
     /** The longest silence of a client before it is asked to report. */
     private static final long KEEPALIVE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
+    /** The interval at which an idle stream checks for cancellation and for a change of leader. */
     private static final long POLL_NANOS = TimeUnit.SECONDS.toNanos(1);
-
-    /** The shortest time between acknowledgments, each of which is a commit. */
-    private static final long ACKNOWLEDGE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     /** The size of a status update: its type, three positions, the time, and whether to reply. */
     private static final int STATUS_BYTES = 2 + 4 * Long.BYTES;
@@ -50,7 +48,6 @@ final class ReplicationStream implements PgOutput.Sink<IOException> {
     private final long timeoutNanos;
     private final Signal inputEnded = new Signal();
     private final AtomicReference<Ping> ping = new AtomicReference<>(Ping.NONE);
-    private volatile long flushed;
     private volatile boolean replyRequested;
     private volatile boolean sending = true;
     private volatile long heardNanos;
@@ -62,7 +59,6 @@ final class ReplicationStream implements PgOutput.Sink<IOException> {
     /** The end of the last whole transaction. A client may acknowledge the position of a keepalive. */
     private long sent;
 
-    private long acknowledged;
     private long nowMicros;
 
     ReplicationStream(Transport transport, Env env, SlotReader reader, PgOutput encoder, RemoteSession remote) {
@@ -84,7 +80,6 @@ final class ReplicationStream implements PgOutput.Sink<IOException> {
             out.begin('W').int8(0).int16(0).end(); // CopyBothResponse
             out.flush();
             sendTransactions();
-            acknowledge();
         } finally {
             sending = false;
         }
@@ -95,13 +90,8 @@ final class ReplicationStream implements PgOutput.Sink<IOException> {
 
     private void sendTransactions() throws IOException {
         long reported = 0;
-        long acknowledgeNanos = env.clock().nanoTime();
         while (!inputEnded.isSet()) {
             cancellation.throwIfCancelled();
-            if (flushed != acknowledged && env.clock().nanoTime() - acknowledgeNanos >= 0) {
-                acknowledge();
-                acknowledgeNanos = env.clock().deadlineAfter(ACKNOWLEDGE_NANOS);
-            }
             nowMicros = DateTimes.toMicros(env.clock().now()) - ValueEncoder.EPOCH_MICROS;
             StreamTransaction next = reader.next();
             if (next != null) {
@@ -113,7 +103,7 @@ final class ReplicationStream implements PgOutput.Sink<IOException> {
                 reported = sent;
             }
             if (next == null && !inputEnded.isSet()) {
-                reader.await(flushed == acknowledged ? POLL_NANOS : ACKNOWLEDGE_NANOS);
+                reader.await(POLL_NANOS);
             }
         }
     }
@@ -151,14 +141,6 @@ final class ReplicationStream implements PgOutput.Sink<IOException> {
                 && (ping.get() == Ping.SENT ? nowNanos - pingedNanos > timeoutNanos / 2 : transport.isWriting());
     }
 
-    private void acknowledge() {
-        long position = flushed;
-        if (position != acknowledged) {
-            reader.acknowledge(position);
-            acknowledged = position;
-        }
-    }
-
     @Override
     public ValueEncoder.Output begin(long position) {
         return out.begin('d').int8('w').int64(position).int64(position).int64(nowMicros);
@@ -167,14 +149,9 @@ final class ReplicationStream implements PgOutput.Sink<IOException> {
     @Override
     public void end() throws IOException {
         cancellation.throwIfCancelled();
-        try {
-            out.end();
-            if (isKeepaliveDue()) {
-                sendKeepalive();
-            }
-        } catch (IOException e) {
-            acknowledge(); // The client may have disconnected right after its last update.
-            throw e;
+        out.end();
+        if (isKeepaliveDue()) {
+            sendKeepalive();
         }
     }
 
@@ -193,11 +170,10 @@ final class ReplicationStream implements PgOutput.Sink<IOException> {
                     length += count;
                 }
                 if (length == STATUS_BYTES && status[0] == 'r') {
-                    flushed = ByteBuffer.wrap(status).getLong(1 + Long.BYTES);
                     if (status[STATUS_BYTES - 1] != 0) {
                         replyRequested = true;
                     }
-                    reader.wake();
+                    reader.report(ByteBuffer.wrap(status).getLong(1 + Long.BYTES));
                 }
             }
             lastMessage = type;

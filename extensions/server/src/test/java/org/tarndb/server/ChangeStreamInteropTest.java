@@ -21,6 +21,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -107,7 +108,7 @@ class ChangeStreamInteropTest {
         return "host=127.0.0.1 port=" + tarn.port + " user=tarn dbname=tarn password='" + TestServer.PASSWORD + "'";
     }
 
-    /** Each transaction changes a row at most once. Only the order within a transaction may then differ. */
+    /** Each statement changes one row, because the order of a scan can differ. */
     @Test
     void sendsSameMessagesAsPostgres() throws SQLException {
         both("SET TIME ZONE 'UTC'");
@@ -122,11 +123,16 @@ class ChangeStreamInteropTest {
         Random random = new Random(Sweep.seed());
         for (int round = 0; round < 150; round++) {
             StringJoiner sql = new StringJoiner("; ", "BEGIN; ", random.nextInt(8) == 0 ? "; ROLLBACK" : "; COMMIT");
-            for (int id = random.nextInt(8); id < 20; id += 1 + random.nextInt(8)) {
+            sql.add("SAVEPOINT a");
+            for (int count = random.nextInt(10); count >= 0; count--) {
+                int id = random.nextInt(6);
                 String table = List.of("plain", "whole", "filtered").get(random.nextInt(3));
                 int n = random.nextInt(1000);
                 sql.add(
-                        switch (random.nextInt(8)) {
+                        switch (random.nextInt(12)) {
+                            case 4 -> n % 2 == 0 ? "SAVEPOINT a" : "ROLLBACK TO a";
+                            case 5 -> "UPDATE " + table + " SET id = " + n % 6 + " WHERE id = " + id + " AND NOT EXISTS (SELECT FROM " + table + " WHERE id = " + n % 6 + ")";
+                            case 6 -> n % 4 == 0 ? "TRUNCATE plain, whole" : "SELECT 1";
                             case 0 -> "DELETE FROM " + table + " WHERE id = " + id;
                             case 1, 2 ->
                                 "UPDATE " + table + " SET s = nullif('v" + n % 3 + "', 'v0'), n = n / 3 WHERE id = "
@@ -138,19 +144,20 @@ class ChangeStreamInteropTest {
                                         + "), '\\x00ff') ON CONFLICT (id) DO UPDATE SET a = excluded.a";
                         });
             }
-            both(round % 50 == 49 ? "TRUNCATE plain, whole" : sql.toString());
-            assertEquals(sorted(postgres, round % 2 == 0), sorted(tarn.embedded, round % 2 == 0), sql.toString());
+            both(sql.toString());
+            assertEquals(messages(postgres, round % 2 == 0), messages(tarn.embedded, round % 2 == 0), sql.toString());
         }
     }
 
-    private static List<String> sorted(Connection connection, boolean binary) throws SQLException {
-        List<String> messages = PgOutputText.read(connection, "s", "p", binary);
-        // PostgreSQL describes a table again in each call, and its extensions' types have other OIDs.
-        return messages.stream()
-                .filter(line -> !line.startsWith("Y"))
-                .map(line -> line.replaceAll("(citext|hstore):\\d+", "$1"))
-                .sorted()
-                .distinct()
+    /** Returns the changes in their order, followed by the definitions, which PostgreSQL repeats more often. */
+    private static List<String> messages(Connection connection, boolean binary) throws SQLException {
+        List<String> all = PgOutputText.read(connection, "s", "p", binary);
+        return Stream.concat(
+                        all.stream().filter(line -> !line.startsWith("Y") && !line.startsWith("R")),
+                        all.stream()
+                                .filter(line -> line.startsWith("R"))
+                                .map(line -> line.replaceAll("(citext|hstore):\\d+", "$1"))
+                                .distinct())
                 .toList();
     }
 
@@ -186,7 +193,7 @@ class ChangeStreamInteropTest {
                     }
                     + "; COMMIT";
             both(sql);
-            assertEquals(sorted(postgres, round % 2 == 0), sorted(tarn.embedded, round % 2 == 0), sql);
+            assertEquals(messages(postgres, round % 2 == 0), messages(tarn.embedded, round % 2 == 0), sql);
         }
     }
 
