@@ -14,9 +14,10 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -31,7 +32,7 @@ class SubscriptionsTest {
     private static final List<String> TABLES = List.of("t");
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
-    private final List<String> received = new CopyOnWriteArrayList<>();
+    private final List<String> received = Collections.synchronizedList(new ArrayList<>());
     private volatile long position;
 
     @TempDir
@@ -167,6 +168,40 @@ class SubscriptionsTest {
                     .createStatement()
                     .executeQuery("TABLE pg_replication_slots")
                     .next());
+        }
+    }
+
+    @Test
+    void keepsSpilledOperationsAndRetainedTablesAcrossCheckpoint() throws Exception {
+        String url =
+                "jdbc:tarn:" + directory.resolve("db") + ";sync=off;memtable_size=256kB;allowed_locations=" + directory;
+        try (Connection connection = DriverManager.getConnection(url)) {
+            create(connection);
+            run(connection, "INSERT INTO t SELECT generate_series(2, 10000)");
+            run(connection, "ALTER TABLE t ADD n int DEFAULT 7");
+            run(connection, "TRUNCATE t");
+            run(connection, "VACUUM");
+            run(connection, "CHECKPOINT");
+            run(connection, "BACKUP TO '" + directory.resolve("backup") + "'");
+        }
+        try (Connection connection = DriverManager.getConnection(url)) {
+            catchUp(connection, 0);
+            assertEquals(9999 + 1 + 10000 + 1, received.size());
+            assertEquals("UPDATE [10000, null, null][10000, null, 7]", received.get(received.size() - 2));
+            ResultSet slot = connection
+                    .createStatement()
+                    .executeQuery("SELECT retained_bytes FROM information_schema.tarn_replication_slots");
+            assertTrue(slot.next());
+            assertEquals(0, slot.getLong(1));
+            run(
+                    connection,
+                    "RESTORE FROM '" + directory.resolve("backup") + "' TO '" + directory.resolve("copy") + "'");
+        }
+        try (Connection connection = open("copy")) {
+            assertEquals(
+                    "42704",
+                    assertThrows(SQLException.class, () -> catchUp(connection, position))
+                            .getSQLState());
         }
     }
 

@@ -150,7 +150,7 @@ final class DatabaseRuntime {
         this.publications = log != null
                 ? new LeaderPublications(id -> attachPublications(() -> id, tipCsn()))
                 : attachPublications(nodeId, version.csn());
-        this.slots = new Slots(this::context, log == null ? lineage : Lineage.NONE);
+        this.slots = new Slots(this::context, lineage);
         this.pipeline = new CommitPipeline(initial, journal, env.clock(), epoch, quorumTimeoutNanos, confirmed -> {
             history.onConfirmed(confirmed);
             running.onConfirmed(confirmed);

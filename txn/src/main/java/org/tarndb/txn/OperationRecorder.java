@@ -9,6 +9,7 @@ import org.tarndb.storage.catalog.StreamedTable;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.codec.LargeValue;
 import org.tarndb.storage.sort.SpillQueue;
+import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.capture.Operation;
 import org.tarndb.txn.capture.Operation.Kind;
 import org.tarndb.txn.statement.RunningStatement;
@@ -21,6 +22,9 @@ import org.tarndb.txn.view.WriteSet;
  * another row still has is therefore recorded only when the statement {@linkplain #settle settles}. Not thread-safe.
  */
 final class OperationRecorder {
+    /** The number of arrays that hold a large value while it is read from a run, and then written to another. */
+    private static final int COPIES_OF_VALUE = 4;
+
     private final RowWriter writer;
     private final RunningStatement statement;
 
@@ -54,18 +58,26 @@ final class OperationRecorder {
             byte[] newKey,
             byte @Nullable [] oldRow,
             byte @Nullable [] row) {
-        if (row == null || !takesKey(table, key, newKey, oldRow, row)) {
-            Kind kind = row == null ? Kind.DELETE : oldRow == null ? Kind.INSERT : Kind.UPDATE;
-            add(kind, table, key, oldRow, row, published.needsOldValues());
-            return;
+        boolean needsOldValues = published.needsOldValues();
+        if (row == null) {
+            boolean isTransient = start.contains(table.id()) && !isCommitted(table, key);
+            add(isTransient ? Kind.DELETE_TRANSIENT : Kind.DELETE, table, oldRow, null, needsOldValues || isTransient);
+        } else if (!takesKey(table, key, newKey, oldRow, row)) {
+            add(oldRow == null ? Kind.INSERT : Kind.UPDATE, table, oldRow, row, needsOldValues);
+        } else {
+            if (oldRow != null) {
+                add(Kind.VACATE, table, oldRow, null, needsOldValues);
+            }
+            if (postponed == null) {
+                postponed = statement.writes().newQueue();
+            }
+            postponed.add(table, oldRow, row);
         }
-        if (oldRow != null) {
-            add(Kind.VACATE, table, key, oldRow, null, published.needsOldValues());
-        }
-        if (postponed == null) {
-            postponed = statement.writes().newQueue();
-        }
-        postponed.add(table, key, oldRow, row);
+    }
+
+    private boolean isCommitted(TableDef table, byte[] key) {
+        TableVersion data = statement.tip().table(table.id());
+        return data != null && data.rows().get(key) != null;
     }
 
     /** Records the postponed rows. */
@@ -74,8 +86,8 @@ final class OperationRecorder {
         if (rows != null) {
             postponed = null;
             rows.drain(item -> {
-                byte[] oldRow = item.getOrNull(1);
-                add(oldRow == null ? Kind.INSERT : Kind.SETTLE, item.tag(), item.get(0), oldRow, item.get(2), true);
+                byte[] oldRow = item.getOrNull(0);
+                add(oldRow == null ? Kind.INSERT : Kind.SETTLE, item.tag(), oldRow, item.get(1), true);
             });
         }
     }
@@ -102,19 +114,13 @@ final class OperationRecorder {
 
     /** @param needsOldValues whether to record the old row's large values, which include the unchanged ones */
     private void add(
-            Kind kind,
-            TableDef table,
-            byte[] key,
-            byte @Nullable [] oldRow,
-            byte @Nullable [] row,
-            boolean needsOldValues) {
+            Kind kind, TableDef table, byte @Nullable [] oldRow, byte @Nullable [] row, boolean needsOldValues) {
         boolean hasValues = LargeValue.isReferencedBy(oldRow) || LargeValue.isReferencedBy(row);
         statement
                 .writes()
                 .record(new Operation(
                         kind,
                         table.id(),
-                        kind == Kind.INSERT ? key : null,
                         oldRow == null ? null : LargeValue.detachAll(oldRow),
                         row,
                         hasValues ? values(table, oldRow, row, needsOldValues) : List.of()));
@@ -137,6 +143,7 @@ final class OperationRecorder {
     }
 
     private Operation.Value load(TableDef table, LargeValue value) {
+        statement.transaction().reserveMemory((long) COPIES_OF_VALUE * value.sizeBytes());
         return new Operation.Value(
                 value.columnId(), statement.values().load(table, value).sharedBytes());
     }

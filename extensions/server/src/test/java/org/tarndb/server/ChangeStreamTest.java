@@ -67,7 +67,8 @@ class ChangeStreamTest {
                 "SAVEPOINT s; DELETE FROM t; ROLLBACK TO s; DELETE FROM t WHERE id = 9; COMMIT");
         assertStream("B; D t O(1,c); C", "ALTER TABLE t REPLICA IDENTITY FULL", "DELETE FROM t WHERE id = 1");
         assertStream(
-                "B; I t N(5,); T t; I t N(4,); C", "INSERT INTO t VALUES (5); TRUNCATE t; INSERT INTO t VALUES (4)");
+                "B; I t N(5,); T t; I t N(4,); C",
+                "INSERT INTO t VALUES (5); TRUNCATE t; TRUNCATE t; INSERT INTO t VALUES (4)");
         assertStream(
                 "B; M a b; C; M c d",
                 "SELECT pg_logical_emit_message(true, 'a', 'b')",
@@ -92,6 +93,14 @@ class ChangeStreamTest {
         assertStream(
                 "B; D t K(0,); U t N(2,c); I t N(0,b); C",
                 "ALTER TABLE t ALTER v TYPE text USING chr(ascii(v) + 1) ONLINE");
+        assertStream(
+                "B; D t K(0,); I t N(7,b); D t K(7,); I t N(0,x); C",
+                "UPDATE t SET v = 'x' WHERE id = 0; INSERT INTO t VALUES (7, 'b'); DELETE FROM t WHERE id = 7;"
+                        + " ALTER TABLE t ALTER v TYPE text USING lower(v)");
+        assertStream(
+                "B; D t K(0,); D t K(2,); I t N(0,1.0); I t N(2,2.0); C; B; D t K(0,); D t K(2,); I t N(0,2.00); I t N(2,3.00); C",
+                "ALTER TABLE t ALTER v TYPE numeric(5, 1) USING id / 2 + 1",
+                "ALTER TABLE t ALTER v TYPE numeric(6, 2) USING v + 1");
     }
 
     @Test
@@ -204,7 +213,7 @@ class ChangeStreamTest {
         assertStream("", "CREATE TABLE x.w AS SELECT 5 AS a", "ALTER PUBLICATION p ADD TABLE x.w");
         assertStream("B; I n N(6); C", "CREATE TABLE n AS SELECT 6 AS a");
         assertStream(
-                "B; T n; I n N(7); C",
+                "B; D n O(6); I n N(7); C",
                 "CREATE TABLE c AS SELECT a + 1 AS a FROM n; DROP TABLE n; ALTER TABLE c RENAME TO n");
     }
 
@@ -230,6 +239,20 @@ class ChangeStreamTest {
         assertStream(
                 "B; I t N(1,e,); D t K(1,,); C",
                 "ALTER TABLE t ADD n int; INSERT INTO t VALUES (1, 'e'); DELETE FROM t; ALTER TABLE t ALTER id TYPE text");
+    }
+
+    @Test
+    void sendsOutboxRowOfOnlineMigration() throws SQLException {
+        run("INSERT INTO t VALUES (1, '1'), (2, '2')");
+        publish("FOR TABLE t");
+        assertStream(
+                "B; D t K(2,,); I t N(3,e,); D t K(3,,); U t N(1,1,1); C",
+                "SET online_ddl = require",
+                "BEGIN; ALTER TABLE t ADD n int; UPDATE t SET n = id; INSERT INTO t VALUES (3, 'e')",
+                "DELETE FROM t WHERE id > 1; COMMIT");
+        assertStream("", "EXPLAIN TRUNCATE t", "ALTER TABLE t DROP CONSTRAINT t_pkey");
+        assertStream(
+                "B; D t O(1,1,1); I t N(1,1,2); C", "ALTER TABLE t ALTER n TYPE int USING n + 1, ADD PRIMARY KEY (id)");
     }
 
     @Test

@@ -3,6 +3,7 @@ package org.tarndb.planner.api;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -11,6 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.EnumDef;
@@ -32,6 +34,9 @@ public final class PgOutput {
         ValueEncoder.Output begin(long position);
 
         void end() throws E;
+
+        /** Called between messages while a transaction takes long to yield the next one. */
+        default void onProgress() throws E {}
     }
 
     private final List<String> publications = new ArrayList<>();
@@ -95,9 +100,13 @@ public final class PgOutput {
     public <E extends Exception> void write(StreamTransaction transaction, Sink<E> sink) throws E {
         long micros = transaction.commitMicros() - ValueEncoder.EPOCH_MICROS;
         boolean begun = false;
-        List<Relation> truncated = new ArrayList<>(0);
+        Map<ObjectName, Relation> truncated = new LinkedHashMap<>();
         long truncation = 0;
         for (StreamEvent event; (event = transaction.next()) != null; ) {
+            if (event.kind() == StreamEvent.Kind.PROGRESS) {
+                sink.onProgress();
+                continue;
+            }
             Relation relation = event.relation();
             long position = event.kind() == StreamEvent.Kind.NONTRANSACTIONAL_MESSAGE
                     ? transaction.end()
@@ -132,7 +141,7 @@ public final class PgOutput {
                         .bytes(content);
                 sink.end();
             } else if (event.kind() == StreamEvent.Kind.TRUNCATE) {
-                truncated.add(relation);
+                truncated.put(relation.name(), relation);
                 truncation = position;
             } else if (event.kind() != StreamEvent.Kind.DEFINITION) {
                 writeRow(event, relation, sink.begin(position));
@@ -151,12 +160,13 @@ public final class PgOutput {
         }
     }
 
-    /** Truncates tables in one message, because foreign keys may connect them. */
-    private static <E extends Exception> void truncate(List<Relation> tables, long position, Sink<E> sink) throws E {
+    /** Truncates tables in one message, because foreign keys may connect them. It may name each only once. */
+    private static <E extends Exception> void truncate(Map<ObjectName, Relation> tables, long position, Sink<E> sink)
+            throws E {
         if (!tables.isEmpty()) {
             ValueEncoder.Output out =
                     sink.begin(position).int8('T').int32(tables.size()).int8(0);
-            tables.forEach(table -> out.int32(oidOf(table)));
+            tables.values().forEach(table -> out.int32(oidOf(table)));
             sink.end();
             tables.clear();
         }

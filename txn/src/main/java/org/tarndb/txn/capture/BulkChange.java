@@ -26,7 +26,7 @@ public record BulkChange(
      *
      * @param hasOld whether the consumer has the old rows and must see them change or disappear
      * @param hasNew whether the consumer must end up with the new rows
-     * @param empties whether the name of the table has passed to another table or, in a Java subscription, to none
+     * @param empties whether the table has lost the name under which a Java subscription knows it
      * @param fails whether the name now denotes a relation that cannot be streamed
      */
     public record Effect(
@@ -39,7 +39,7 @@ public record BulkChange(
     /**
      * A unique key or exclusion constraint that a consumer may have too.
      *
-     * @param isPlain whether two rows conflict only if their values in these columns are equal
+     * @param isPlain whether two rows conflict only if these columns have the same text in both
      */
     public record UniqueKey(
             @Stored(1) List<Integer> columnNumbers,

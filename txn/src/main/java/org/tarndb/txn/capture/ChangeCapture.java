@@ -20,6 +20,8 @@ import org.tarndb.storage.catalog.StreamedTable;
 import org.tarndb.storage.catalog.StreamedTable.Route;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.store.SortedStore;
+import org.tarndb.storage.type.Collation;
+import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.capture.BulkChange.Effect;
@@ -119,7 +121,10 @@ public final class ChangeCapture {
 
     private List<Section> describeAll(List<CatalogChange> ddl, Operations.Header header) {
         for (int i = 0; i < header.tableCount(); i++) {
-            (header.isStaged(i) ? staged : written).add(header.tableId(i));
+            written.add(header.tableId(i));
+            if (header.isStaged(i)) {
+                staged.add(header.tableId(i));
+            }
             if (header.isTruncated(i)) {
                 truncated.add(header.tableId(i));
             }
@@ -168,7 +173,6 @@ public final class ChangeCapture {
     /** Returns the objects whose rows, definition or place under a partitioned table may have changed. */
     private SortedSet<Long> changedIds() {
         SortedSet<Long> ids = new TreeSet<>(written);
-        ids.addAll(staged);
         ids.addAll(catalog.idsNotSharedWith(old));
         ids.addAll(old.idsNotSharedWith(catalog));
         for (long id : List.copyOf(ids)) {
@@ -243,14 +247,19 @@ public final class ChangeCapture {
         boolean isAttached = now != null && now.height() > 0 && !isBelow(old, id, now.targetId());
         boolean isCreated = old.object(id) == null;
         boolean replaces = now != null && isCreated && now.height() == 0 && hasOtherTable(old, name, now);
-        boolean hasOld =
-                isDetached || (!followsNames && isAttached && was != null && !truncated.contains(was.targetId()));
+        boolean isDisplaced = was != null && now == null && hasOtherTable(catalog, name, was);
+        boolean isReplaced = was != null
+                && isDisplaced
+                && old.object(Objects.requireNonNull(catalog.table(was.name())).id()) == null;
+        boolean hasOld = isDetached
+                || (!followsNames
+                        && (isReplaced || (isAttached && was != null && !truncated.contains(was.targetId()))));
         boolean hasNew = now != null
                 && (followsNames
                         || isAttached
                         || replaces
                         || (isCreated && (staged.contains(id) || rewritten.containsKey(id))));
-        boolean vacates = was != null && (followsNames || (now == null && hasOtherTable(catalog, name, was)));
+        boolean vacates = isDisplaced || (followsNames && was != null);
         if (!hasOld && !hasNew && !vacates) {
             return null;
         }
@@ -259,7 +268,7 @@ public final class ChangeCapture {
                 name,
                 hasOld,
                 hasNew,
-                followsNames ? was != null && was.height() == 0 : replaces,
+                followsNames && was != null && was.height() == 0,
                 successor != null && !LogicalPublication.isPublishable(successor));
     }
 
@@ -312,6 +321,21 @@ public final class ChangeCapture {
                         .filter(index::usesColumn)
                         .mapToObj(table::columnNumber)
                         .toList(),
-                !index.isComputed() && !index.hasUnequalConflicts() && !index.hasValues());
+                !index.isComputed()
+                        && !index.hasUnequalConflicts()
+                        && !index.hasValues()
+                        && IntStream.range(0, table.columns().size())
+                                .filter(index::usesColumn)
+                                .allMatch(i ->
+                                        hasUniqueText(table.columns().get(i).type())));
+    }
+
+    /** Returns whether equal values of a type have the same text. */
+    private static boolean hasUniqueText(SqlType type) {
+        return switch (type.kind()) {
+            case SMALLINT, INTEGER, BIGINT, BOOLEAN, UUID, DATE, TIMESTAMP, TIMESTAMP_WITH_TIME_ZONE, BYTEA -> true;
+            case TEXT, VARCHAR -> Collation.of(type).hasEqualityOf(Collation.of(SqlType.TEXT));
+            default -> false;
+        };
     }
 }

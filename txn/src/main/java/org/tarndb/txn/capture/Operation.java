@@ -12,24 +12,20 @@ import org.tarndb.storage.format.ByteWriter;
 /**
  * One thing that a statement has done to a published table, or a message.
  *
- * @param key the row key of an insertion
  * @param before the old row, or the prefix of a message
  * @param after the new row, or the content of a message
  * @param values the large values that readers need and that are not attached to these rows
  */
 @SuppressWarnings("ArrayRecordComponent") // Operations are never compared.
 public record Operation(
-        Kind kind,
-        long tableId,
-        byte @Nullable [] key,
-        byte @Nullable [] before,
-        byte @Nullable [] after,
-        List<Value> values) {
+        Kind kind, long tableId, byte @Nullable [] before, byte @Nullable [] after, List<Value> values) {
     /** The kinds of operations. Their order is part of the file format. */
     public enum Kind {
         INSERT,
         UPDATE,
         DELETE,
+        /** The deletion of a row that is not committed, which no comparison of two versions would show. */
+        DELETE_TRANSIENT,
         /** The first half of an update to a key that another row still has. */
         VACATE,
         /** The second half, which follows once the statement has freed that key. */
@@ -49,12 +45,12 @@ public record Operation(
     private static final List<Kind> KINDS = List.of(Kind.values());
 
     public static Operation truncation(long tableId) {
-        return new Operation(Kind.TRUNCATE, tableId, null, null, null, List.of());
+        return new Operation(Kind.TRUNCATE, tableId, null, null, List.of());
     }
 
     public static Operation message(boolean transactional, byte[] prefix, byte[] content) {
         return new Operation(
-                transactional ? Kind.MESSAGE : Kind.NONTRANSACTIONAL_MESSAGE, 0, null, prefix, content, List.of());
+                transactional ? Kind.MESSAGE : Kind.NONTRANSACTIONAL_MESSAGE, 0, prefix, content, List.of());
     }
 
     public boolean isMessage() {
@@ -72,7 +68,7 @@ public record Operation(
 
     /** Returns the approximate encoded size. */
     long sizeBytes() {
-        long bytes = 8 + length(key) + length(before) + length(after);
+        long bytes = 8 + length(before) + length(after);
         for (int i = 0; i < values.size(); i++) {
             bytes += values.get(i).bytes.length;
         }
@@ -87,7 +83,6 @@ public record Operation(
     @SuppressWarnings("EnumOrdinal")
     void write(ByteWriter out, List<byte[]> shared) {
         out.putByte(kind.ordinal() + 1).putVarint(tableId);
-        write(out, key, shared);
         write(out, before, shared);
         write(out, after, shared);
         out.putVarint(values.size());
@@ -118,7 +113,6 @@ public record Operation(
             return null;
         }
         long tableId = in.getVarint();
-        byte[] key = readArray(in, shared);
         byte[] before = readArray(in, shared);
         byte[] after = readArray(in, shared);
         int count = in.getCount();
@@ -126,7 +120,7 @@ public record Operation(
         for (int i = 0; i < count; i++) {
             values.add(new Value(in.getInt(), Objects.requireNonNull(readArray(in, shared))));
         }
-        return new Operation(KINDS.get(kind - 1), tableId, key, before, after, values);
+        return new Operation(KINDS.get(kind - 1), tableId, before, after, values);
     }
 
     private static byte @Nullable [] readArray(ByteReader in, IntFunction<byte[]> shared) {

@@ -51,6 +51,9 @@ final class StagedTable {
 
     private final boolean mayClone;
 
+    /** Whether a stage runs a data statement. The catalog changes describe the others. */
+    private final boolean hasDataStages;
+
     private TableVersion base = TableVersion.empty();
     private @Nullable TableVersion synced;
     /** The size of each row in which the result differs from the base, unless there is a shadow table. */
@@ -62,7 +65,14 @@ final class StagedTable {
     private final List<Long> shadowIds = new ArrayList<>();
 
     /** @param mayClone whether the result shares most of its rows or large values with the committed table */
-    StagedTable(DatabaseContext context, TableDef table, Stage last, @Nullable Stage first, boolean mayClone) {
+    StagedTable(
+            DatabaseContext context,
+            TableDef table,
+            Stage last,
+            @Nullable Stage first,
+            boolean mayClone,
+            boolean hasDataStages) {
+        this.hasDataStages = hasDataStages;
         this.context = context;
         this.table = table;
         this.last = last;
@@ -182,7 +192,9 @@ final class StagedTable {
         TableVersion result = round.fork(table, Objects.requireNonNull(synced));
         transaction.views().beforeRowChange();
         transaction.keyMoves().add(Map.of(LockKey.table(table.id()), KeyMoves.DELETED));
-        statement.writes().recordStages(table);
+        if (hasDataStages) {
+            statement.writes().recordStages(table);
+        }
         Changes changes = transaction.changes();
         if (shadow != null) {
             changes = changes.with(new CatalogChange.AdoptRows(table.id(), shadow.id()))

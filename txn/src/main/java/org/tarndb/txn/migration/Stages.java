@@ -25,6 +25,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.TableVersion;
+import org.tarndb.txn.capture.Operation;
 import org.tarndb.txn.commit.WriteDelayControl;
 import org.tarndb.txn.ddl.BlockingRequiredException;
 import org.tarndb.txn.ddl.CatalogChange;
@@ -36,6 +37,7 @@ import org.tarndb.txn.statement.DeferredStage;
 import org.tarndb.txn.statement.RunningStatement;
 import org.tarndb.txn.statement.TransactionState;
 import org.tarndb.txn.statement.WorkRecorder;
+import org.tarndb.txn.statement.WriteBuffer;
 import org.tarndb.txn.view.WriteSet;
 
 /**
@@ -220,12 +222,32 @@ public final class Stages {
             throw e;
         }
         TableVersion result = stage.result();
+        if (input != null
+                && result != null
+                && !stage.replacesRows()
+                && result.rows().size() < input.rows().size()) {
+            recordTransientRows(round, stage.inputs.table(stage.tableId()), input, result);
+        }
         long bytes = result == null
                 ? 0
                 : result.bytesNotIn(input != null ? input : round.version().table(stage.tableId()));
         transaction.setDeferred(transaction.deferred().withStage(stage, bytes));
         reusable = new Completed(round, transaction.deferred().stages());
         transaction.reserveMemory(0);
+    }
+
+    /** Tells the change streams of the rows that a stage deletes and an earlier one has inserted, as in an outbox. */
+    private static void recordTransientRows(Round round, TableDef table, TableVersion input, TableVersion result) {
+        WriteBuffer writes = round.statement().writes();
+        TableVersion committed = Objects.requireNonNullElse(round.version().table(table.id()), TableVersion.empty());
+        if (writes.published(table) != null) {
+            round.runUncounted(() -> round.forEachChange(input, result, change -> {
+                if (change.after() == null && committed.rows().get(change.key()) == null) {
+                    byte[] row = Round.attach(table, input, change.before());
+                    writes.record(new Operation(Operation.Kind.DELETE_TRANSIENT, table.id(), row, null, List.of()));
+                }
+            }));
+        }
     }
 
     /** Gives up the values of a stage whose statement must block. Only a replay can take back those of a new sequence. */
@@ -644,7 +666,8 @@ public final class Stages {
                 table,
                 stages.get(stages.size() - 1),
                 sharesRows ? stages.get(0) : null,
-                mayClone);
+                mayClone,
+                !stages.stream().allMatch(SchemaStage.class::isInstance));
     }
 
     /** Runs the last round, and returns an action that adds the results to the transaction. The locks must be held. */

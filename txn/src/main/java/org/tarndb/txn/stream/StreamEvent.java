@@ -25,6 +25,8 @@ public record StreamEvent(
     /** The placeholder for a large value that an update has not changed, and that is not sent. */
     public static final Object UNCHANGED = new Object();
 
+    static final StreamEvent PROGRESS = new StreamEvent(Kind.PROGRESS, null, null, null, null);
+
     public enum Kind {
         INSERT,
         UPDATE,
@@ -33,7 +35,9 @@ public record StreamEvent(
         /** A change of the name or the columns. A new column is NULL in the rows for which no other event follows. */
         DEFINITION,
         MESSAGE,
-        NONTRANSACTIONAL_MESSAGE
+        NONTRANSACTIONAL_MESSAGE,
+        /** No change. It lets the caller keep its connection alive while the transaction has nothing for it. */
+        PROGRESS
     }
 
     /**

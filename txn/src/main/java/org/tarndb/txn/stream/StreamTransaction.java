@@ -26,9 +26,13 @@ import org.tarndb.txn.stream.TableComparison.Pass;
  * operations in their order, and finally the differences of the tables that have changed in bulk. Not thread-safe.
  */
 public final class StreamTransaction {
+    /** The number of operations or batches of rows without an event after which the caller gets control. */
+    private static final int MAX_SILENT_STEPS = 64;
+
     private final SlotReader reader;
     private final CapturedCommit commit;
     private final Map<Long, TableDecoder> tables = new HashMap<>(4);
+    private final Map<Long, TableComparison> compared = new LinkedHashMap<>();
     private final Queue<StreamEvent> events = new ArrayDeque<>(2);
     private final Consumer<StreamEvent> sink = events::add;
 
@@ -41,7 +45,6 @@ public final class StreamTransaction {
         this.reader = reader;
         this.commit = commit;
         this.position = begin();
-        Map<Long, TableComparison> compared = new LinkedHashMap<>();
         for (TableDecoder table : decoders) {
             tables.put(table.tableId, table);
             if (table.effect != null) {
@@ -54,11 +57,11 @@ public final class StreamTransaction {
         });
         steps.add(new OperationCursor(this::decode));
         if (!compared.isEmpty()) {
-            addComparisons(compared);
+            addComparisons();
         }
     }
 
-    private void addComparisons(Map<Long, TableComparison> compared) {
+    private void addComparisons() {
         for (Pass pass : Pass.values()) {
             for (TableComparison table : compared.values()) {
                 boolean[] started = {false};
@@ -66,7 +69,7 @@ public final class StreamTransaction {
                         && reader.read(version -> table.next(version, sink)));
             }
             if (pass == Pass.DELETE) {
-                steps.add(new OperationCursor(operation -> decodeTransient(operation, compared)));
+                steps.add(new OperationCursor(this::decodeTransient));
             }
         }
     }
@@ -80,15 +83,17 @@ public final class StreamTransaction {
                     Objects.requireNonNull(operation.after())));
         } else if (table != null) {
             table.decode(operation, sink);
+            if (table.effect != null && operation.kind() == Operation.Kind.DELETE_TRANSIENT) {
+                Objects.requireNonNull(compared.get(table.tableId)).expectTransients();
+            }
         }
     }
 
     /** Sends a row of a compared table that the transaction has inserted and deleted again, as in an outbox. */
-    private void decodeTransient(Operation operation, Map<Long, TableComparison> compared) {
-        TableComparison table = operation.kind() == Operation.Kind.INSERT ? compared.get(operation.tableId()) : null;
-        if (table != null
-                && !reader.read(version -> table.hasNewRow(version, Objects.requireNonNull(operation.key())))) {
-            Objects.requireNonNull(tables.get(operation.tableId())).decodeTransient(operation, sink);
+    private void decodeTransient(Operation operation) {
+        TableDecoder table = tables.get(operation.tableId());
+        if (operation.kind() == Operation.Kind.DELETE_TRANSIENT && table != null && table.effect != null) {
+            table.decodeTransient(operation, sink);
         }
     }
 
@@ -118,7 +123,10 @@ public final class StreamTransaction {
     /** Returns the next event, or null after the last. */
     public @Nullable StreamEvent next() {
         try {
-            while (events.isEmpty() && !steps.isEmpty()) {
+            for (int i = 0; events.isEmpty() && !steps.isEmpty(); i++) {
+                if (i == MAX_SILENT_STEPS) {
+                    return StreamEvent.PROGRESS;
+                }
                 if (!steps.element().getAsBoolean()) {
                     steps.remove();
                 }

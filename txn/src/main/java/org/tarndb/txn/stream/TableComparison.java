@@ -69,6 +69,7 @@ final class TableComparison {
     private byte @Nullable [] lastKey;
     private int batchRows;
     private long batchBytes;
+    private boolean hasTransients;
     private boolean hasUpdates;
     private boolean hasInserts;
 
@@ -93,13 +94,13 @@ final class TableComparison {
         this.replacesRows = replaces;
     }
 
-    /** Returns whether the table has a row after the commit, under a key that an operation has inserted. */
-    boolean hasNewRow(DatabaseVersion version, byte[] key) {
-        return data(version, bulk.afterId()).rows().get(key) != null;
-    }
-
     private static TableVersion data(DatabaseVersion version, long id) {
         return id == 0 ? TableVersion.empty() : Objects.requireNonNull(version.table(id));
+    }
+
+    /** Notes that a row which neither version has is sent before the updates. It may have had any unique key. */
+    void expectTransients() {
+        hasTransients = true;
     }
 
     /** Starts a pass, and returns whether it can find anything. */
@@ -300,7 +301,7 @@ final class TableComparison {
             if (oldKey.equals(key)) {
                 continue;
             }
-            if (!unique.isPlain()) {
+            if (!unique.isPlain() || hasTransients) {
                 return true;
             }
             long hash = k;

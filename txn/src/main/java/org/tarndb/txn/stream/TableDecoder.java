@@ -64,7 +64,7 @@ final class TableDecoder {
             throw Objects.requireNonNull(before).cannotStream("Its name now denotes another kind of relation.");
         }
         if (effect != null && effect.empties()) {
-            truncate(before != null && before.followsNames ? before : after, events);
+            truncate(before, events);
         }
         if (before != null
                 && after != null
@@ -96,7 +96,7 @@ final class TableDecoder {
             boolean splits = table.mirrors();
             switch (operation.kind()) {
                 case INSERT -> table.insert(Objects.requireNonNull(row), events);
-                case DELETE -> table.delete(Objects.requireNonNull(oldRow), events);
+                case DELETE, DELETE_TRANSIENT -> table.delete(Objects.requireNonNull(oldRow), events);
                 case VACATE -> {
                     if (splits) {
                         table.delete(Objects.requireNonNull(oldRow), events);
@@ -114,8 +114,8 @@ final class TableDecoder {
     }
 
     /** Passes on the insertion and the deletion of a row that neither of the compared versions has. */
-    void decodeTransient(Operation insertion, Consumer<StreamEvent> events) {
-        StreamedRow row = Objects.requireNonNull(rowOf(insertion, insertion.after()));
+    void decodeTransient(Operation deletion, Consumer<StreamEvent> events) {
+        StreamedRow row = Objects.requireNonNull(rowOf(deletion, deletion.before()));
         Projection table = formatOf(row);
         table.insert(row, events);
         table.delete(row, events);

@@ -218,6 +218,11 @@ final class ReplicationFunctions implements FunctionLibrary {
         }
 
         @Override
+        public void onProgress() {
+            arguments.checkCancelled();
+        }
+
+        @Override
         public void end() {
             arguments.checkCancelled();
             bytes += out.size() + 128;
