@@ -22,6 +22,7 @@ import org.tarndb.planner.api.SlotSession;
 import org.tarndb.planner.api.ValueEncoder;
 import org.tarndb.server.protocol.MessageWriter;
 import org.tarndb.storage.env.Env;
+import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
@@ -100,6 +101,7 @@ final class ReplicationCommands {
                     ErrorCode.OBJECT_NOT_IN_STATE,
                     "current transaction is aborted, commands ignored until end of transaction block");
         }
+        Cancellation cancellation = remote.beginCommand(query);
         tokenize(query);
         String command = word().toUpperCase(Locale.ROOT);
         SlotSession slots = remote.session().slots();
@@ -113,21 +115,22 @@ final class ReplicationCommands {
                         SystemType.formatLsn(slots.authorize().position()),
                         runSql("SELECT current_database()"));
             }
-            case "CREATE_REPLICATION_SLOT" -> create(slots);
+            case "CREATE_REPLICATION_SLOT" -> create(slots, cancellation);
             case "ALTER_REPLICATION_SLOT" -> {
                 String name = word();
                 slotOptions();
                 slots.open(name, List.of(), 0).close(); // Every slot already survives a failover.
             }
-            case "DROP_REPLICATION_SLOT" -> drop(slots);
-            case "START_REPLICATION" -> start(slots);
+            case "DROP_REPLICATION_SLOT" -> drop(slots, cancellation);
+            case "START_REPLICATION" -> start(slots, cancellation);
             default -> throw physicalReplicationError();
         }
+        remote.sync();
         out.commandComplete(command);
         return true;
     }
 
-    private void create(SlotSession slots) throws IOException {
+    private void create(SlotSession slots, Cancellation cancellation) throws IOException {
         String name = word();
         boolean temporary = accept("temporary");
         if (accept("physical")) {
@@ -143,7 +146,7 @@ final class ReplicationCommands {
                     "CREATE_REPLICATION_SLOT ... (SNAPSHOT '" + snapshot + "') must " + (inBlock ? "not " : "")
                             + "be called inside a transaction");
         }
-        Slots.Created created = slots.create(name, temporary, remote.session().newCancellation());
+        Slots.Created created = slots.create(name, temporary, cancellation);
         exported = created;
         try {
             if (snapshot.equals("use")) {
@@ -187,17 +190,17 @@ final class ReplicationCommands {
         return snapshot;
     }
 
-    private void drop(SlotSession slots) {
+    private void drop(SlotSession slots, Cancellation cancellation) {
         String name = word();
         boolean waits = accept("wait");
         requireEnd();
         if (waits) {
-            slots.authorize().awaitRelease(name, remote.session().newCancellation());
+            slots.authorize().awaitRelease(name, cancellation);
         }
         slots.drop(name);
     }
 
-    private void start(SlotSession slots) throws IOException {
+    private void start(SlotSession slots, Cancellation cancellation) throws IOException {
         String name = accept("slot") ? word() : null;
         if (name == null || !accept("logical")) {
             throw physicalReplicationError();
@@ -206,7 +209,8 @@ final class ReplicationCommands {
         PgOutput encoder = new PgOutput(
                 options(), remote.session().zone(), remote.session().style());
         try (SlotReader reader = slots.open(name, encoder.publications(), position)) {
-            ReplicationStream started = new ReplicationStream(transport, env, reader, encoder, remote);
+            ReplicationStream started =
+                    new ReplicationStream(transport, env, reader, encoder, cancellation, remote.senderTimeoutNanos());
             threads.execute(started::receive);
             stream = started;
             started.send();

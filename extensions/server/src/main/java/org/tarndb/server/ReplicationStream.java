@@ -6,7 +6,6 @@ import java.nio.ByteBuffer;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.tarndb.planner.api.PgOutput;
-import org.tarndb.planner.api.RemoteSession;
 import org.tarndb.planner.api.ValueEncoder;
 import org.tarndb.server.protocol.MessageReader;
 import org.tarndb.server.protocol.MessageWriter;
@@ -61,15 +60,21 @@ final class ReplicationStream implements PgOutput.Sink<IOException> {
 
     private long nowMicros;
 
-    ReplicationStream(Transport transport, Env env, SlotReader reader, PgOutput encoder, RemoteSession remote) {
+    ReplicationStream(
+            Transport transport,
+            Env env,
+            SlotReader reader,
+            PgOutput encoder,
+            Cancellation cancellation,
+            long timeoutNanos) {
         this.transport = transport;
         this.in = transport.in();
         this.out = transport.out();
         this.env = env;
         this.reader = reader;
         this.encoder = encoder;
-        this.cancellation = remote.session().newCancellation();
-        this.timeoutNanos = remote.senderTimeoutNanos();
+        this.cancellation = cancellation;
+        this.timeoutNanos = timeoutNanos;
         this.heardNanos = env.clock().nanoTime();
         this.sent = reader.position();
     }
@@ -148,8 +153,13 @@ final class ReplicationStream implements PgOutput.Sink<IOException> {
 
     @Override
     public void end() throws IOException {
-        cancellation.throwIfCancelled();
         out.end();
+        onProgress();
+    }
+
+    @Override
+    public void onProgress() throws IOException {
+        cancellation.throwIfCancelled();
         if (isKeepaliveDue()) {
             sendKeepalive();
         }

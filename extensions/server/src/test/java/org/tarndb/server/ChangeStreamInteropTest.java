@@ -131,7 +131,9 @@ class ChangeStreamInteropTest {
                 sql.add(
                         switch (random.nextInt(12)) {
                             case 4 -> n % 2 == 0 ? "SAVEPOINT a" : "ROLLBACK TO a";
-                            case 5 -> "UPDATE " + table + " SET id = " + n % 6 + " WHERE id = " + id + " AND NOT EXISTS (SELECT FROM " + table + " WHERE id = " + n % 6 + ")";
+                            case 5 ->
+                                "UPDATE " + table + " SET id = " + n % 6 + " WHERE id = " + id
+                                        + " AND NOT EXISTS (SELECT FROM " + table + " WHERE id = " + n % 6 + ")";
                             case 6 -> n % 4 == 0 ? "TRUNCATE plain, whole" : "SELECT 1";
                             case 0 -> "DELETE FROM " + table + " WHERE id = " + id;
                             case 1, 2 ->

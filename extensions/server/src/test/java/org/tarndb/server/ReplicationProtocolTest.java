@@ -172,6 +172,32 @@ class ReplicationProtocolTest {
         }
     }
 
+    /** A new slot waits for the open writer, and the other commands wait for the reader or for a commit. */
+    @Test
+    void cancelsCommandsThatWait() throws Exception {
+        try (WireClient reader = start("0");
+                WireClient other = logIn("0");
+                Connection writer = tarn.connect("")) {
+            String drop = "DROP_REPLICATION_SLOT s WAIT";
+            assertCancels(other.send('Q', drop), drop);
+            assertCancels(reader, START);
+            tarn.run("SELECT pg_drop_replication_slot('s')");
+            TestServer.run(writer, "BEGIN; INSERT INTO t VALUES (1, 'a')");
+            String create = "CREATE_REPLICATION_SLOT s LOGICAL pgoutput";
+            assertCancels(other.send('Q', create), create);
+            assertEquals("", tarn.run("TABLE pg_replication_slots"));
+        }
+    }
+
+    private void assertCancels(WireClient client, String command) throws Exception {
+        client.flush();
+        tarn.await(
+                "t",
+                "SELECT pg_cancel_backend(pid) FROM pg_stat_activity WHERE state = 'active' AND query = $$" + command
+                        + "$$");
+        assertEquals("E(57014) Z(I)", ending(client, 'Z'), command);
+    }
+
     @Test
     void rejectsWhatIsOutOfScope() throws Exception {
         try (WireClient client = logIn("0")) {

@@ -57,6 +57,9 @@ public interface RemoteSession extends AutoCloseable {
     /** Reports a wait for memory as the current step, and returns a token that is canceled like a statement's. */
     Cancellation beginMemoryWait();
 
+    /** Behaves likewise for a command that is not SQL. It has no time limit, and lasts until {@link #sync}. */
+    Cancellation beginCommand(String text);
+
     /** Returns the non-empty statements of a query string. */
     List<StatementText> split(String sql);
 

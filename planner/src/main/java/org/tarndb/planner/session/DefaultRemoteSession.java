@@ -163,6 +163,11 @@ public final class DefaultRemoteSession implements RemoteSession, ClientConnecti
     }
 
     @Override
+    public Cancellation beginCommand(String text) {
+        return start(text, session.newCancellation(), 0);
+    }
+
+    @Override
     public List<StatementText> split(String sql) {
         int semicolon = sql.indexOf(';');
         String stripped = sql.stripLeading();
@@ -378,6 +383,10 @@ public final class DefaultRemoteSession implements RemoteSession, ClientConnecti
 
     /** Makes a step visible and cancelable. The timeout applies to each step, so a suspended portal does not expire. */
     private Cancellation start(String sql, Cancellation cancellation) {
+        return start(sql, cancellation, session.settings().timeoutNanos());
+    }
+
+    private Cancellation start(String sql, Cancellation cancellation, long timeoutNanos) {
         stopTimer();
         cancellation.throwIfCancelled();
         Instant now = clock.now();
@@ -397,7 +406,6 @@ public final class DefaultRemoteSession implements RemoteSession, ClientConnecti
         query = sql.length() <= MAX_SHOWN_QUERY_LENGTH
                 ? sql
                 : sql.substring(0, sql.offsetByCodePoints(MAX_SHOWN_QUERY_LENGTH + 1, -1));
-        long timeoutNanos = session.settings().timeoutNanos();
         if (timeoutNanos > 0) {
             timer = session.engine().timer().schedule(cancellation, timeoutNanos);
         }
