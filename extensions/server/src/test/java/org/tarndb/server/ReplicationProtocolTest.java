@@ -125,7 +125,8 @@ class ReplicationProtocolTest {
     @Test
     void disconnectsSilentClient() throws Exception {
         try (WireClient client = start("200ms")) {
-            assertEquals("E(FATAL 08003) closed", ending(client, 'Z'));
+            // The last byte of a keepalive requests a reply.
+            assertTrue(client.until('Z').endsWith("\1) E(FATAL 08003) closed"));
             assertEquals("terminating walsender process due to replication timeout", client.error.get('M'));
         }
         tarn.await("f", ACTIVE);
@@ -141,12 +142,11 @@ class ReplicationProtocolTest {
     }
 
     @Test
-    void asksSilentClientToReport() throws Exception {
-        try (WireClient client = start("4s")) {
+    void answersClientThatRequestsReply() throws Exception {
+        try (WireClient client = start("0")) {
             client.until('d');
-            assertTrue(client.until('d').endsWith("\1)"));
             client.send('d', 'r', ByteBuffer.allocate(33).put(32, (byte) 1).array());
-            assertTrue(client.until('d').endsWith("\0)"));
+            assertTrue(client.until('d').startsWith("d("));
             assertEquals("c C(COPY 0) C(START_REPLICATION) Z(I)", ending(client.send('c'), 'Z'));
         }
     }

@@ -36,6 +36,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs Debezium's PostgreSQL connector in its embedded engine, and applies the events to a copy of a table. */
 @Tag("interop")
@@ -96,23 +98,29 @@ class DebeziumTest {
             whileWriting(() -> run("SET online_ddl = require; BEGIN; ALTER TABLE t ADD label text, DROP s,"
                     + " ALTER n TYPE bigint; UPDATE t SET label = 'n' || n; COMMIT"));
             second.assertCopies();
+            run("ALTER TABLE t ALTER id TYPE bigint USING id - 1");
+            run("BEGIN; CREATE TABLE successor (LIKE t INCLUDING ALL);"
+                    + " INSERT INTO successor SELECT * FROM t WHERE id % 2 = 0;"
+                    + " DROP TABLE t; ALTER TABLE successor RENAME TO t; COMMIT");
+            second.assertCopies();
         }
         assertEquals(snapshotRows, operations.get("r"));
     }
 
-    @Test
-    void resumesWithinTransactionAndAppliesTruncationWithSettingsOfGuide() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"UPDATE t SET n = -n", "ALTER TABLE t ALTER n TYPE text ONLINE"})
+    void resumesWithinTransactionAndAppliesTruncationWithSettingsOfGuide(String transaction) throws Exception {
         settings.setProperty("offset.flush.interval.ms", "0");
         settings.setProperty("max.batch.size", "100");
         try (Engine first = new Engine()) {
             first.await(() -> copy.size() == 2000);
             poison = 1500;
-            run("UPDATE t SET n = -n");
+            run(transaction);
             assertNotNull(first.ended.get(60, TimeUnit.SECONDS));
         }
         try (Engine second = new Engine()) {
             second.assertCopies();
-            run("TRUNCATE t; INSERT INTO t VALUES (1, 1, 'again')");
+            run("TRUNCATE t; INSERT INTO t VALUES (1, '1', 'again')");
             second.assertCopies();
             second.await(() -> run("SELECT retained_bytes < 1000 FROM information_schema.tarn_replication_slots")
                     .equals("t"));
