@@ -77,10 +77,10 @@ final class ChangeStreams {
         Endpoint.run(connection, "CREATE PUBLICATION p FOR TABLE item");
         Endpoint.run(connection, CREATE_SLOT);
         Endpoint.run(connection, """
-                DO $$ BEGIN FOR i IN 1..%d LOOP
+                DO $$ BEGIN FOR i IN 1..ROWS LOOP
                     INSERT INTO item VALUES (i, left(md5(i::text), 16), mod(i, 100), i, repeat(md5(i::text), 2)); COMMIT;
                     UPDATE item SET amount = amount + 1 WHERE id = (i + 1) / 2; COMMIT;
-                END LOOP; END $$""".formatted(rows));
+                END LOOP; END $$""".replace("ROWS", Integer.toString(rows)));
         Endpoint.run(connection, "CHECKPOINT");
         List<Double> rates = new ArrayList<>();
         for (int pass = 0; pass < PASSES; pass++) {
