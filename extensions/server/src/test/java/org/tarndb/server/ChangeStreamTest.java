@@ -138,7 +138,8 @@ class ChangeStreamTest {
         run("UPDATE t SET n = 2; UPDATE t SET id = 2");
         assertEquals("0", run(backlog));
         assertStream("B; U t N(1,unchanged,2); U t K(1,,) N(2,unchanged,2); C");
-        run("ALTER TABLE t REPLICA IDENTITY FULL; UPDATE t SET n = 3");
+        assertStream("B; U t N(2,unchanged,2); C", "UPDATE t SET n = 2; ALTER TABLE t REPLICA IDENTITY FULL");
+        run("UPDATE t SET n = 3");
         assertEquals("1", run(backlog));
         assertStream("B; U t O(2,@,2) N(2,unchanged,3); C".replace("@", large));
         assertStream(

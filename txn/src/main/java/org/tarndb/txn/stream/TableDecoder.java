@@ -6,6 +6,8 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.LogicalPublication.Action;
+import org.tarndb.storage.codec.LargeValue;
+import org.tarndb.storage.codec.RowLayout;
 import org.tarndb.txn.capture.BulkChange;
 import org.tarndb.txn.capture.BulkChange.Effect;
 import org.tarndb.txn.capture.CapturedCommit.Section;
@@ -91,7 +93,7 @@ final class TableDecoder {
         } else if (effect == null && !formats.isEmpty()) {
             StreamedRow oldRow = rowOf(operation, operation.before());
             StreamedRow row = rowOf(operation, operation.after());
-            Projection table = formatOf(Objects.requireNonNull(row != null ? row : oldRow));
+            Projection table = formatOf(operation, oldRow, Objects.requireNonNull(row != null ? row : oldRow));
             // A consumer that does not mirror the table gets an update in one piece.
             boolean splits = table.mirrors();
             switch (operation.kind()) {
@@ -123,6 +125,21 @@ final class TableDecoder {
 
     private static @Nullable StreamedRow rowOf(Operation operation, byte @Nullable [] bytes) {
         return bytes == null ? null : new StreamedRow(bytes, operation::find);
+    }
+
+    /** Keeps the earlier replica identity and filter for an operation that lacks the values which the new ones need. */
+    private Projection formatOf(Operation operation, @Nullable StreamedRow oldRow, StreamedRow row) {
+        if (oldRow != null && before != null && before != after && LargeValue.isReferencedBy(oldRow.bytes())) {
+            RowLayout layout = before.source.table().layout();
+            if (layout.canRead(row.bytes())
+                    && after != null
+                    && after.source.needsOldValues()
+                    && !before.source.needsOldValues()
+                    && layout.largeValues(oldRow.bytes()).stream().anyMatch(value -> operation.find(value) == null)) {
+                return before;
+            }
+        }
+        return formatOf(row);
     }
 
     private Projection formatOf(StreamedRow row) {
