@@ -1,9 +1,13 @@
 package org.tarndb.txn;
 
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.tarndb.storage.journal.Journal;
 import org.tarndb.storage.metrics.Metrics;
+import org.tarndb.storage.type.DateTimes;
 import org.tarndb.txn.job.JobStatus;
+import org.tarndb.txn.stream.Slots;
 
 /** The definitions of the transaction layer's metrics. */
 final class DatabaseMetrics {
@@ -26,6 +30,23 @@ final class DatabaseMetrics {
                 "fallbacks",
                 "Migration work that had to block writers",
                 runtime.context.fallbacks::sum);
+        metrics.gauge(
+                "slots.retained",
+                Metrics.BYTES,
+                "Largest backlog of a replication slot",
+                () -> runtime.slots.list().stream()
+                        .mapToLong(Slots.Status::retainedBytes)
+                        .max()
+                        .orElse(0));
+        metrics.gauge(
+                "slots.lag", Metrics.NANOSECONDS, "Age of the oldest commit in a backlog", () -> lagNanos(runtime));
+        metrics.gauge(
+                "slots.lost",
+                "slots",
+                "Invalid replication slots",
+                () -> runtime.slots.list().stream()
+                        .filter(status -> status.slot().lost())
+                        .count());
         metrics.gauge("limbo.depth", "commits", "Prepared, unconfirmed commits", runtime.pipeline::limboSize);
         metrics.gauge("memory.transactions", Metrics.BYTES, "Write sets and locks", runtime.memory::transactionBytes);
         metrics.gauge("memory.queries", Metrics.BYTES, "Operators and stored results", runtime.memory::queryBytes);
@@ -73,6 +94,14 @@ final class DatabaseMetrics {
                 "Journal records written",
                 () -> journal.statistics().bytes());
         metrics.gauge("journal.size", Metrics.BYTES, "Size of the journal files", journal::sizeBytes);
+    }
+
+    private static long lagNanos(DatabaseRuntime runtime) {
+        long nowMicros = DateTimes.toMicros(runtime.env.clock().now());
+        long oldestMicros = runtime.slots.list().stream()
+                .mapToLong(status -> Objects.requireNonNullElse(status.oldestMicros(), nowMicros))
+                .reduce(nowMicros, Math::min);
+        return TimeUnit.MICROSECONDS.toNanos(nowMicros - oldestMicros);
     }
 
     private static Stream<JobStatus> runningJobs(DatabaseRuntime runtime) {

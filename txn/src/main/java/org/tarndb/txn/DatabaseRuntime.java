@@ -22,6 +22,7 @@ import org.tarndb.storage.journal.JournalOptions;
 import org.tarndb.storage.lsm.StoreMaintenance;
 import org.tarndb.storage.lsm.StoreManager;
 import org.tarndb.storage.metrics.Metrics;
+import org.tarndb.storage.run.Pin;
 import org.tarndb.storage.sort.SortFiles;
 import org.tarndb.storage.type.TransactionSnapshot;
 import org.tarndb.storage.version.DatabaseVersion;
@@ -60,6 +61,7 @@ import org.tarndb.txn.snapshot.PublicationService;
 import org.tarndb.txn.snapshot.Snapshots;
 import org.tarndb.txn.statement.TransactionState;
 import org.tarndb.txn.status.TransactionId;
+import org.tarndb.txn.stream.Slots;
 
 /** The components of a running {@link Database}, with the order in which they start and stop. Thread-safe. */
 final class DatabaseRuntime {
@@ -76,6 +78,7 @@ final class DatabaseRuntime {
     final CommitPipeline pipeline;
     final DatabaseContext context;
     final Jobs jobs;
+    final Slots slots;
     final PublicationService publications;
 
     final @Nullable Journal journal;
@@ -155,13 +158,16 @@ final class DatabaseRuntime {
         this.publications = log != null
                 ? new LeaderPublications(id -> attachPublications(() -> id, tipCsn()))
                 : attachPublications(nodeId, version.csn());
+        this.slots = new Slots(this::context, lineage);
         this.pipeline = new CommitPipeline(initial, journal, env.clock(), epoch, quorumTimeoutNanos, confirmed -> {
             workers.onCommit();
             history.onConfirmed(confirmed);
             running.onConfirmed(confirmed);
             publications.onConfirmed(confirmed);
             notifyArchiver(confirmed);
+            slots.onConfirmed();
         });
+        pipeline.addRoleListener(slots::wakeReaders);
         pipeline.setLimit(new MemoryTableLimit(stores, memory.limitBytes(), log != null));
 
         this.activity =
@@ -221,7 +227,9 @@ final class DatabaseRuntime {
         if (publications instanceof LeaderPublications onLeader) {
             pipeline.addRoleListener(() -> onLeader.onRoleChange(pipeline));
         } else {
-            TransientObjects.dropAll(pipeline);
+            try (Pin pin = stores.pin()) {
+                TransientObjects.dropAll(pipeline);
+            }
         }
         jobs.resumeAll();
         startPublications();
@@ -426,6 +434,10 @@ final class DatabaseRuntime {
             }
         }
         return ageNanos;
+    }
+
+    private DatabaseContext context() {
+        return context;
     }
 
     private Backups backups() {

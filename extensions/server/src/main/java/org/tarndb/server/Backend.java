@@ -21,6 +21,7 @@ final class Backend {
     /** A client may pause longer while it receives, because it may be showing the rows in a pager. */
     private static final int WRITE_TIMEOUT_FACTOR = 10;
 
+    private final Env env;
     private final BackendGroup group;
     private final Gateway gateway;
     private final Transport transport;
@@ -34,6 +35,7 @@ final class Backend {
     private volatile long terminatedNanos;
     private volatile @Nullable RemoteSession session;
     private volatile @Nullable QueryProcessor queries;
+    private volatile @Nullable ReplicationCommands replication;
     private volatile byte @Nullable [] cancelKey;
 
     // Confined to the watchdog thread
@@ -41,6 +43,7 @@ final class Backend {
     private long lastProgressNanos;
 
     Backend(Env env, BackendGroup group, Gateway gateway, Transport transport, RequestQueue.Permit permit) {
+        this.env = env;
         this.group = group;
         this.thread = new ThreadScope(env, group::startThread);
         this.helpers = new ThreadScope(env);
@@ -113,7 +116,15 @@ final class Backend {
         session = opened;
         transport.out().begin('R').int32(0).end(); // AuthenticationOk
         group.admit(this, "on".equals(opened.session().setting("is_superuser")));
+        if (startup.replication()) {
+            opened.setDefault("row_security", "off"); // A filtered initial copy must fail instead.
+        }
         startup.settings().forEach(opened::setDefault);
+        if (startup.replication()) {
+            opened.session().slots().authorize();
+            replication = new ReplicationCommands(
+                    opened, transport, env, task -> helpers.start(group.threadName("feedback"), task));
+        }
         byte[] key = Scram.randomBytes(startup.cancelKeyLength());
         cancelKey = key;
         transport.out().begin('K').int32(opened.processId()).bytes(key).end();
@@ -122,7 +133,8 @@ final class Backend {
                 transport,
                 permit,
                 new Notices(opened, transport, group::nanoTime),
-                task -> helpers.start(group.threadName("notifications"), task));
+                task -> helpers.start(group.threadName("notifications"), task),
+                replication);
         queries = processor;
         processor.run();
     }
@@ -153,6 +165,11 @@ final class Backend {
         QueryProcessor processor = queries;
         if (processor == null && nowNanos - connectedNanos > timeoutNanos) {
             terminate(new TarnException(ErrorCode.QUERY_TIMEOUT, "canceling authentication due to timeout"));
+        }
+        ReplicationCommands commands = replication;
+        if (commands != null && commands.hasTimedOut(nowNanos)) {
+            terminate(new TarnException(
+                    ErrorCode.CONNECTION_CLOSED, "terminating walsender process due to replication timeout"));
         }
         boolean writing = transport.isWriting();
         boolean reading = transport.isReading();

@@ -51,8 +51,14 @@ public interface RemoteSession extends AutoCloseable {
     /** Returns how long the client may stay idle in the current state, or 0 for no limit. */
     long idleTimeoutNanos();
 
+    /** Returns how long the client of a change stream may stay silent, or 0 for no limit. */
+    long senderTimeoutNanos();
+
     /** Reports a wait for memory as the current step, and returns a token that is canceled like a statement's. */
     Cancellation beginMemoryWait();
+
+    /** Behaves likewise for a command that is not SQL. It has no time limit, and lasts until {@link #sync}. */
+    Cancellation beginCommand(String text);
 
     /** Returns the non-empty statements of a query string. */
     List<StatementText> split(String sql);

@@ -148,6 +148,11 @@ public final class DefaultRemoteSession implements RemoteSession, ClientConnecti
     }
 
     @Override
+    public long senderTimeoutNanos() {
+        return session.settings().durationNanos("wal_sender_timeout");
+    }
+
+    @Override
     public long idleTimeoutNanos() {
         return (transaction.isInBlock() ? idleInTransactionTimeoutNanos : idleTimeoutNanos).getAsLong();
     }
@@ -155,6 +160,11 @@ public final class DefaultRemoteSession implements RemoteSession, ClientConnecti
     @Override
     public Cancellation beginMemoryWait() {
         return start("<waiting for memory>", session.newCancellation());
+    }
+
+    @Override
+    public Cancellation beginCommand(String text) {
+        return start(text, session.newCancellation(), 0);
     }
 
     @Override
@@ -373,6 +383,10 @@ public final class DefaultRemoteSession implements RemoteSession, ClientConnecti
 
     /** Makes a step visible and cancelable. The timeout applies to each step, so a suspended portal does not expire. */
     private Cancellation start(String sql, Cancellation cancellation) {
+        return start(sql, cancellation, session.settings().timeoutNanos());
+    }
+
+    private Cancellation start(String sql, Cancellation cancellation, long timeoutNanos) {
         stopTimer();
         cancellation.throwIfCancelled();
         Instant now = clock.now();
@@ -392,7 +406,6 @@ public final class DefaultRemoteSession implements RemoteSession, ClientConnecti
         query = sql.length() <= MAX_SHOWN_QUERY_LENGTH
                 ? sql
                 : sql.substring(0, sql.offsetByCodePoints(MAX_SHOWN_QUERY_LENGTH + 1, -1));
-        long timeoutNanos = session.settings().timeoutNanos();
         if (timeoutNanos > 0) {
             timer = session.engine().timer().schedule(cancellation, timeoutNanos);
         }

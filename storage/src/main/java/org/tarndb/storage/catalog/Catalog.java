@@ -8,9 +8,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +31,9 @@ import org.tarndb.storage.type.ExtensionType;
  */
 @StoredAs(CatalogCodec.StoredCatalog.class)
 public final class Catalog implements NameSource {
+    /** The lowest ID of a retained table. Commits derive these IDs, so they are above those that sessions draw. */
+    public static final long FIRST_RETAINED_ID = 1L << 34;
+
     /** The name of the main database, which is the first part of its fully qualified table names. */
     public static final String SQL_NAME = "tarn";
 
@@ -54,6 +59,10 @@ public final class Catalog implements NameSource {
     private final SortedMap<String, PublicationDef> publications;
     private final AddressMap<String> comments;
     private final AccessControl access;
+    private final ChangeStreams streams;
+
+    /** The results of {@link #published}, once there is one. */
+    private volatile @Nullable Map<Long, Optional<StreamedTable>> published;
     /** The result of {@link #objects()}, once computed. */
     private volatile @Nullable List<SchemaObject> objects;
     /** The result of {@link #tables()}, once computed. */
@@ -84,7 +93,9 @@ public final class Catalog implements NameSource {
             SortedMap<String, String> properties,
             SortedMap<String, PublicationDef> publications,
             AddressMap<String> comments,
-            AccessControl access) {
+            AccessControl access,
+            ChangeStreams streams) {
+        this.streams = streams;
         this.publications = Collections.unmodifiableSortedMap(publications);
         this.properties = Collections.unmodifiableSortedMap(properties);
         this.schemas = schemas;
@@ -125,7 +136,8 @@ public final class Catalog implements NameSource {
                 new TreeMap<>(),
                 new TreeMap<>(),
                 INITIAL_COMMENTS,
-                AccessControl.INITIAL);
+                AccessControl.INITIAL,
+                ChangeStreams.NONE);
     }
 
     public SortedSet<String> schemas() {
@@ -164,7 +176,7 @@ public final class Catalog implements NameSource {
     }
 
     /**
-     * Returns the tables that hold the rows of unfinished backfills. They are stored like other tables, but are not
+     * Returns the tables that hold the rows of unfinished backfills and of change streams. They are stored like other tables, but are not
      * schema objects.
      */
     public List<TableDef> shadows() {
@@ -176,11 +188,12 @@ public final class Catalog implements NameSource {
         return new Catalog(
                 schemas,
                 graph.withShadow(table),
-                Math.max(lastObjectId, table.id()),
+                table.id() < FIRST_RETAINED_ID ? Math.max(lastObjectId, table.id()) : lastObjectId,
                 properties,
                 publications,
                 comments,
-                access);
+                access,
+                streams);
     }
 
     /** Returns the {@link #tables} followed by the {@link #shadows}. */
@@ -216,8 +229,8 @@ public final class Catalog implements NameSource {
             }
         }
         return other.idsNotSharedWith(this).stream().allMatch(id -> object(id) != null)
-                && graph.shadows().isEmpty()
-                && other.graph.shadows().isEmpty()
+                && shadows().stream().allMatch(shadow -> streams.ownsTable(shadow.id()))
+                && other.shadows().stream().allMatch(shadow -> other.streams.ownsTable(shadow.id()))
                 && schemas.equals(other.schemas)
                 && properties.equals(other.properties)
                 && hasSameCommentsAndPrivileges(other);
@@ -540,7 +553,7 @@ public final class Catalog implements NameSource {
     /** Returns a copy with a comment set, or removed if the text is null. */
     public Catalog withComment(ObjectAddress address, @Nullable String text) {
         AddressMap<String> changed = contains(address) ? comments.with(address, text) : comments;
-        return new Catalog(schemas, graph, lastObjectId, properties, publications, changed, access);
+        return new Catalog(schemas, graph, lastObjectId, properties, publications, changed, access, streams);
     }
 
     /** Returns whether a table, view, sequence, type, primary key or index prevents reusing the name. */
@@ -561,7 +574,8 @@ public final class Catalog implements NameSource {
                 properties,
                 publications,
                 comments,
-                changed);
+                changed,
+                streams);
     }
 
     public Catalog withShared(SharedCatalog changed) {
@@ -653,13 +667,39 @@ public final class Catalog implements NameSource {
         } else {
             changed.put(name, value);
         }
-        return new Catalog(schemas, graph, lastObjectId, changed, publications, comments, access);
+        return new Catalog(schemas, graph, lastObjectId, changed, publications, comments, access, streams);
     }
 
     /** Returns the catalog for a copy of the database, which must not write to the archive of the original. */
     public Catalog withoutArchive() {
         return withProperty(DatabaseProperty.ARCHIVE.name(), null)
                 .withProperty(DatabaseProperty.ARCHIVE_OBJECT_STORE.name(), null);
+    }
+
+    public ChangeStreams streams() {
+        return streams;
+    }
+
+    public Catalog withStreams(ChangeStreams changed) {
+        long highestId = changed.publications().values().stream()
+                .map(LogicalPublication::id)
+                .reduce(lastObjectId, Math::max);
+        return new Catalog(schemas, graph, highestId, properties, publications, comments, access, changed);
+    }
+
+    /** Returns a table as change streams present it, or null if no publication includes it. */
+    public @Nullable StreamedTable published(long tableId) {
+        if (streams.publications().isEmpty()) {
+            return null;
+        }
+        Map<Long, Optional<StreamedTable>> known = Objects.requireNonNullElseGet(published, ConcurrentHashMap::new);
+        Optional<StreamedTable> found = known.get(tableId);
+        if (found == null) {
+            found = StreamedTable.of(this, tableId);
+            known.put(tableId, found);
+            published = known;
+        }
+        return found.orElse(null);
     }
 
     /** Returns the publications by name. */
@@ -672,13 +712,20 @@ public final class Catalog implements NameSource {
         SortedMap<String, PublicationDef> changed = new TreeMap<>(publications);
         changed.put(publication.name(), publication);
         return new Catalog(
-                schemas, graph, Math.max(lastObjectId, publication.id()), properties, changed, comments, access);
+                schemas,
+                graph,
+                Math.max(lastObjectId, publication.id()),
+                properties,
+                changed,
+                comments,
+                access,
+                streams);
     }
 
     public Catalog withoutPublication(String name) {
         SortedMap<String, PublicationDef> changed = new TreeMap<>(publications);
         changed.remove(name);
-        return new Catalog(schemas, graph, lastObjectId, properties, changed, comments, access);
+        return new Catalog(schemas, graph, lastObjectId, properties, changed, comments, access, streams);
     }
 
     /** Returns a copy that has a schema, for resolving names. */
@@ -689,13 +736,14 @@ public final class Catalog implements NameSource {
     public Catalog withSchema(String schema, long id) {
         NavigableMap<String, Long> changed = new TreeMap<>(schemas);
         changed.put(schema, id);
-        return new Catalog(changed, graph, Math.max(lastObjectId, id), properties, publications, comments, access);
+        return new Catalog(
+                changed, graph, Math.max(lastObjectId, id), properties, publications, comments, access, streams);
     }
 
     public Catalog withoutSchema(String schema) {
         NavigableMap<String, Long> changed = new TreeMap<>(schemas);
         changed.remove(schema);
-        return new Catalog(changed, graph, lastObjectId, properties, publications, comments, access)
+        return new Catalog(changed, graph, lastObjectId, properties, publications, comments, access, streams)
                 .pruned(0)
                 .withRefreshedEmbedders(schemaId(schema));
     }
@@ -795,7 +843,7 @@ public final class Catalog implements NameSource {
             changed = changed.with(
                     parent.id(), parent.toBuilder().partitionKey(key).build());
         }
-        return new Catalog(schemas, changed, highestId, properties, publications, comments, access).pruned(id);
+        return new Catalog(schemas, changed, highestId, properties, publications, comments, access, streams).pruned(id);
     }
 
     /** Returns the table of which an object is a partition, or null. */
@@ -906,7 +954,8 @@ public final class Catalog implements NameSource {
                 properties,
                 publications,
                 comments.retaining(id, this::contains),
-                access.retaining(id, this::contains));
+                access.retaining(id, this::contains),
+                streams);
     }
 
     /** Returns a copy with the index added to its table, replacing any with the same ID. */

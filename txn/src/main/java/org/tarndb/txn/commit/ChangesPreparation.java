@@ -368,8 +368,8 @@ public final class ChangesPreparation implements Preparation {
     }
 
     @Override
-    public WriteSet writeSet() {
-        return allRows;
+    public Changes changes() {
+        return changes.withWriteSet(allRows);
     }
 
     /** Signals that the tip changed too much since the work done outside the latch. */

@@ -143,7 +143,7 @@ final class CommitOrder {
         }
         DatabaseVersion version = preparation.isLocal()
                 ? changed.withCsnsOf(before).withTransactions(ended)
-                : changed.withCommit(++lastCsn, DateTimes.toMicros(clock.now()), ended);
+                : nextVersion(preparation, changed, DateTimes.toMicros(clock.now()), ended);
         JournalRecord record = journal != null ? preparation.record() : null;
         if (record != null) {
             CommitRecord.setCommitMicros(record, version.commitMicros());
@@ -160,6 +160,14 @@ final class CommitOrder {
             confirmEligible();
         }
         return commit;
+    }
+
+    private DatabaseVersion nextVersion(
+            Preparation preparation, DatabaseVersion changed, long micros, @Nullable TransactionSnapshot ended) {
+        boolean hasLog =
+                tip.catalog().streams().hasLog() || changed.catalog().streams().hasLog();
+        DatabaseVersion logged = hasLog ? preparation.changes().capture(tip, changed, lastCsn + 1, micros) : changed;
+        return logged.withCommit(++lastCsn, micros, ended);
     }
 
     private static void beforeVisible(ActiveTransaction transaction, PendingCommit commit) {

@@ -46,9 +46,14 @@ public interface Preparation {
         return tip;
     }
 
+    /** Returns the changes in the {@link #record}, from which the change log is derived as in a replay. */
+    default Changes changes() {
+        return Changes.NONE;
+    }
+
     /** Returns the changed rows. */
     default WriteSet writeSet() {
-        return WriteSet.EMPTY;
+        return changes().writeSet();
     }
 
     /** Receives the outcome, in CSN order and before the committer does. Repeated after OutOfMemoryError. */

@@ -3,6 +3,7 @@ package org.tarndb.txn.job;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.journal.Durability;
 import org.tarndb.storage.journal.JournalRecord;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.commit.ChangeApplier;
@@ -13,13 +14,19 @@ import org.tarndb.txn.commit.Preparation;
 import org.tarndb.txn.ddl.CatalogChange;
 
 /** A journaled commit of catalog changes that are computed from the tip under the commit latch. */
-final class CatalogCommit implements Preparation {
+public final class CatalogCommit implements Preparation {
     private final Function<DatabaseVersion, List<CatalogChange>> changesForTip;
+    private final Durability durability;
     private Changes changes = Changes.NONE;
 
     /** Creates a commit. If the function throws, nothing is prepared. */
     CatalogCommit(Function<DatabaseVersion, List<CatalogChange>> changesForTip) {
+        this(changesForTip, Durability.DEFAULT);
+    }
+
+    public CatalogCommit(Function<DatabaseVersion, List<CatalogChange>> changesForTip, Durability durability) {
         this.changesForTip = changesForTip;
+        this.durability = durability;
     }
 
     /** Prepares a commit, or returns {@link StepOutcome.Dropped} if the function returns null for the tip. */
@@ -46,6 +53,16 @@ final class CatalogCommit implements Preparation {
             changes = changes.with(change);
         }
         return ChangeApplier.apply(tip, changes);
+    }
+
+    @Override
+    public Changes changes() {
+        return changes;
+    }
+
+    @Override
+    public Durability durability() {
+        return durability;
     }
 
     @Override

@@ -38,6 +38,9 @@ public final class Replay {
     private final SortSpace sorts;
     private final boolean follower;
 
+    /** Whether the change log is maintained. */
+    boolean captures = true;
+
     /**
      * @param sorts the space for large transactions and for rebuilding indexes
      * @param follower whether to leave the building of indexes to the background
@@ -61,8 +64,9 @@ public final class Replay {
             DatabaseVersion changed = follower
                     ? ChangeApplier.replay(version, commit.changes(), sorts)
                     : recover(version, commit.changes());
-            return new Commit(
-                    changed.withCommit(csn, CommitRecord.commitMicros(record)), commit.id(), commit.changes());
+            long micros = CommitRecord.commitMicros(record);
+            DatabaseVersion logged = captures ? commit.changes().capture(version, changed, csn, micros) : changed;
+            return new Commit(logged.withCommit(csn, micros), commit.id(), commit.changes());
         } catch (TarnException | IllegalArgumentException e) {
             if (e instanceof TarnException error && ErrorCategory.of(error) == ErrorCategory.DATA) {
                 throw expressionError(csn, error);

@@ -1,0 +1,405 @@
+package org.tarndb.server;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.tarndb.server.TestServer.assertState;
+
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.postgresql.PGConnection;
+import org.postgresql.replication.LogSequenceNumber;
+import org.postgresql.replication.PGReplicationStream;
+import org.postgresql.replication.ReplicationSlotInfo;
+
+/** Tests publications and slots through SQL, and through pgjdbc's replication API. */
+class ChangeStreamTest {
+    private static final String REPLICATION = "&replication=database&assumeMinServerVersion=10&preferQueryMode=simple";
+
+    private final String name = "mem:streams" + UUID.randomUUID().toString().replace("-", "");
+    private final PgOutputText decoder = new PgOutputText();
+    private Connection db;
+
+    @BeforeEach
+    void open() throws SQLException {
+        db = DriverManager.getConnection("jdbc:tarn:" + name);
+        run("CREATE TABLE t (id int PRIMARY KEY, v text)");
+    }
+
+    @AfterEach
+    void close() throws SQLException {
+        db.close();
+    }
+
+    private String run(String sql) throws SQLException {
+        return TestServer.run(db, sql);
+    }
+
+    private void publish(String definition) throws SQLException {
+        run("CREATE PUBLICATION p " + definition);
+        run("SELECT * FROM pg_create_logical_replication_slot('s', 'pgoutput')");
+    }
+
+    private void assertStream(String expected, String... statements) throws SQLException {
+        for (String sql : statements) {
+            run(sql);
+        }
+        assertEquals(expected, PgOutputText.changes(db, "s", "p"));
+    }
+
+    @Test
+    void streamsOperationsOfCommittedTransactionsInOrder() throws SQLException {
+        publish("FOR TABLE t");
+        assertStream("B; I t N(2,b); I t N(1,a); C", "INSERT INTO t VALUES (2, 'b'), (1, 'a')");
+        assertStream("", "BEGIN; DELETE FROM t; ROLLBACK", "CREATE TABLE other AS SELECT 1 AS a");
+        assertStream(
+                "B; U t N(1,c); C; B; U t K(2,) N(3,b); C",
+                "UPDATE t SET v = 'c' WHERE id = 1",
+                "UPDATE t SET id = 3 WHERE id = 2");
+        assertStream(
+                "B; I t N(9,event); M a b; D t K(9,); C",
+                "BEGIN; INSERT INTO t VALUES (9, 'event'); SELECT pg_logical_emit_message(true, 'a', 'b')",
+                "SAVEPOINT s; DELETE FROM t; ROLLBACK TO s; DELETE FROM t WHERE id = 9; COMMIT");
+        assertStream("B; D t O(1,c); C", "ALTER TABLE t REPLICA IDENTITY FULL", "DELETE FROM t WHERE id = 1");
+        assertStream(
+                "B; I t N(5,); T t; I t N(4,); C",
+                "INSERT INTO t VALUES (5); TRUNCATE t; TRUNCATE t; INSERT INTO t VALUES (4)");
+        assertStream(
+                "B; M a b; C; M c d",
+                "SELECT pg_logical_emit_message(true, 'a', 'b')",
+                "BEGIN; SELECT pg_logical_emit_message(true, 'x', 'y'), pg_logical_emit_message(false, 'c', 'd'); ROLLBACK");
+    }
+
+    @Test
+    void postponesRowsThatTakeKeysWhichAreStillInUse() throws SQLException {
+        run("CREATE UNIQUE INDEX ON t (v); INSERT INTO t VALUES (1, 'a'), (2, 'b')");
+        publish("FOR TABLE t");
+        assertStream(
+                "B; D t K(1,); U t N(2,a); I t N(1,b); C", "UPDATE t SET v = CASE v WHEN 'a' THEN 'b' ELSE 'a' END");
+        assertStream("B; D t K(1,); U t K(2,) N(3,a); I t N(2,b); C", "UPDATE t SET id = id + 1");
+        assertStream(
+                "B; D t K(3,); I t N(0,a); C",
+                "MERGE INTO t USING (VALUES (0), (2)) s (id) ON t.id = s.id WHEN NOT MATCHED THEN INSERT VALUES (s.id, 'a')"
+                        + " WHEN NOT MATCHED BY SOURCE THEN DELETE");
+        assertStream(
+                "B; U t N(0,x); I t N(7,a); D t K(7,); U t N(0,a); C",
+                "UPDATE t SET v = 'x' WHERE id = 0; INSERT INTO t VALUES (7, 'a'); DELETE FROM t WHERE id = 7;"
+                        + " UPDATE t SET v = 'a' WHERE id = 0");
+        assertStream(
+                "B; D t K(0,); U t N(2,c); I t N(0,b); C",
+                "ALTER TABLE t ALTER v TYPE text USING chr(ascii(v) + 1) ONLINE");
+        assertStream(
+                "B; D t K(0,); I t N(7,b); D t K(7,); I t N(0,x); C",
+                "UPDATE t SET v = 'x' WHERE id = 0; INSERT INTO t VALUES (7, 'b'); DELETE FROM t WHERE id = 7;"
+                        + " ALTER TABLE t ALTER v TYPE text USING lower(v)");
+        assertStream(
+                "B; D t K(0,); D t K(2,); I t N(0,1.0); I t N(2,2.0); C; B; D t K(0,); D t K(2,); I t N(0,2.00); I t N(2,3.00); C",
+                "ALTER TABLE t ALTER v TYPE numeric(5, 1) USING id / 2 + 1",
+                "ALTER TABLE t ALTER v TYPE numeric(6, 2) USING v + 1");
+    }
+
+    @Test
+    void waitsForOpenWriterBeforeSlotStarts() throws Exception {
+        run("CREATE PUBLICATION p FOR TABLE t");
+        String create = "SELECT * FROM pg_create_logical_replication_slot('s', 'pgoutput')";
+        String outbox =
+                "BEGIN; INSERT INTO t VALUES (1, 'e'); DELETE FROM t; SELECT pg_logical_emit_message(true, 'a', 'b')";
+        try (Connection writer = DriverManager.getConnection("jdbc:tarn:" + name)) {
+            TestServer.run(writer, outbox);
+            run("SET statement_timeout = 50");
+            assertState("57014", () -> run(create));
+            run("RESET statement_timeout");
+            assertEquals("", run("TABLE pg_replication_slots"));
+            assertState("25001", () -> TestServer.run(writer, create));
+            TestServer.run(writer, "ROLLBACK; BEGIN; TABLE t");
+            run(create);
+            TestServer.run(writer, outbox + "; COMMIT");
+            assertStream("B; I t N(1,e); D t K(1,); M a b; C");
+
+            TestServer.run(writer, outbox);
+            run("SET lock_timeout = 50");
+            assertState("55P03", () -> run("CREATE PUBLICATION q FOR TABLE t"));
+            run("SELECT pg_drop_replication_slot('s')");
+            TestServer.run(writer, "COMMIT");
+        }
+    }
+
+    @Test
+    void recordsUnchangedLargeValueOnlyIfReaderNeedsIt() throws SQLException {
+        String large = "x".repeat(100_000);
+        String backlog = "SELECT retained_bytes / 100000 FROM information_schema.tarn_replication_slots";
+        run("ALTER TABLE t ADD n int; INSERT INTO t VALUES (1, repeat('x', 100000), 1)");
+        publish("FOR TABLE t");
+        run("UPDATE t SET n = 2; UPDATE t SET id = 2");
+        assertEquals("0", run(backlog));
+        assertStream("B; U t N(1,unchanged,2); U t K(1,,) N(2,unchanged,2); C");
+        assertStream("B; U t N(2,unchanged,2); C", "UPDATE t SET n = 2; ALTER TABLE t REPLICA IDENTITY FULL");
+        run("UPDATE t SET n = 3");
+        assertEquals("1", run(backlog));
+        assertStream("B; U t O(2,@,2) N(2,unchanged,3); C".replace("@", large));
+        assertStream(
+                "B; I t N(2,@,4); C".replace("@", large),
+                "ALTER PUBLICATION p SET TABLE t WHERE (n > 3 AND v > 'a')",
+                "UPDATE t SET n = 4");
+    }
+
+    @Test
+    void keepsPublishingAcrossOtherDefinitionChanges() throws SQLException {
+        run(
+                "INSERT INTO t VALUES (1, 'a'); CREATE FUNCTION f(int) RETURNS int IMMUTABLE LANGUAGE plpgsql AS 'BEGIN RETURN $1; END'");
+        publish("FOR TABLES IN SCHEMA public");
+        assertStream("", "CREATE INDEX ON t (f(id))", "ALTER TABLE t SET UNLOGGED");
+        assertStream("B; D t K(1,); C", "DELETE FROM t");
+        assertState("2BP01", () -> run("ALTER SCHEMA public RENAME TO other"));
+    }
+
+    @Test
+    void skipsLargeTransaction() throws SQLException {
+        publish("FOR TABLE t");
+        run("INSERT INTO t SELECT i, repeat('x', 33000) FROM generate_series(1, 600) i");
+        String position = run("SELECT pg_current_wal_lsn()");
+        assertStream(
+                "B; D t K(1,); C",
+                "DELETE FROM t WHERE id = 1",
+                "SELECT * FROM pg_replication_slot_advance('s', '" + position + "')");
+    }
+
+    @Test
+    void appliesRowFiltersAndColumnLists() throws SQLException {
+        run("ALTER TABLE t ADD secret text");
+        publish("FOR TABLE t (id, v) WHERE (v > 'm')");
+        assertEquals("{id,v},(v > 'm'::text)", run("SELECT attnames, rowfilter FROM pg_publication_tables"));
+        assertStream("B; I t N(2,x); C", "INSERT INTO t VALUES (1, 'a', 's'), (2, 'x', 's')");
+        assertStream("B; I t N(1,y); D t K(2,); C", "UPDATE t SET v = CASE id WHEN 1 THEN 'y' ELSE 'b' END");
+        assertStream("", "ALTER PUBLICATION p SET TABLE t (id, v) WHERE (v < 'm')");
+        assertStream("B; C; B; U t N(2,c); C", "ALTER TABLE t RENAME v TO w", "UPDATE t SET w = 'c' WHERE id = 2");
+        assertState("2BP01", () -> run("ALTER TABLE t DROP w"));
+        assertState("0A000", () -> run("ALTER TABLE t ALTER w TYPE int USING 1"));
+        assertState("42P17", () -> run("ALTER PUBLICATION p SET TABLE t WHERE (random() > 0.5)"));
+    }
+
+    @Test
+    void sendsOnlyPublishedOperations() throws SQLException {
+        run("INSERT INTO t VALUES (1, 'a')");
+        publish("FOR TABLE t WITH (publish = 'update')");
+        assertStream("B; U t K(1,) N(2,a); C", "UPDATE t SET id = 2");
+        assertStream("", "DELETE FROM t; INSERT INTO t VALUES (1, 'b')");
+        assertStream(
+                "B; U t N(1,c); C", "UPDATE t SET v = 'c'; INSERT INTO t VALUES (2, 'b'); DELETE FROM t WHERE id = 1");
+        assertState("55000", () -> assertStream("", "ALTER TABLE t ALTER id TYPE int USING id + 100"));
+    }
+
+    @Test
+    void neverRepeatsInsertions() throws SQLException {
+        run("INSERT INTO t VALUES (1, 'a'); CREATE TABLE k AS SELECT 1 AS a");
+        publish("FOR TABLE t, k WITH (publish = 'insert')");
+        assertStream("", "ALTER TABLE t ALTER id TYPE int USING id + 100");
+        assertStream("", "ALTER PUBLICATION p DROP TABLE t", "ALTER PUBLICATION p ADD TABLE t");
+        assertStream("B; C", "ALTER TABLE k ADD z int DEFAULT 1");
+        assertStream("B; I t N(2,b); C", "INSERT INTO t VALUES (2, 'b'); ALTER TABLE t ALTER id TYPE text");
+    }
+
+    @Test
+    void sendsNoOldRowsForNewNames() throws SQLException {
+        run(
+                "INSERT INTO t VALUES (1, 'old'); CREATE SCHEMA x; CREATE TABLE x.t (LIKE t INCLUDING ALL); INSERT INTO x.t VALUES (2, 'new')");
+        publish("FOR TABLES IN SCHEMA public");
+        assertStream("", "DROP TABLE t", "ALTER TABLE x.t SET SCHEMA public");
+        assertStream("B; C; B; D u K(2,); C", "ALTER TABLE t RENAME TO u", "DELETE FROM u");
+        assertStream("", "CREATE TABLE x.w AS SELECT 5 AS a", "ALTER PUBLICATION p ADD TABLE x.w");
+        assertStream("B; I n N(6); C", "CREATE TABLE n AS SELECT 6 AS a");
+        assertStream(
+                "B; D n O(6); I n N(7); C",
+                "CREATE TABLE c AS SELECT a + 1 AS a FROM n; DROP TABLE n; ALTER TABLE c RENAME TO n");
+    }
+
+    @Test
+    void sendsRowsThatDefinitionChanges() throws SQLException {
+        run("CREATE TYPE mood AS ENUM ('sad'); INSERT INTO t VALUES (1, '7')");
+        publish("FOR ALL TABLES");
+        assertStream("B; U t N(1,8); C", "ALTER TABLE t ALTER v TYPE int USING v::int + 1 ONLINE");
+        assertStream("B; U t N(1,8,sad); C", "ALTER TABLE t ADD m mood DEFAULT 'sad'");
+        assertStream("", "ALTER TYPE mood ADD VALUE 'ok'", "CREATE INDEX ON t (v)");
+        assertStream("B; U t N(1,8,blue); C", "ALTER TYPE mood RENAME VALUE 'sad' TO 'blue'");
+        assertStream("B; U t N(1,8,); C", "ALTER TABLE t DROP m, ADD m text");
+        assertStream("B; D t K(1,,); I t N(k1,8,); C", "ALTER TABLE t ALTER id TYPE text USING 'k' || id");
+        assertStream("", "ALTER TABLE t DROP CONSTRAINT t_pkey");
+        assertStream("B; D t O(k1,8,); I t N(k1,8,); C", "ALTER TABLE t ALTER v TYPE text");
+        assertStream("B; C", "ALTER TABLE t RENAME v TO w");
+        assertStream("B; U t O(k1,8,,) N(k1,8,,1); C", "ALTER TABLE t ADD n int DEFAULT 1");
+    }
+
+    @Test
+    void sendsOutboxRowOfRewrittenTable() throws SQLException {
+        publish("FOR TABLE t");
+        assertStream(
+                "B; I t N(1,e,); D t K(1,,); C",
+                "ALTER TABLE t ADD n int; INSERT INTO t VALUES (1, 'e'); DELETE FROM t; ALTER TABLE t ALTER id TYPE text");
+    }
+
+    @Test
+    void sendsOutboxRowOfOnlineMigration() throws SQLException {
+        run("INSERT INTO t VALUES (1, '1'), (2, '2')");
+        publish("FOR TABLE t");
+        assertStream(
+                "B; D t K(2,,); I t N(3,e,); D t K(3,,); U t N(1,1,1); C",
+                "SET online_ddl = require",
+                "BEGIN; ALTER TABLE t ADD n int; UPDATE t SET n = id; INSERT INTO t VALUES (3, 'e')",
+                "DELETE FROM t WHERE id > 1; COMMIT");
+        assertStream("", "EXPLAIN TRUNCATE t", "ALTER TABLE t DROP CONSTRAINT t_pkey");
+        assertStream(
+                "B; D t O(1,1,1); I t N(1,1,2); C", "ALTER TABLE t ALTER n TYPE int USING n + 1, ADD PRIMARY KEY (id)");
+    }
+
+    @Test
+    void countsRetainedVersionsTowardLimit() throws SQLException {
+        String status = "SELECT wal_status FROM pg_replication_slots";
+        run("INSERT INTO t SELECT i, repeat('x', 500) FROM generate_series(1, 4000) i");
+        publish("FOR TABLE t");
+        run("SET DATABASE max_slot_wal_keep_size '1MB'");
+        run("ALTER TABLE t ADD n int DEFAULT 1");
+        assertEquals("reserved", run(status)); // Both versions share all rows with the table.
+        run("ALTER TABLE t ALTER n TYPE text");
+        assertEquals("lost", run(status));
+    }
+
+    @Test
+    void followsPartitionsThroughRoot() throws SQLException {
+        run(
+                "CREATE TABLE r (v text, id int PRIMARY KEY) PARTITION BY RANGE (id); CREATE TABLE r2 PARTITION OF r FOR VALUES FROM (10) TO (20)");
+        run("INSERT INTO t VALUES (1, 'a')");
+        publish("FOR TABLE r WITH (publish_via_partition_root)");
+        assertStream("B; I r N(a,1); C", "ALTER TABLE r ATTACH PARTITION t FOR VALUES FROM (0) TO (10)");
+        assertStream("B; I r N(b,11); C; B; D r K(,11); C", "INSERT INTO r VALUES ('b', 11)", "TRUNCATE r2");
+        assertStream("B; D r K(,1); C", "ALTER TABLE r DETACH PARTITION t");
+        assertStream("B; T r; C", "TRUNCATE r");
+    }
+
+    @Test
+    void appliesPublicationsAsOfEachCommit() throws SQLException {
+        publish("FOR TABLE t");
+        run("DROP PUBLICATION p");
+        assertState("42704", () -> assertStream(""));
+        assertStream(
+                "B; D t K(1,); C", "INSERT INTO t VALUES (1)", "CREATE PUBLICATION p FOR TABLE t", "DELETE FROM t");
+    }
+
+    @Test
+    void invalidatesOnlySlotThatExceedsLimit() throws SQLException {
+        publish("FOR TABLE t");
+        run("SET DATABASE max_slot_wal_keep_size '1MB'");
+        run("SELECT * FROM pg_create_logical_replication_slot('idle', 'pgoutput')");
+        for (int i = 0; i < 5; i++) {
+            assertStream(
+                    "B; I t N(" + i + "," + "x".repeat(250_000) + "); C",
+                    "INSERT INTO t VALUES (" + i + ", repeat('x', 250000))");
+        }
+        assertEquals("idle,lost,s,reserved", run("SELECT slot_name, wal_status FROM pg_replication_slots"));
+        assertState("55000", () -> PgOutputText.changes(db, "idle", "p"));
+        assertState("55000", () -> assertStream("", "UPDATE t SET v = v || 'y'"));
+        assertEquals("0", run("SELECT sum(retained_bytes) FROM information_schema.tarn_replication_slots"));
+    }
+
+    @Test
+    void requiresReplicationAttribute() throws SQLException {
+        publish("FOR TABLE t");
+        run("CREATE USER reader; CREATE USER relay REPLICATION");
+        assertState("42501", () -> assertStream("", "SET ROLE reader"));
+        assertState("42501", () -> run("SELECT pg_drop_replication_slot('s')"));
+        run("RESET ROLE; ALTER TABLE t ENABLE ROW LEVEL SECURITY; GRANT SELECT ON t TO relay");
+        try (Connection relay =
+                DriverManager.getConnection(InProcessSocketFactory.url(name) + REPLICATION, "relay", "")) {
+            assertState("42501", () -> TestServer.run(relay, "TABLE t"));
+        }
+        assertStream("", "RESET ROLE", "SET ROLE relay");
+        assertState(
+                "42501",
+                () -> DriverManager.getConnection(InProcessSocketFactory.url(name) + REPLICATION, "reader", ""));
+    }
+
+    @Test
+    void dumpsPublications() throws SQLException {
+        run("CREATE PUBLICATION p FOR TABLE t (id) WHERE (id > 1) WITH (publish = 'insert'); CREATE PUBLICATION q");
+        run(
+                "ALTER PUBLICATION q ADD TABLES IN SCHEMA public; ALTER PUBLICATION q RENAME TO r; ALTER PUBLICATION r SET (publish = '')");
+        assertEquals(
+                List.of(
+                        "CREATE PUBLICATION p FOR TABLE public.t (id) WHERE (id > 1) WITH (publish = 'insert')",
+                        "CREATE PUBLICATION r FOR TABLES IN SCHEMA public WITH (publish = '')"),
+                Pattern.compile("CREATE PUBLICATION.*?'\\)")
+                        .matcher(run("SHOW CREATE DATABASE"))
+                        .results()
+                        .map(match -> match.group())
+                        .toList());
+        run("DROP PUBLICATION p, r");
+        assertEquals("", run("TABLE pg_publication"));
+    }
+
+    @Test
+    void streamsFromExportedSnapshotAndResumes() throws SQLException {
+        run("INSERT INTO t VALUES (1, 'a'); CREATE PUBLICATION p FOR TABLE t");
+        String url = InProcessSocketFactory.url(name) + REPLICATION;
+        try (Connection replication = DriverManager.getConnection(url, "tarn", "");
+                Connection open = DriverManager.getConnection("jdbc:tarn:" + name)) {
+            TestServer.run(open, "BEGIN; TABLE t");
+            ReplicationSlotInfo slot = replication
+                    .unwrap(PGConnection.class)
+                    .getReplicationAPI()
+                    .createReplicationSlot()
+                    .logical()
+                    .withSlotName("s")
+                    .withOutputPlugin("pgoutput")
+                    .make();
+            TestServer.run(open, "INSERT INTO t VALUES (2, 'b'); COMMIT");
+            run("BEGIN ISOLATION LEVEL REPEATABLE READ; SET TRANSACTION SNAPSHOT '" + slot.getSnapshotName() + "'");
+            assertEquals("1,a", run("TABLE t"));
+            run("COMMIT");
+
+            PGReplicationStream stream =
+                    start(replication, slot.getConsistentPoint().asLong());
+            assertEquals("I t N(2,b)", readChange(stream));
+            assertState("55006", () -> run("SELECT pg_drop_replication_slot('s')"));
+            LogSequenceNumber first = stream.getLastReceiveLSN();
+            stream.setFlushedLSN(first);
+            stream.forceUpdateStatus();
+            run("DELETE FROM t WHERE id = 1");
+            assertEquals("D t K(1,)", readChange(stream));
+            stream.close();
+            assertEquals(first.asString(), run("SELECT confirmed_flush_lsn FROM pg_replication_slots"));
+
+            assertState("55000", () -> start(replication, first.asLong() + 1));
+            assertState("55000", () -> start(replication, 1));
+            PGReplicationStream resumed = start(replication, 0);
+            assertEquals("D t K(1,)", readChange(resumed));
+            run("DROP PUBLICATION p");
+            assertState("42704", resumed::read);
+        }
+    }
+
+    private static PGReplicationStream start(Connection replication, long position) throws SQLException {
+        return replication
+                .unwrap(PGConnection.class)
+                .getReplicationAPI()
+                .replicationStream()
+                .logical()
+                .withSlotName("s")
+                .withStartPosition(LogSequenceNumber.valueOf(position))
+                .withSlotOption("proto_version", 1)
+                .withSlotOption("publication_names", "p")
+                .start();
+    }
+
+    /** Reads a transaction, and returns its last change. */
+    private String readChange(PGReplicationStream stream) throws SQLException {
+        String last = "";
+        for (String line; !(line = decoder.decode(stream.read())).equals("C"); ) {
+            last = line;
+        }
+        return last;
+    }
+}

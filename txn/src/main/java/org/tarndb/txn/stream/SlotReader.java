@@ -1,0 +1,261 @@
+package org.tarndb.txn.stream;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.env.Signal;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.run.Pin;
+import org.tarndb.storage.type.SystemType;
+import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.txn.capture.CapturedCommit;
+import org.tarndb.txn.capture.ChangeLog;
+import org.tarndb.txn.capture.Slot;
+import org.tarndb.txn.ddl.CatalogChange.ChangeSlot;
+import org.tarndb.txn.shared.DatabaseContext;
+
+/**
+ * A reader of the confirmed transactions of one slot. It retains no database version between calls, and verifies the
+ * slot with each read. Not thread-safe, except for the methods that monitoring uses and {@link #wake}.
+ */
+public final class SlotReader implements AutoCloseable {
+    private static final int BATCH_BYTES = 128 << 10;
+    private static final int MAX_CACHED_TABLES = 4096;
+
+    /** The shortest time between two acknowledgments of reported positions, each of which is a commit. */
+    private static final long ACKNOWLEDGE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    /** The time for which a busy reader lets commits gather, because waking it would cost more than a short commit. */
+    private static final long GATHER_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+
+    private static final ChangeSlot NO_CHANGE = new ChangeSlot("", ChangeSlot.Operation.ADVANCE);
+
+    /** A position that the consumer has processed, and the last transaction before it that a listener has received. */
+    private record Report(long position, long delivered) {}
+
+    final Signal released = new Signal();
+    private final Slots slots;
+    private final DatabaseContext context;
+    private final String name;
+    private final List<String> publications;
+    private final int processId;
+    private final long epoch;
+    private final Map<CapturedCommit.Section, TableDecoder> decoders = new HashMap<>();
+    private Iterator<CapturedCommit> batch = Collections.emptyIterator();
+    private volatile Signal changed = new Signal();
+    private volatile long position;
+    private volatile boolean gathers;
+    private volatile @Nullable Report reported;
+    private volatile @Nullable Report acknowledged;
+    private long acknowledgeNanos;
+    private boolean hasFound;
+    private long created;
+
+    SlotReader(Slots slots, String name, List<String> publications, int processId) {
+        this.slots = slots;
+        this.context = slots.context();
+        this.name = name;
+        this.publications = List.copyOf(publications);
+        this.processId = processId;
+        this.epoch = context.pipeline.epoch();
+        this.acknowledgeNanos = context.env.clock().nanoTime();
+    }
+
+    void start(long requested) {
+        position = read(version -> {
+            ChangeLog log = ChangeLog.of(version);
+            Slot slot = Slots.require(log, name);
+            if (slots.isCopied(slot)) {
+                throw lost("The database directory has been copied or restored since the slot was created.");
+            }
+            created = slot.created();
+            if (requested != 0) {
+                requireOwnHistory(log, slot, requested);
+                if (requested < slot.delivered()) {
+                    throw lost("It has already acknowledged and discarded transactions after the requested position.");
+                }
+            }
+            return Math.max(requested, slot.confirmed());
+        });
+    }
+
+    /** Rejects a position that precedes the slot, or that no commit of this database has. */
+    private void requireOwnHistory(ChangeLog log, Slot slot, long requested) {
+        if (requested >= slot.created()
+                && (requested <= slot.confirmed()
+                        || log.commitsAfter(requested - 1, 1).stream()
+                                .anyMatch(commit -> commit.start() < requested))) {
+            return;
+        }
+        throw new TarnException(
+                        ErrorCode.OBJECT_NOT_IN_STATE,
+                        "position " + SystemType.formatLsn(requested) + " is not in the history of "
+                                + Slots.describe(name))
+                .withDetail(
+                        requested >= 0 && requested < slot.created()
+                                ? "The slot was created later, at " + SystemType.formatLsn(slot.created()) + "."
+                                : "The database has been restored or has lost commits, or the position belongs to another database.")
+                .withHint("Create a new slot, and copy the tables again.");
+    }
+
+    /** Applies a function to the confirmed version, if the slot and the publications are still valid. */
+    <T> T read(Function<DatabaseVersion, T> function) {
+        context.pipeline.requireWritable();
+        if (context.pipeline.epoch() != epoch) {
+            throw new TarnException(ErrorCode.OBJECT_NOT_IN_STATE, "the leader has changed since the stream started");
+        }
+        try (Pin pin = context.stores.pin()) {
+            DatabaseVersion version = context.pipeline.confirmed();
+            Slot slot = Slots.require(ChangeLog.of(version), name);
+            if (slot.lost() || (created != 0 && slot.created() != created)) {
+                throw lost(slot.lost() ? "Its changes have exceeded max_slot_wal_keep_size." : "It has been dropped.");
+            }
+            for (String publication : publications) {
+                if (!version.catalog().streams().publications().containsKey(publication)) {
+                    throw new TarnException(
+                            ErrorCode.UNDEFINED_OBJECT, "publication \"" + publication + "\" does not exist");
+                }
+            }
+            return function.apply(version);
+        }
+    }
+
+    private TarnException lost(String reason) {
+        return new TarnException(ErrorCode.OBJECT_NOT_IN_STATE, "can no longer access " + Slots.describe(name))
+                .withDetail(reason)
+                .withHint("Drop the slot, create a new one, and copy the tables again.");
+    }
+
+    public String name() {
+        return name;
+    }
+
+    public int processId() {
+        return processId;
+    }
+
+    /** Returns the position up to which {@link #next} has returned all transactions. */
+    public long position() {
+        return position;
+    }
+
+    /** Returns the next transaction, which may have no events for this reader, or null if there is none yet. */
+    public @Nullable StreamTransaction next() {
+        if (!batch.hasNext()) {
+            gathers = hasFound;
+            changed = new Signal();
+            if (hasReport() && context.env.clock().nanoTime() - acknowledgeNanos >= 0) {
+                acknowledgeNanos = context.env.clock().deadlineAfter(ACKNOWLEDGE_NANOS);
+                acknowledgeReport();
+            }
+            batch = read(version -> ChangeLog.of(version).commitsAfter(position, BATCH_BYTES))
+                    .iterator();
+            hasFound = batch.hasNext();
+            if (!hasFound) {
+                return null;
+            }
+        }
+        CapturedCommit commit = batch.next();
+        if (decoders.size() > MAX_CACHED_TABLES) {
+            decoders.clear();
+        }
+        List<TableDecoder> tables = new ArrayList<>(commit.sections().size());
+        for (CapturedCommit.Section section : commit.sections()) {
+            tables.add(decoders.computeIfAbsent(
+                    section, same -> read(version -> new TableDecoder(ChangeLog.of(version), section, publications))));
+        }
+        StreamTransaction transaction = new StreamTransaction(this, commit, tables);
+        position = commit.end();
+        return transaction;
+    }
+
+    /**
+     * Waits, after {@link #next} has returned null, for a commit, a call of {@link #wake} or a timeout. It may return
+     * earlier.
+     */
+    public void await(long timeoutNanos) {
+        long nanos = Math.min(timeoutNanos, gathers ? GATHER_NANOS : hasReport() ? ACKNOWLEDGE_NANOS : Long.MAX_VALUE);
+        context.env.waits().awaitUninterruptibly(changed, context.env.clock().deadlineAfter(nanos));
+    }
+
+    public void wake() {
+        changed.set();
+    }
+
+    void onConfirmed() {
+        if (!gathers) {
+            wake();
+        }
+    }
+
+    /** Notes a position for {@link #next} or {@link #close} to {@link #acknowledge} soon. Thread-safe. */
+    public void report(long processed) {
+        report(processed, 0);
+        wake();
+    }
+
+    /** Also notes the last transaction that the consumer has received, before which it cannot start again. */
+    public void report(long processed, long delivered) {
+        reported = new Report(processed, delivered);
+    }
+
+    private boolean hasReport() {
+        return !Objects.equals(reported, acknowledged);
+    }
+
+    private void acknowledgeReport() {
+        Report report = Objects.requireNonNull(reported);
+        acknowledge(report.position, report.delivered);
+        acknowledged = report;
+    }
+
+    /** Releases the transactions that end at or before a position, which must belong to this history. */
+    public void acknowledge(long processed) {
+        acknowledge(processed, 0);
+    }
+
+    private void acknowledge(long processed, long delivered) {
+        ChangeSlot change = read(version -> {
+            ChangeLog log = ChangeLog.of(version);
+            Slot slot = Slots.require(log, name);
+            if (processed < slot.confirmed() || (processed == slot.confirmed() && slot.acknowledged())) {
+                return NO_CHANGE;
+            }
+            requireOwnHistory(log, slot, processed);
+            CapturedCommit last = log.lastUpTo(processed);
+            return new ChangeSlot(
+                    name,
+                    ChangeSlot.Operation.ADVANCE,
+                    last == null ? 0 : last.end(),
+                    "",
+                    delivered,
+                    last == null ? 0 : last.totalBytes());
+        });
+        if (!change.equals(NO_CHANGE)) {
+            slots.advance(change);
+        }
+    }
+
+    /** Acknowledges the last reported position if the slot is still valid, and releases the slot for other readers. */
+    @Override
+    public void close() {
+        try {
+            if (hasReport() && !released.isSet()) {
+                acknowledgeReport();
+            }
+        } catch (TarnException e) {
+            // The slot is invalid, or its next reader receives the transactions again.
+        } finally {
+            slots.release(name, this);
+            released.set();
+        }
+    }
+}
