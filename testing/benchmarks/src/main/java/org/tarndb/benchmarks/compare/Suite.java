@@ -46,13 +46,15 @@ enum Suite {
     /** Short statements in memory, without and with the extension pg_stat_statements. */
     STAT_STATEMENTS,
     /** Logical replication on unsynced files. The large transaction has ten times the rows. */
-    STREAMS;
+    STREAMS,
+    /** TPC-H with only primary keys, default caches and all processors. One million rows stands for scale factor 1. */
+    REPORTS;
 
     Engine.Storage storage() {
         return switch (this) {
             case MEMORY, PLANNING, TEST_RUN, ONLINE_DDL, STAT_STATEMENTS -> Engine.Storage.MEMORY;
             case FILE, UNCACHED, STARTUP, PATTERNS, TPCH, TPCC, ROUTINES, SEARCH, SHORT, STREAMS -> Engine.Storage.FILE;
-            case SYNC, TPCC_SYNC, BULK, MIGRATIONS, ENCRYPTION -> Engine.Storage.SYNCED_FILE;
+            case SYNC, TPCC_SYNC, BULK, MIGRATIONS, ENCRYPTION, REPORTS -> Engine.Storage.SYNCED_FILE;
         };
     }
 
@@ -64,7 +66,8 @@ enum Suite {
                 || this == TEST_RUN
                 || this == ONLINE_DDL
                 || this == STAT_STATEMENTS
-                || this == STREAMS) {
+                || this == STREAMS
+ || this == REPORTS) {
             return 0;
         }
         return Math.max(
@@ -82,6 +85,7 @@ enum Suite {
             case UNCACHED, PATTERNS, SHORT, TEST_RUN ->
                 engine.isTarn() || engine == Engine.H2 || engine == Engine.SQLITE;
             case STREAMS -> engine == Engine.TARN || engine == Engine.POSTGRESQL;
+            case REPORTS -> engine.isTarn() || engine == Engine.POSTGRESQL || engine == Engine.DUCKDB;
             case ENCRYPTION -> engine.isTarn();
             case ONLINE_DDL, STAT_STATEMENTS -> engine == Engine.TARN;
             default -> engine != Engine.POSTGRESQL;
@@ -113,6 +117,7 @@ enum Suite {
                 case SHORT -> new ShortWrites(trial, connection).run();
                 case PATTERNS -> Patterns.run(trial);
                 case TPCH -> new Tpch(trial, connection).run();
+                case REPORTS -> new Tpch(trial, connection).runReports();
                 case TPCC -> new Tpcc(trial).run(connection, "file");
                 case TPCC_SYNC -> new Tpcc(trial).run(connection, "fsync");
             }

@@ -72,7 +72,7 @@ final class Trial {
         this.directory = directory;
         this.rows = rows;
         this.millis = seconds * 1000;
-        this.timeoutSeconds = 3 + rows / 1_000_000;
+        this.timeoutSeconds = 3 + rows / (suite == Suite.REPORTS ? 20_000 : 1_000_000);
     }
 
     /** Runs a trial. The arguments are the suite, engine, directory, rows, seconds, pattern filter and programs. */
