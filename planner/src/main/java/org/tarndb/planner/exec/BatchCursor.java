@@ -1,5 +1,6 @@
 package org.tarndb.planner.exec;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
@@ -83,6 +84,11 @@ public final class BatchCursor implements Operator {
     @Override
     public void offerFilter(int column, RuntimeFilter filter) {
         input.offerFilter(column, filter);
+    }
+
+    @Override
+    public @Nullable List<Morsel> split(long rows) {
+        return input.split(rows);
     }
 
     @Override

@@ -1,11 +1,14 @@
 package org.tarndb.planner.exec;
 
+import java.lang.reflect.Proxy;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -16,6 +19,7 @@ import org.tarndb.planner.expr.CompiledExpr;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.function.NestedStatements;
 import org.tarndb.planner.function.SessionInfo;
+import org.tarndb.planner.function.SessionServices;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexFill;
@@ -25,6 +29,7 @@ import org.tarndb.storage.env.Entropy;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.tree.IdMap;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.StatementScope;
 import org.tarndb.txn.activity.SessionActivity;
@@ -48,6 +53,17 @@ public final class ExecutionContext implements PooledContext {
     private final Bindings bindings;
     private final ExecutionContext current;
 
+    /** The statement's own context if this is a worker's, and otherwise null. */
+    private final @Nullable ExecutionContext leader;
+
+    /** The tables that have been opened since {@link #prepareWorkers}, or null. */
+    private @Nullable IdMap<TableView> openTables;
+
+    /** Whether this worker may be running beside its leader, which it therefore must not call. */
+    private boolean isDetached;
+
+    private int unreportedRows;
+
     /** Mutable state shared by all operators of the execution, including those that read an earlier version. */
     private static final class Bindings {
         private @Nullable Map<Integer, @Nullable Binding> correlations;
@@ -66,6 +82,11 @@ public final class ExecutionContext implements PooledContext {
         private IntConsumer readListener = rows -> {};
         private SessionActivity activity = SessionActivity.NONE;
         private @Nullable Reservation valueMemory;
+        private @Nullable Parallelism parallelism;
+        private @Nullable Instant transactionTime;
+
+        /** The results of uncorrelated subqueries. Replaced on each change, because workers share it. */
+        private Map<Plan, Optional<Object>> constants = Map.of();
     }
 
     /**
@@ -90,6 +111,7 @@ public final class ExecutionContext implements PooledContext {
         this.versions = versions;
         this.bindings = new Bindings();
         this.current = this;
+        this.leader = null;
     }
 
     private ExecutionContext(ExecutionContext original, ReadView view) {
@@ -103,6 +125,153 @@ public final class ExecutionContext implements PooledContext {
         this.versions = original.versions;
         this.bindings = original.bindings;
         this.current = original.current;
+        this.leader = null;
+    }
+
+    private ExecutionContext(ExecutionContext leader, Cancellation cancellation) {
+        SessionInfo info = leader.session().withServices(NoServices.INSTANCE);
+        this.view = leader.view;
+        this.parameters = leader.parameters.copy();
+        this.cancellation = cancellation;
+        this.statementTime = leader.statementTime;
+        this.memory = leader.memory.newPart();
+        this.session = () -> isDetached ? info : leader.session();
+        this.entropy = leader.entropy;
+        this.versions = leader.versions;
+        this.bindings = new Bindings();
+        this.current = this;
+        this.leader = leader;
+        this.openTables = leader.openTables;
+        Bindings shared = leader.bindings;
+        bindings.correlations = shared.correlations == null ? null : new HashMap<>(shared.correlations);
+        bindings.transactionTime = shared.transactionTime;
+        bindings.constants = shared.constants;
+        bindings.profile = shared.profile;
+        bindings.activity = shared.activity.newPart();
+    }
+
+    /** Session services that make a worker leave its morsel to the statement's thread. */
+    private static final class NoServices {
+        static final SessionServices INSTANCE = (SessionServices) Proxy.newProxyInstance(
+                SessionServices.class.getClassLoader(),
+                new Class<?>[] {SessionServices.class},
+                (proxy, method, arguments) -> {
+                    if (method.getName().equals("isSeeded")) {
+                        return false; // Workers draw no random numbers.
+                    }
+                    throw leaderRequired();
+                });
+    }
+
+    private static IllegalStateException leaderRequired() {
+        return new IllegalStateException("a worker needs the statement's thread");
+    }
+
+    /** Returns the source of workers, or null if plans that open in this context must not use any. */
+    @Nullable
+    Parallelism parallelism() {
+        return bindings.parallelism;
+    }
+
+    public void setParallelism(Parallelism parallelism) {
+        bindings.parallelism = parallelism;
+    }
+
+    /** Starts to record the tables that this context opens, which later workers may then read. */
+    void prepareWorkers() {
+        openTables = openTables == null ? IdMap.empty() : openTables;
+    }
+
+    /** Creates the context for one morsel. It shares only immutable or thread-safe state with this one. */
+    ExecutionContext newWorker(Cancellation workerCancellation) {
+        return new ExecutionContext(this, workerCancellation);
+    }
+
+    /**
+     * Runs a worker's task in any thread. The task fails if it needs anything that the leader had not prepared when it
+     * created this context. Afterwards, only the leader's thread may use the context.
+     */
+    void runDetached(Runnable task) {
+        isDetached = true;
+        memory.setMaySpill(false);
+        try (Profile own = bindings.profile == null ? null : bindings.profile.forWorker()) {
+            bindings.profile = own;
+            task.run();
+        } finally {
+            isDetached = false;
+            memory.setMaySpill(true);
+        }
+    }
+
+    /** Leaves the current morsel to the statement's thread, which runs it after all earlier ones have ended. */
+    public void requireTurn() {
+        if (isDetached) {
+            throw leaderRequired();
+        }
+    }
+
+    private ExecutionContext requireLeader() {
+        if (isDetached || leader == null) {
+            throw leaderRequired();
+        }
+        return leader;
+    }
+
+    /** Passes the count of {@link #onRowsRead} from a worker to its leader. */
+    void reportRowsRead() {
+        requireLeader().onRowsRead(unreportedRows);
+    }
+
+    /** Adds a finished worker's activity and profile to those of its leader. */
+    void reportStatistics() {
+        Bindings target = requireLeader().bindings;
+        target.activity.addPart(bindings.activity);
+        if (target.profile != null && bindings.profile != null) {
+            target.profile.add(bindings.profile);
+        }
+    }
+
+    /** Opens a morsel in the state in which its plan was opened. */
+    Operator openInBulk(Morsel morsel) {
+        boolean onDemand = bindings.onDemand;
+        long goal = bindings.rowGoal;
+        bindings.onDemand = false;
+        bindings.rowGoal = Long.MAX_VALUE;
+        try {
+            return morsel.open(this);
+        } finally {
+            bindings.onDemand = onDemand;
+            bindings.rowGoal = goal;
+        }
+    }
+
+    /**
+     * Returns the result of a subquery that is the same for the whole execution.
+     *
+     * @param evaluation computes and caches the result. It always receives the statement's own context.
+     */
+    public @Nullable Object constant(Plan subquery, Function<ExecutionContext, @Nullable Object> evaluation) {
+        Optional<Object> known = bindings.constants.get(subquery);
+        if (leader != null) {
+            return known != null ? known.orElse(null) : requireLeader().constant(subquery, evaluation);
+        }
+        Object result = evaluation.apply(this);
+        if (openTables != null && (known == null || known.orElse(null) != result)) {
+            Map<Plan, Optional<Object>> constants = new IdentityHashMap<>(bindings.constants);
+            constants.put(subquery, Optional.ofNullable(result));
+            bindings.constants = constants;
+        }
+        return result;
+    }
+
+    @Override
+    public Instant transactionTime() {
+        Instant time = bindings.transactionTime;
+        if (time == null || !isDetached) {
+            time = PooledContext.super.transactionTime();
+            bindings.transactionTime = time;
+        }
+        return time;
     }
 
     /** Returns a context for the same execution that reads the database at an earlier point in time. */
@@ -135,7 +304,11 @@ public final class ExecutionContext implements PooledContext {
 
     /** Reports rows that an operator has read from a table, before any filter. Throws if they exceed a limit. */
     public void onRowsRead(int rows) {
-        bindings.readListener.accept(rows);
+        if (isDetached) {
+            unreportedRows += rows;
+        } else {
+            (leader == null ? this : leader).bindings.readListener.accept(rows);
+        }
     }
 
     public SessionActivity activity() {
@@ -159,7 +332,16 @@ public final class ExecutionContext implements PooledContext {
         if (table.isPartitioned()) {
             throw TarnException.internal(table.describe() + " has no rows of its own");
         }
-        return table(view, table);
+        IdMap<TableView> known = openTables;
+        TableView opened = known == null ? null : known.get(table.id());
+        if (leader != null) {
+            return opened != null ? opened : requireLeader().table(table);
+        }
+        TableView rows = table(view, table);
+        if (known != null && opened == null) {
+            openTables = known.with(table.id(), rows);
+        }
+        return rows;
     }
 
     /** Prepares to read some partitions of a table. A statement that has locked the table also locks them. */
@@ -294,6 +476,9 @@ public final class ExecutionContext implements PooledContext {
 
     @Override
     public NestedStatements statements() {
+        if (leader != null) {
+            return requireLeader().statements();
+        }
         return versions instanceof EvaluationContext statement
                 ? statement.statements()
                 : PooledContext.super.statements();
@@ -410,6 +595,7 @@ public final class ExecutionContext implements PooledContext {
         bindings.sharedCleanup.forEach(Runnable::run);
         bindings.sharedCleanup.clear();
         bindings.shared = null;
+        bindings.constants = Map.of();
     }
 
     /** Returns the scope in which rows are locked. Throws FEATURE_NOT_SUPPORTED if the statement has none. */

@@ -1,5 +1,6 @@
 package org.tarndb.planner.exec;
 
+import java.util.List;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +38,20 @@ public interface Operator extends AutoCloseable {
 
     /** Allows, but does not require, the operator to omit the rows that a filter on an output column rejects. */
     default void offerFilter(int column, RuntimeFilter filter) {}
+
+    /** Allows, but does not require, the operator to pass summaries to its reader instead of some of its rows. */
+    default void offerReducer(Reducer reducer) {}
+
+    /**
+     * Returns morsels that together have this operator's rows, in order, or null if it cannot be split. Must precede
+     * {@link #next}, which must not follow a successful call. The morsels are valid until the operator is closed.
+     *
+     * @param rows the approximate number of rows that a morsel reads from its table
+     */
+    default @Nullable List<Morsel> split(long rows) {
+        return null;
+    }
+
     /** Discards up to this many of the first rows, if that is cheaper than returning them. Returns their number. */
     default long skip(long rows) {
         return 0;

@@ -41,7 +41,23 @@ public interface Plan {
             }
         }
         Profile profile = context.profile();
-        return profile == null ? createOperator(context) : profile.open(this, context);
+        Parallelism parallelism = context.parallelism();
+        long morselRows = parallelism == null ? 0 : parallelism.morselRows(this, context);
+        Operator operator = profile == null ? createOperator(context) : profile.open(this, context);
+        return parallelism == null || morselRows == 0
+                ? operator
+                : new Gather(this, operator, morselRows, parallelism, context);
+    }
+
+    /** Opens this node for a reader that needs all of its rows, whatever limit that reader has itself. */
+    default Operator openForAllRows(ExecutionContext context) {
+        long goal = context.rowGoal();
+        context.setRowGoal(Long.MAX_VALUE);
+        try {
+            return open(context);
+        } finally {
+            context.setRowGoal(goal);
+        }
     }
 
     /** Implements {@link #open}, which callers use so that EXPLAIN ANALYZE sees every node. */

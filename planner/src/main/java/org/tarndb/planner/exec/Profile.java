@@ -4,6 +4,7 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -20,6 +21,7 @@ public final class Profile implements AutoCloseable {
     private static final double NANOS_PER_MILLI = 1e6;
 
     private final LongSupplier nanoTime;
+    private final Thread thread = Thread.currentThread();
     private final Map<Plan, Counters> nodes = new IdentityHashMap<>();
     private final @Nullable BlockCounter blocks;
     /** The sums of the spilled bytes and the blocks of all nodes. */
@@ -34,6 +36,8 @@ public final class Profile implements AutoCloseable {
         long spilledBytes;
         long cachedBlocks;
         long readBlocks;
+        long morsels;
+        int workers;
 
         void add(long spilled, long cached, long read) {
             spilledBytes += spilled;
@@ -91,13 +95,57 @@ public final class Profile implements AutoCloseable {
         Counters counters = nodes.computeIfAbsent(plan, unused -> new Counters());
         counters.loops++;
         Operator operator = Objects.requireNonNull(measure(counters, context, () -> plan.createOperator(context)));
-        return Operator.of(
-                () -> {
-                    Batch batch = measure(counters, context, operator::next);
-                    counters.rows += batch == null ? 0 : batch.size();
-                    return batch;
-                },
-                operator::close);
+        return measured(plan, operator, context);
+    }
+
+    private Operator measured(Plan plan, Operator operator, ExecutionContext context) {
+        Counters counters = nodes.computeIfAbsent(plan, unused -> new Counters());
+        return new Operator() {
+            @Override
+            public @Nullable Batch next() {
+                Batch batch = measure(counters, context, operator::next);
+                counters.rows += batch == null ? 0 : batch.size();
+                return batch;
+            }
+
+            @Override
+            public @Nullable List<Morsel> split(long rows) {
+                return Morsel.above(
+                        measure(counters, context, () -> operator.split(rows)),
+                        (part, worker) ->
+                                Objects.requireNonNull(worker.profile()).measured(plan, part, worker));
+            }
+
+            @Override
+            public void close() {
+                operator.close();
+            }
+        };
+    }
+
+    /** Creates the profile for a task that the current thread runs. The caller must close it in the same thread. */
+    Profile forWorker() {
+        return new Profile(nanoTime, blocks == null ? null : blocks.forCurrentThread());
+    }
+
+    /** Adds the totals of a worker's profile. */
+    void add(Profile worker) {
+        worker.nodes.forEach((plan, part) -> {
+            Counters total = nodes.computeIfAbsent(plan, unused -> new Counters());
+            total.loops += part.loops;
+            total.rows += part.rows;
+            total.nanos += part.nanos;
+            total.add(0, part.cachedBlocks, part.readBlocks);
+        });
+        if (worker.thread.equals(thread)) { // Both counters have seen these blocks.
+            attributed.add(0, worker.attributed.cachedBlocks, worker.attributed.readBlocks);
+        }
+    }
+
+    void onGather(Plan plan, int morsels, int workers) {
+        Counters counters = nodes.computeIfAbsent(plan, unused -> new Counters());
+        counters.morsels += morsels;
+        counters.workers = Math.max(counters.workers, workers);
     }
 
     /** Runs a data statement, and records the time that it has spent outside the operators that supply its rows. */
@@ -142,6 +190,7 @@ public final class Profile implements AutoCloseable {
         return counters == null
                 ? "(never executed)"
                 : "(actual rows=" + counters.rows + " loops=" + counters.loops
+                        + (counters.morsels > 0 ? " morsels=" + counters.morsels + " workers=" + counters.workers : "")
                         + (counters.cachedBlocks + counters.readBlocks > 0
                                 ? " blocks cached=" + counters.cachedBlocks + " read=" + counters.readBlocks
                                 : "")
@@ -164,6 +213,10 @@ public final class Profile implements AutoCloseable {
         values.put("Total Rows", counters.rows);
         if (timing) {
             values.put("Total Time", millis((double) counters.nanos));
+        }
+        if (counters.morsels > 0) {
+            values.put("Morsels", counters.morsels);
+            values.put("Workers Launched", (long) counters.workers);
         }
         if (counters.cachedBlocks + counters.readBlocks > 0) {
             values.put("Cached Blocks", counters.cachedBlocks);

@@ -83,6 +83,11 @@ public record Project(Plan input, List<CompiledExpr> expressions) implements Pla
         }
 
         @Override
+        public @Nullable List<Morsel> split(long rows) {
+            return Morsel.above(input.split(rows), (part, worker) -> new ProjectOperator(part, expressions, worker));
+        }
+
+        @Override
         public void close() {
             input.close();
             memory.release();

@@ -64,6 +64,7 @@ record ApplicationFunctions(Supplier<Iterable<FunctionLibrary>> libraries) imple
         guarded.volatility = original.volatility;
         guarded.input = original.input;
         guarded.random = original.random;
+        guarded.isProvided = true;
         guarded.nullPolicy = original.nullPolicy;
         guarded.mayReturnNull();
     }

@@ -82,6 +82,7 @@ public final class Declarations {
         Input input = Input.TIME_ZONE;
         boolean random;
         boolean ordersArguments;
+        boolean isProvided;
 
         @Nullable
         String extension;

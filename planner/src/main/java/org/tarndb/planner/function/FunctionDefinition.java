@@ -72,6 +72,7 @@ public final class FunctionDefinition implements Function {
             variant.nullPolicy = NullPolicy.NULLABLE;
             variant.volatility = declaration.volatility;
             variant.input = declaration.input;
+            variant.isProvided = isUserDefined();
             spread.compareAndSet(null, new FunctionDefinition(signature, variant));
         }
         return spread.get();
@@ -100,6 +101,11 @@ public final class FunctionDefinition implements Function {
     /** Returns the stored function, or null for a built-in one. */
     public @Nullable Routine routine() {
         return routine;
+    }
+
+    /** Returns whether this is a stored function, or a Java function of the application that is in no extension. */
+    public boolean isUserDefined() {
+        return routine != null || (declaration.isProvided && declaration.extension == null);
     }
 
     /** Returns the name of the extension that declares the function, or null. */

@@ -62,6 +62,7 @@ final class StatementStack {
                 transaction.database(),
                 settings::info,
                 memory,
+                settings::parallelism,
                 transaction::onRowsRead,
                 transaction.activity(),
                 copyStreams,

@@ -33,6 +33,8 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.statement.TransactionModeList.IsolationLevel;
+import org.tarndb.planner.exec.Parallelism;
+import org.tarndb.planner.exec.parallel.ParallelPolicy;
 import org.tarndb.planner.function.Extension;
 import org.tarndb.planner.function.SessionInfo;
 import org.tarndb.planner.function.SessionServices.SettingInfo;
@@ -160,6 +162,9 @@ public final class SessionSettings {
     private @Nullable String offsetName;
     /** The search path as it was written. */
     private String searchPathText = DEFAULT_SEARCH_PATH;
+
+    /** The cached result of {@link #parallelism}, or null after a change. */
+    private @Nullable Parallelism parallelism;
 
     private long timeoutNanos;
     private long slowStatementNanos = -1;
@@ -325,7 +330,25 @@ public final class SessionSettings {
         } else {
             Extension.Setting setting = SettingDefinitions.declared(name);
             storedValues.put(name, setting == null ? text : validate(name, text, setting.parser()));
+            parallelism = name.contains("parallel") ? null : parallelism;
         }
+    }
+
+    /** Returns the rules for parallel execution. */
+    public Parallelism parallelism() {
+        if (parallelism == null) {
+            String size = storedValues.get("min_parallel_table_scan_size");
+            parallelism = new ParallelPolicy(
+                    database.workers(),
+                    Integer.parseInt(storedValues.getOrDefault("max_parallel_workers_per_gather", "1024")),
+                    size == null
+                            ? 8 << 20
+                            : SettingSyntax.parseNumber(size, true, "0", "", "kB")
+                                            .longValue()
+                                    << 10,
+                    !storedValues.getOrDefault("debug_parallel_query", "off").equals("off"));
+        }
+        return parallelism;
     }
 
     /** Returns 0 for the default, which is the connection property. A value of zero disables the timeout. */

@@ -13,6 +13,11 @@ public final class BlockCounter implements AutoCloseable {
         directory.counters.add(this);
     }
 
+    /** Starts another counter of the same directory. Any thread may call this method. */
+    public BlockCounter forCurrentThread() {
+        return new BlockCounter(directory);
+    }
+
     static void count(RunDirectory directory, boolean isCached) {
         if (directory.counters.isEmpty()) {
             return;

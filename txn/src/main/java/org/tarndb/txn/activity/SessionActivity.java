@@ -1,6 +1,9 @@
 package org.tarndb.txn.activity;
 
 import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.TableDef;
@@ -41,6 +44,22 @@ public final class SessionActivity {
 
     public SessionActivity(@Nullable DatabaseActivity database) {
         this.database = database;
+    }
+
+    /** Creates a recorder for another thread that works for the current statement. */
+    public SessionActivity newPart() {
+        SessionActivity part = new SessionActivity(database);
+        part.countsOwn = countsOwn;
+        return part;
+    }
+
+    /** Adds the counts of a finished {@linkplain #newPart part} to those of the current transaction. */
+    public void addPart(SessionActivity part) {
+        for (long tableId : countsOwn ? part.own.ids() : List.<Long>of()) {
+            long[] added = Objects.requireNonNull(part.own.get(tableId)).values;
+            long[] values = ownCounts(tableId).values;
+            Arrays.setAll(values, i -> values[i] + added[i]);
+        }
     }
 
     /** Notes the start of a statement, which is also the start of a transaction unless one is open. */
@@ -129,12 +148,13 @@ public final class SessionActivity {
         }
         counters.add(counter, amount);
         if (countsOwn) {
-            OwnCounts counts = own.get(counters.tableId);
-            if (counts == null || counts.transactionNumber != transactionNumber) {
-                counts = resetCounts(counters.tableId);
-            }
-            counts.values[counter.ordinal()] += amount;
+            ownCounts(counters.tableId).values[counter.ordinal()] += amount;
         }
+    }
+
+    private OwnCounts ownCounts(long tableId) {
+        OwnCounts counts = own.get(tableId);
+        return counts == null || counts.transactionNumber != transactionNumber ? resetCounts(tableId) : counts;
     }
 
     private OwnCounts resetCounts(long tableId) {

@@ -14,11 +14,35 @@ public final class QueryMemory implements AutoCloseable {
     private final long operatorLimitBytes;
     private SessionMemory.@Nullable Usage usage;
 
+    /** The statement's memory if this is a part of it. The reference keeps it from counting as abandoned. */
+    private @Nullable QueryMemory whole;
+
+    private long partBytes;
+    private boolean maySpill = true;
+
     QueryMemory(SessionMemory session, MemoryAccount account, long operatorLimitBytes) {
         this.session = session;
         this.account = account;
         this.operatorLimitBytes = operatorLimitBytes;
     }
+    /** Creates a part of this memory for another thread. Closing it releases only its own reservations. */
+    public QueryMemory newPart() {
+        QueryMemory part = new QueryMemory(session, account, operatorLimitBytes);
+        part.usage = usage();
+        part.whole = this;
+        return part;
+    }
+
+    /** Sets whether {@link #files} is available. Only the statement's own thread may use temporary files. */
+    public void setMaySpill(boolean allowed) {
+        maySpill = allowed;
+    }
+
+    void add(long change) {
+        usage().add(change);
+        partBytes += change;
+    }
+
     /** Creates an empty reservation for one data structure. */
     public Reservation newReservation() {
         return new Reservation(this, account);
@@ -34,6 +58,9 @@ public final class QueryMemory implements AutoCloseable {
 
     /** Returns the location for the statement's temporary files. */
     public SortFiles files() {
+        if (!maySpill) {
+            throw new IllegalStateException("a worker cannot spill");
+        }
         return usage().group;
     }
 
@@ -58,12 +85,14 @@ public final class QueryMemory implements AutoCloseable {
     }
     /** Returns the total size of the temporary files written so far. */
     public long spilledBytes() {
-        return usage == null ? 0 : usage.spilledBytes;
+        return usage == null || whole != null ? 0 : usage.spilledBytes;
     }
     /** Releases all reservations and deletes all files, including those of operators that failed to open. Idempotent. */
     @Override
     public void close() {
-        if (usage != null) {
+        if (whole != null) {
+            add(-partBytes);
+        } else if (usage != null) {
             usage.release();
         }
     }

@@ -32,7 +32,7 @@ public final class Reservation {
     public void resize(long newBytes) {
         long change = newBytes - reportedBytes;
         if (Math.abs(change) >= STEP_BYTES || (newBytes == 0 && change != 0)) {
-            query.usage().add(change);
+            query.add(change);
             reportedBytes = newBytes;
             exceedsShare = newBytes > account.operatorShareBytes();
         }

@@ -64,7 +64,8 @@ public final class SessionMemory implements AutoCloseable {
             super(query, abandoned);
         }
 
-        void add(long change) {
+        /** Thread-safe, for the workers of the statement. */
+        synchronized void add(long change) {
             if (!released) {
                 account.addQueryBytes(change);
                 bytes += change;
@@ -78,8 +79,10 @@ public final class SessionMemory implements AutoCloseable {
         }
 
         void release() {
-            add(-bytes);
-            released = true;
+            synchronized (this) {
+                add(-bytes);
+                released = true;
+            }
             pin.close();
             group.deleteAll();
             active.remove(this);

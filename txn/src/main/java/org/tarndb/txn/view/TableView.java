@@ -54,6 +54,14 @@ public interface TableView {
      */
     List<Cursor<byte[]>> scanLayers(IndexDef index, KeyRange range);
 
+    /**
+     * Divides a range of row keys, or of the entries of an index, into ascending parts of about {@code rows} rows that
+     * threads can scan independently. By default, the range is its only part.
+     */
+    default List<KeyRange> split(@Nullable IndexDef index, KeyRange range, long rows) {
+        return List.of(range);
+    }
+
     /** Returns the exact row count. Costs one lookup for each row that the transaction has changed. */
     long count();
 

@@ -11,6 +11,7 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.sort.EntrySorter;
 import org.tarndb.storage.store.DeadRanges;
+import org.tarndb.storage.store.KeySplitter;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
@@ -126,6 +127,16 @@ final class VersionTableView implements TableView {
                     .layerCursors(range));
         }
         return layers;
+    }
+
+    @Override
+    public List<KeyRange> split(@Nullable IndexDef index, KeyRange range, long rows) {
+        return isOverwritten // Only a scan of all keys bypasses the cache.
+                ? List.of(range)
+                : KeySplitter.split(
+                        index == null ? List.of(version.rows(), writes.rows()) : List.of(activeEntries(index)),
+                        range,
+                        rows);
     }
 
     @Override

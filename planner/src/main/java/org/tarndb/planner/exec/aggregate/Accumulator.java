@@ -24,7 +24,17 @@ public abstract class Accumulator {
     /** Resets a group to the state for no rows. */
     public abstract void clear(int group);
     /** Adds the rows of one group to another. They count as later rows. Requires {@link #isMergeable}. */
-    public abstract void merge(int target, int source);
+    public final void merge(int target, int source) {
+        merge(target, this, source);
+    }
+
+    /** Behaves like {@link #merge(int, int)} for a group of another accumulator of the same call. */
+    abstract void merge(int target, Accumulator other, int source);
+
+    /** Returns whether merging has exactly the results and errors of adding the rows one by one. */
+    boolean mergesExactly() {
+        return false;
+    }
     /**
      * Returns whether the state consists of the rows themselves. Each result can then be written only once, in group
      * order and after the last row.

@@ -186,8 +186,13 @@ public final class Accumulators {
         }
 
         @Override
-        public void merge(int target, int source) {
-            counts[target] += counts[source];
+        void merge(int target, Accumulator other, int source) {
+            counts[target] += ((CountAccumulator) other).counts[source];
+        }
+
+        @Override
+        boolean mergesExactly() {
+            return true;
         }
 
         private static int weight(ColumnVector[] arguments, int position) {
@@ -252,8 +257,13 @@ public final class Accumulators {
         }
 
         @Override
-        public void merge(int target, int source) {
-            combine(target, values[source]);
+        void merge(int target, Accumulator other, int source) {
+            combine(target, ((ObjectReduction) other).values[source]);
+        }
+
+        @Override
+        boolean mergesExactly() {
+            return true;
         }
 
         @Override
@@ -304,10 +314,16 @@ public final class Accumulators {
         }
 
         @Override
-        public void merge(int target, int source) {
-            if (present[source]) {
-                combine(target, values[source]);
+        void merge(int target, Accumulator other, int source) {
+            LongReduction from = (LongReduction) other;
+            if (from.present[source]) {
+                combine(target, from.values[source]);
             }
+        }
+
+        @Override
+        boolean mergesExactly() {
+            return true;
         }
 
         @Override
@@ -362,8 +378,13 @@ public final class Accumulators {
         }
 
         @Override
-        public void merge(int target, int source) {
-            groups.set(target, groups.get(target).plus(groups.get(source)));
+        void merge(int target, Accumulator other, int source) {
+            groups.set(target, groups.get(target).plus(((ExactVarianceAccumulator) other).groups.get(source)));
+        }
+
+        @Override
+        boolean mergesExactly() {
+            return true;
         }
 
         @Override

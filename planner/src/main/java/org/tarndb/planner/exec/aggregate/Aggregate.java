@@ -11,6 +11,7 @@ import org.tarndb.planner.exec.ColumnNames;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
+import org.tarndb.planner.exec.Reducer;
 import org.tarndb.planner.exec.sort.SortKey;
 import org.tarndb.planner.exec.sort.SortedChunks;
 import org.tarndb.planner.vector.Batch;
@@ -88,7 +89,7 @@ public record Aggregate(
     @Override
     public Operator createOperator(ExecutionContext context) {
         return presorted.isEmpty()
-                ? new AggregateOperator(this, () -> input.open(context), context)
+                ? new AggregateOperator(this, () -> input.openForAllRows(context), context)
                 : new SortedChunks(
                         input.open(context),
                         input.outputTypes(),
@@ -103,6 +104,9 @@ public record Aggregate(
         private final Deque<GroupTable> tables = new ArrayDeque<>();
         private final BatchBuilder output;
         private boolean inputConsumed;
+
+        /** Whether the morsels have had so few groups that merging them is cheaper than adding their rows. */
+        private boolean hasFewGroups = true;
 
         AggregateOperator(Aggregate plan, Supplier<Operator> input, ExecutionContext context) {
             this.context = context;
@@ -129,7 +133,48 @@ public record Aggregate(
             return output.buildOrNull();
         }
 
+        private boolean canMerge() {
+            return tables.stream().allMatch(GroupTable::canMerge);
+        }
+
+        /** The groups of one morsel. */
+        private final class PartialGroups implements Reducer.Summary {
+            private final List<GroupTable> parts;
+            private long rows;
+
+            PartialGroups(ExecutionContext worker) {
+                this.parts = tables.stream().map(table -> table.newPart(worker)).toList();
+            }
+
+            @Override
+            public long add(Batch batch) {
+                rows += batch.size();
+                long bytes = 0;
+                for (GroupTable part : parts) {
+                    part.add(batch);
+                    bytes += part.bytes();
+                }
+                return bytes;
+            }
+
+            @Override
+            public boolean merge() {
+                if (!canMerge()) {
+                    return false;
+                }
+                int set = 0;
+                long groups = 0;
+                for (GroupTable table : tables) {
+                    groups += parts.get(set).groups();
+                    table.merge(parts.get(set++));
+                }
+                hasFewGroups &= groups <= Batch.CAPACITY || groups < rows * set / 2;
+                return true;
+            }
+        }
+
         private void readInput() {
+            input.offerReducer(worker -> hasFewGroups && canMerge() ? new PartialGroups(worker) : null);
             for (Batch batch; (batch = input.next()) != null; ) {
                 for (GroupTable table : tables) {
                     context.cancellation().throwIfCancelled();

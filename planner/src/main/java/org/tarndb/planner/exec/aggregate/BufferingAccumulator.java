@@ -97,7 +97,7 @@ abstract class BufferingAccumulator extends Accumulator {
     }
 
     @Override
-    public final void merge(int target, int source) {
+    final void merge(int target, Accumulator other, int source) {
         throw TarnException.internal(call.function() + " cannot be merged");
     }
     /** Clears all groups, because they share one buffer. */

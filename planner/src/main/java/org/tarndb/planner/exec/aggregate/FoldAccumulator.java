@@ -114,7 +114,7 @@ final class FoldAccumulator extends Accumulator {
     }
 
     @Override
-    public void merge(int target, int source) {
+    void merge(int target, Accumulator other, int source) {
         throw TarnException.internal(transition.name() + " cannot be merged");
     }
 

@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.collect.Lists;
 import org.tarndb.planner.exec.BatchBuilder;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.KeyTable;
@@ -35,7 +36,10 @@ final class GroupTable implements AutoCloseable {
     private final KeyTable keys;
     private final List<CallState> states = new ArrayList<>();
     private @Nullable HashPartitions overflow;
-    private boolean emitting;
+
+    /** Whether all groups stay in memory, as in a partition or in the summary of a morsel. */
+    private boolean isBounded;
+
     private int nextGroup;
     /** Creates the table for a grouping set, specified as indexes into the plan's grouping columns. */
     GroupTable(Aggregate plan, List<Integer> set, ExecutionContext context) {
@@ -62,8 +66,45 @@ final class GroupTable implements AutoCloseable {
         }
     }
 
-    private int groups() {
+    int groups() {
         return columns.length == 0 ? 1 : keys.size();
+    }
+
+    long bytes() {
+        return memory.bytes();
+    }
+
+    /** Creates an empty table for the same groups, which a worker fills for {@link #merge}. It never spills. */
+    GroupTable newPart(ExecutionContext worker) {
+        GroupTable part = new GroupTable(plan, set, worker);
+        part.isBounded = true;
+        return part;
+    }
+
+    /** Returns whether {@link #merge} has the same result as adding the rows, and there is memory for it. */
+    boolean canMerge() {
+        return overflow == null
+                && !memory.isExhausted()
+                && Lists.allMatch(states, state -> state.distinct == null && state.accumulator.mergesExactly());
+    }
+
+    /** Adds the groups of a part, whose rows follow all earlier ones. */
+    void merge(GroupTable part) {
+        int[] groupOf = new int[part.groups()];
+        int before = keys.size();
+        for (int group = 0; columns.length > 0 && group < groupOf.length; group++) {
+            groupOf[group] = keys.add(part.keys.keys(), group);
+        }
+        memory.add((keys.size() - before) * STATE_BYTES * states.size());
+        for (int i = 0; i < states.size(); i++) {
+            Accumulator target = states.get(i).accumulator;
+            Accumulator source = part.states.get(i).accumulator;
+            target.ensureCapacity(groups());
+            source.ensureCapacity(groupOf.length);
+            for (int group = 0; group < groupOf.length; group++) {
+                target.merge(groupOf[group], source, group);
+            }
+        }
     }
 
     void add(Batch batch) {
@@ -80,15 +121,16 @@ final class GroupTable implements AutoCloseable {
         for (int row = 0; row < batch.size(); row++) {
             // Partitions lose the order, which matters only in a chunk of one batch.
             if (overflow == null
+                    && !isBounded
                     && memory.isExhausted()
                     && (before > 0 || plan.presorted().isEmpty())) {
                 overflow = new HashPartitions(inputTypes, context);
             }
             int position = batch.position(row);
-            groupOf[position] = overflow == null || emitting ? keys.add(key, position) : keys.find(key, position);
+            groupOf[position] = overflow == null || isBounded ? keys.add(key, position) : keys.find(key, position);
         }
         memory.add((keys.size() - before) * STATE_BYTES * states.size());
-        if (overflow == null || emitting) {
+        if (overflow == null || isBounded) {
             return batch;
         }
         overflow.addAll(
@@ -97,7 +139,7 @@ final class GroupTable implements AutoCloseable {
     }
     /** Adds the next group to the output, or returns false if there is none. No rows can be added afterward. */
     boolean emit(BatchBuilder output) {
-        emitting = true;
+        isBounded = true;
         if (nextGroup == groups() && !loadPartition()) {
             return false;
         }

@@ -42,8 +42,8 @@ final class StatisticsAccumulator extends Accumulator {
     }
 
     @Override
-    public void merge(int target, int source) {
-        groups.get(target).merge(groups.get(source));
+    void merge(int target, Accumulator other, int source) {
+        groups.get(target).merge(((StatisticsAccumulator) other).groups.get(source));
     }
 
     @Override

@@ -70,8 +70,8 @@ abstract class SumAccumulator extends Accumulator {
     }
 
     @Override
-    public void merge(int target, int source) {
-        counts[target] += counts[source];
+    void merge(int target, Accumulator other, int source) {
+        counts[target] += ((SumAccumulator) other).counts[source];
     }
 
     @Override
@@ -155,10 +155,16 @@ abstract class SumAccumulator extends Accumulator {
         }
 
         @Override
-        public void merge(int target, int source) {
-            super.merge(target, source);
-            addUnscaled(target, sums[source], scales[source]);
-            carry(target, carried[source]);
+        void merge(int target, Accumulator other, int source) {
+            super.merge(target, other, source);
+            ExactSum from = (ExactSum) other;
+            addUnscaled(target, from.sums[source], from.scales[source]);
+            carry(target, from.carried[source]);
+        }
+
+        @Override
+        boolean mergesExactly() {
+            return true;
         }
 
         @Override
@@ -215,9 +221,9 @@ abstract class SumAccumulator extends Accumulator {
         }
 
         @Override
-        public void merge(int target, int source) {
-            super.merge(target, source);
-            addDouble(target, sums[source]);
+        void merge(int target, Accumulator other, int source) {
+            super.merge(target, other, source);
+            addDouble(target, ((FloatSum) other).sums[source]);
         }
 
         @Override
@@ -251,9 +257,9 @@ abstract class SumAccumulator extends Accumulator {
         }
 
         @Override
-        public void merge(int target, int source) {
-            super.merge(target, source);
-            sums.set(target, sum(target).plus(sum(source)));
+        void merge(int target, Accumulator other, int source) {
+            super.merge(target, other, source);
+            sums.set(target, sum(target).plus(((IntervalSum) other).sum(source)));
         }
 
         @Override

@@ -58,7 +58,7 @@ final class TotalAccumulator extends Accumulator {
     }
 
     @Override
-    public void merge(int target, int source) {
+    void merge(int target, Accumulator other, int source) {
         throw TarnException.internal("totals of type " + type.name() + " cannot be merged");
     }
 

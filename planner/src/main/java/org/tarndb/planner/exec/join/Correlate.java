@@ -7,6 +7,7 @@ import org.tarndb.planner.exec.BatchBuilder;
 import org.tarndb.planner.exec.BatchCursor;
 import org.tarndb.planner.exec.ColumnNames;
 import org.tarndb.planner.exec.ExecutionContext;
+import org.tarndb.planner.exec.Morsel;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.RuntimeFilter;
@@ -47,9 +48,13 @@ public record Correlate(Plan left, Plan right, JoinKind kind, int correlationId,
 
     @Override
     public Operator createOperator(ExecutionContext context) {
+        return join(left.open(context), context);
+    }
+
+    private Operator join(Operator rows, ExecutionContext context) {
         return right instanceof KeyLookup lookup && kind.outputsRight()
-                ? new LookupOperator(this, lookup, context)
-                : new RerunOperator(this, context);
+                ? new LookupOperator(this, rows, lookup, context)
+                : new RerunOperator(this, rows, context);
     }
 
     /** An operator that copies only the right rows, and gathers the left columns once for each output batch. */
@@ -71,11 +76,11 @@ public record Correlate(Plan left, Plan right, JoinKind kind, int correlationId,
         /** The number of rows in the next output batch. */
         int size;
 
-        CorrelateOperator(Correlate plan, ExecutionContext context) {
+        CorrelateOperator(Correlate plan, Operator left, ExecutionContext context) {
             long goal = context.rowGoal();
             this.plan = plan;
             this.context = context;
-            this.left = plan.left.open(context);
+            this.left = left;
             this.sources = new int[goal < Batch.CAPACITY ? Math.max(1, (int) goal) : FIRST_BATCH_ROWS];
         }
 
@@ -166,6 +171,11 @@ public record Correlate(Plan left, Plan right, JoinKind kind, int correlationId,
         }
 
         @Override
+        public @Nullable List<Morsel> split(long rows) {
+            return Morsel.above(left.split(rows), plan::join);
+        }
+
+        @Override
         public void close() {
             left.close();
         }
@@ -175,8 +185,8 @@ public record Correlate(Plan left, Plan right, JoinKind kind, int correlationId,
     private static final class LookupOperator extends CorrelateOperator {
         private final KeyLookup lookup;
 
-        LookupOperator(Correlate plan, KeyLookup lookup, ExecutionContext context) {
-            super(plan, context);
+        LookupOperator(Correlate plan, Operator left, KeyLookup lookup, ExecutionContext context) {
+            super(plan, left, context);
             this.lookup = lookup;
         }
 
@@ -204,8 +214,8 @@ public record Correlate(Plan left, Plan right, JoinKind kind, int correlationId,
         private @Nullable BatchCursor right;
         private boolean matched;
 
-        RerunOperator(Correlate plan, ExecutionContext context) {
-            super(plan, context);
+        RerunOperator(Correlate plan, Operator left, ExecutionContext context) {
+            super(plan, left, context);
             this.rightGoal = plan.kind.outputsRight() ? context.rowGoal() : 1;
             this.matches = new BatchBuilder(plan.kind.outputsRight() ? plan.right.outputTypes() : List.of());
         }

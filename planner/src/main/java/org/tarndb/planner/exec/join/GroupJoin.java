@@ -100,7 +100,7 @@ public record GroupJoin(HashJoin join, List<CompiledExpr> leftKeys, Plan perRow,
             }
 
             private Operator start() {
-                try (Operator source = join.right().open(context)) {
+                try (Operator source = join.right().openForAllRows(context)) {
                     right.addAll(source);
                 } catch (TarnException e) {
                     fallBack(e);

@@ -79,6 +79,10 @@ public record HashJoin(
     @Override
     public Operator createOperator(ExecutionContext context) {
         return JoinOperator.open(
-                JoinSpec.of(left, right, kind, keys, condition), ordered, left, () -> right.open(context), context);
+                JoinSpec.of(left, right, kind, keys, condition),
+                ordered,
+                left,
+                () -> right.openForAllRows(context),
+                context);
     }
 }

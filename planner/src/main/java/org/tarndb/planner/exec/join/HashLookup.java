@@ -48,7 +48,7 @@ public record HashLookup(Plan input, List<CompiledExpr> keys, List<CompiledExpr>
     private ColumnVector @Nullable [] key(JoinTable table, ExecutionContext context) {
         Batch row = Batch.of(new ColumnVector[0], 1);
         try {
-            return table.leftKeys(row.withColumns(CompiledExpr.evaluateAll(values, row, context)));
+            return table.leftKeys(row.withColumns(CompiledExpr.evaluateAll(values, row, context)), context);
         } catch (TarnException e) {
             if (!GroupJoin.isValueError(e)) {
                 throw e;

@@ -1,11 +1,13 @@
 package org.tarndb.planner.exec.join;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.BatchCursor;
 import org.tarndb.planner.exec.ExecutionContext;
+import org.tarndb.planner.exec.Morsel;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.RuntimeFilter;
@@ -27,6 +29,7 @@ final class JoinOperator implements Operator {
     private final JoinTable table;
     private final ExecutionContext context;
     private @Nullable Operator output;
+    private boolean isLoaded;
     private boolean rightHasNull;
     private long leftRows;
 
@@ -60,14 +63,52 @@ final class JoinOperator implements Operator {
         return output.next();
     }
 
+    /** Loads the table once, and returns whether it holds the whole right input. */
+    private boolean load() {
+        if (!isLoaded) {
+            isLoaded = true;
+            table.load(right);
+            if (!right.hasRow()) {
+                right.close();
+                offerKeyFilter();
+            }
+        }
+        return !right.hasRow();
+    }
+
+    private Operator withoutUnknown(Operator rows) {
+        return join.kind() == JoinKind.NULL_AWARE_ANTI && table.size() > 0 ? rows.map(this::removeUnknown) : rows;
+    }
+
+    /** Shares the table among the morsels of the left input. A last morsel has the unmatched right rows. */
+    @Override
+    public @Nullable List<Morsel> split(long rows) {
+        List<Morsel> parts = load() && (table.size() > 0 || join.kind().emitsUnmatchedLeft()) ? left.split(rows) : null;
+        if (parts == null) {
+            return null;
+        }
+        boolean[] matched = new boolean[join.kind().preservesRight() ? table.size() : 0];
+        List<Morsel> morsels = new ArrayList<>();
+        for (Morsel part : parts) {
+            morsels.add(worker -> {
+                Operator input = part.open(worker);
+                Operator probe = JoinProbe.ofPart(join, withoutUnknown(input), table, matched, worker);
+                return Operator.of(probe::next, input::close);
+            });
+        }
+        if (join.kind().preservesRight()) {
+            morsels.add(leader -> {
+                leader.requireTurn();
+                return JoinProbe.ofUnmatched(join, table, matched, leader);
+            });
+        }
+        return morsels;
+    }
+
     private Operator start() {
-        table.load(right);
-        Operator probe = join.kind() == JoinKind.NULL_AWARE_ANTI && table.rows().size() > 0
-                ? left.map(this::removeUnknown)
-                : left;
-        if (!right.hasRow()) {
-            right.close();
-            offerKeyFilter();
+        boolean fits = load();
+        Operator probe = withoutUnknown(left);
+        if (fits) {
             return new JoinProbe(join, probe, right, table, context);
         }
         if (!ordered) {

@@ -26,6 +26,7 @@ import org.tarndb.storage.type.SqlType;
  */
 final class JoinProbe implements Operator {
     private static final int INITIAL_PAIRS = 32;
+    private static final Operator NO_ROWS = Operator.of(() -> null, () -> {});
 
     /** Marks the null-extended pair that is returned if the left row has no match. */
     private static final int NULL_ROW = JoinTable.NONE - 1;
@@ -37,7 +38,9 @@ final class JoinProbe implements Operator {
     private final ExecutionContext context;
     private final ExpressionMemory expressions;
     private final BitSet conditionColumns = new BitSet();
-    private final BitSet rightMatched = new BitSet();
+
+    /** The flags of the right rows, if the join preserves them. Concurrent probes only ever set them. */
+    private boolean[] rightMatched;
 
     private int[] pairLeft = new int[INITIAL_PAIRS];
     private int[] pairRight = new int[INITIAL_PAIRS];
@@ -61,6 +64,34 @@ final class JoinProbe implements Operator {
     private int unmatchedRight;
     /** Creates the probe of a loaded table. {@code right} has the rows that did not fit. */
     JoinProbe(JoinSpec join, Operator left, BatchCursor right, JoinTable table, ExecutionContext context) {
+        this(join, left, right, table, newFlags(join, table), context);
+    }
+
+    /** Creates the probe of a complete table for some of the left rows. It omits the unmatched right rows. */
+    static JoinProbe ofPart(
+            JoinSpec join, Operator left, JoinTable table, boolean[] rightMatched, ExecutionContext context) {
+        JoinProbe probe = new JoinProbe(join, left, new BatchCursor(NO_ROWS), table, rightMatched, context);
+        probe.unmatchedRight = table.size();
+        return probe;
+    }
+
+    /** Returns the right rows that the probes of all parts have left unmatched. */
+    static JoinProbe ofUnmatched(JoinSpec join, JoinTable table, boolean[] rightMatched, ExecutionContext context) {
+        return new JoinProbe(join, NO_ROWS, new BatchCursor(NO_ROWS), table, rightMatched, context);
+    }
+
+    private static boolean[] newFlags(JoinSpec join, JoinTable table) {
+        return new boolean[join.kind().preservesRight() ? table.size() : 0];
+    }
+
+    private JoinProbe(
+            JoinSpec join,
+            Operator left,
+            BatchCursor right,
+            JoinTable table,
+            boolean[] rightMatched,
+            ExecutionContext context) {
+        this.rightMatched = rightMatched;
         this.join = join;
         this.kind = join.kind();
         this.left = new BatchCursor(left);
@@ -88,7 +119,7 @@ final class JoinProbe implements Operator {
 
     @Override
     public @Nullable Batch next() {
-        if (table.rows().size() == 0 && !kind.emitsUnmatchedLeft()) {
+        if (table.size() == 0 && !kind.emitsUnmatchedLeft()) {
             return null;
         }
         while (true) {
@@ -121,7 +152,7 @@ final class JoinProbe implements Operator {
         left = new BatchCursor(currentPass.scan(context.cancellation()));
         table.load(right);
         nextPass = planNextPass();
-        rightMatched.clear();
+        rightMatched = newFlags(join, table);
         unmatchedRight = 0;
         return true;
     }
@@ -134,7 +165,7 @@ final class JoinProbe implements Operator {
         int flag = join.leftTypes().size();
         leftMatched = currentPass == null ? new BooleanVector(batch.positions()) : (BooleanVector) batch.column(flag);
         leftBatch = currentPass == null ? batch : batch.withoutColumn(flag);
-        leftKeys = table.leftKeys(batch);
+        leftKeys = table.leftKeys(batch, context);
         leftRow = 0;
         return leftBatch;
     }
@@ -201,7 +232,7 @@ final class JoinProbe implements Operator {
             int pair = matched.position(row);
             leftMatched.values()[pairLeft[pair]] = true;
             if (kind.preservesRight()) {
-                rightMatched.set(pairRight[pair]);
+                rightMatched[pairRight[pair]] = true;
             }
         }
         if (!kind.outputsRight()) {
@@ -274,7 +305,7 @@ final class JoinProbe implements Operator {
         Batch rows = table.rows();
         int count = 0;
         for (; kind.preservesRight() && count < Batch.CAPACITY && unmatchedRight < rows.size(); unmatchedRight++) {
-            if (!rightMatched.get(unmatchedRight)) {
+            if (!rightMatched[unmatchedRight]) {
                 makeRoom(count);
                 pairRight[count++] = unmatchedRight;
             }

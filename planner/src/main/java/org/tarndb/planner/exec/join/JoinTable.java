@@ -115,8 +115,12 @@ final class JoinTable {
         return rows.view();
     }
 
-    ColumnVector[] leftKeys(Batch left) {
-        return CompiledExpr.evaluateAll(leftKeys, left, context);
+    int size() {
+        return rows.size();
+    }
+
+    ColumnVector[] leftKeys(Batch left, ExecutionContext reader) {
+        return CompiledExpr.evaluateAll(leftKeys, left, reader);
     }
 
     ColumnVector[] rightKeys(Batch right) {

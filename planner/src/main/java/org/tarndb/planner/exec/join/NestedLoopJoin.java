@@ -51,7 +51,7 @@ public record NestedLoopJoin(
                 JoinSpec.of(left, right, kind, List.of(), condition),
                 ordered,
                 left,
-                () -> right.open(context),
+                () -> right.openForAllRows(context),
                 context);
     }
 }

@@ -56,7 +56,7 @@ final class PartitionedJoin implements Operator {
         right.close();
         long bound = rightPartitions.nextBound(); // Finishes the sort, which frees memory for the other input.
         while ((batch = left.next()) != null) {
-            add(leftPartitions, batch, table.leftKeys(batch));
+            add(leftPartitions, batch, table.leftKeys(batch, context));
         }
         left.close();
         return bound;

@@ -4,9 +4,12 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.collect.Lists;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.ExpressionMemory;
+import org.tarndb.planner.exec.Morsel;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.RuntimeFilter;
 import org.tarndb.planner.expr.CompiledExpr;
@@ -42,6 +45,7 @@ final class ScanOperator implements Operator {
     private final List<CompiledExpr> conditions;
     private final List<OfferedFilter> offered = new ArrayList<>();
     private final ExpressionMemory memory;
+    private @Nullable LongFunction<@Nullable List<Function<ExecutionContext, ScanOperator>>> splitter;
     private int growth;
     private final long goal;
     private final byte @Nullable [][] stepKeys;
@@ -92,6 +96,23 @@ final class ScanOperator implements Operator {
     @Override
     public void offerFilter(int column, RuntimeFilter filter) {
         offered.add(new OfferedFilter(column, filter));
+    }
+
+    /** Sets the source of the scans for the parts of this one, given their number of rows. It may return null. */
+    void setSplitter(LongFunction<@Nullable List<Function<ExecutionContext, ScanOperator>>> parts) {
+        splitter = parts;
+    }
+
+    @Override
+    public @Nullable List<Morsel> split(long morselRows) {
+        List<Function<ExecutionContext, ScanOperator>> parts = splitter == null ? null : splitter.apply(morselRows);
+        return parts == null
+                ? null
+                : Lists.map(parts, part -> worker -> {
+                    ScanOperator scan = part.apply(worker);
+                    offered.forEach(offer -> scan.offerFilter(offer.index, offer.filter));
+                    return scan;
+                });
     }
 
     @Override

@@ -1,9 +1,12 @@
 package org.tarndb.planner.exec.scan;
 
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -113,6 +116,56 @@ public record TableScan(
         if (gate != null) {
             return inKeyOrder(context, view, ranges, gate);
         }
+        ScanOperator scan = scan(context, view, keys, ranges, true);
+        if (order.isPlain() && order.groupParts() == 0 && !ranges.isEmpty()) {
+            scan.setSplitter(rows -> split(view, keys, ranges, rows));
+        }
+        return scan;
+    }
+
+    /** Returns the ranges of each morsel in the order of the scan, or null if there would be only one. */
+    private @Nullable List<Function<ExecutionContext, ScanOperator>> split(
+            TableView view, KeyRanges keys, List<KeyRange> ranges, long rows) {
+        KeyRange all = ranges.size() == 1
+                ? ranges.get(0)
+                : new KeyRange(
+                        ranges.get(0).from(),
+                        true,
+                        ranges.get(ranges.size() - 1).to(),
+                        false);
+        List<KeyRange> parts = view.split(index, all, rows);
+        if (parts.size() < 2) {
+            return null;
+        }
+        List<Function<ExecutionContext, ScanOperator>> morsels = new ArrayList<>();
+        int first = 0;
+        for (KeyRange part : parts) {
+            KeyRange bounded = part.from() == null ? new KeyRange(new byte[0], true, part.to(), false) : part;
+            List<KeyRange> inside = new ArrayList<>();
+            while (first < ranges.size()
+                    && !KeyRanges.precedes(bounded.from(), ranges.get(first).to())) {
+                first++;
+            }
+            for (int i = first; i < ranges.size(); i++) {
+                KeyRange common = KeyRanges.intersect(ranges.get(i), bounded);
+                if (common == null) {
+                    break;
+                }
+                inside.add(common);
+            }
+            boolean isFirst = morsels.isEmpty();
+            if (!inside.isEmpty()) {
+                morsels.add(context -> scan(context, view, keys, inside, isFirst));
+            }
+        }
+        if (order.descending()) {
+            Collections.reverse(morsels);
+        }
+        return morsels;
+    }
+
+    private ScanOperator scan(
+            ExecutionContext context, TableView view, KeyRanges keys, List<KeyRange> ranges, boolean countsAsScan) {
         return new ScanOperator(
                 context,
                 order.reversedParts() > 0
@@ -127,7 +180,7 @@ public record TableScan(
                         ? new EntryDecoder(table, index, columns)
                         : new RowDecoder(table, view.largeValues(), columns),
                 filter,
-                (scans, rows) -> count(context.activity(), scans, rows));
+                (scans, rows) -> count(context.activity(), countsAsScan ? scans : 0, rows));
     }
 
     /** Returns the rows after a job's cursor in the order of their keys, even if an index finds them. */

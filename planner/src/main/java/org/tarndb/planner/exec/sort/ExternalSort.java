@@ -35,8 +35,8 @@ public final class ExternalSort implements Operator {
     private final ExecutionContext context;
     private final Reservation memory;
     private final BatchBuilder rows;
-    /** The last of the best {@code limit} rows so far. */
-    private ColumnVector @Nullable [] threshold;
+    /** The last of the best {@code limit} rows so far. Workers read it through the filter. */
+    private volatile ColumnVector @Nullable [] threshold;
 
     private @Nullable EncodedRows encoded;
     private int @Nullable [] sorted;
@@ -58,9 +58,10 @@ public final class ExternalSort implements Operator {
     /** Returns an operator that sorts an input when it is first read. It owns the input and this sort. */
     public Operator sort(Operator input) {
         if (limit < Long.MAX_VALUE && !keys.isEmpty()) {
-            input.offerFilter(
-                    keys.get(0).column(),
-                    (batch, column) -> threshold == null ? batch : order.selectUpTo(batch, column, threshold));
+            input.offerFilter(keys.get(0).column(), (batch, column) -> {
+                ColumnVector[] last = threshold;
+                return last == null ? batch : order.selectUpTo(batch, column, last);
+            });
         }
         BatchCursor remaining = new BatchCursor(input);
         return Operator.of(
@@ -89,7 +90,8 @@ public final class ExternalSort implements Operator {
     }
 
     public void add(ColumnVector[] columns, int position) {
-        if (threshold != null && order.compare(columns, position, threshold, 0) >= 0) {
+        ColumnVector[] last = threshold;
+        if (last != null && order.compare(columns, position, last, 0) >= 0) {
             return;
         }
         if (encoded != null) {

@@ -41,7 +41,7 @@ public record Sort(Plan input, List<SortKey> keys, int presorted) implements Pla
         List<SqlType> types = input.outputTypes();
         ExternalSort sort = new ExternalSort(types, keys, limit, context);
         return presorted == 0
-                ? sort.sort(input.open(context))
+                ? sort.sort(input.openForAllRows(context))
                 : new SortedChunks(input.open(context), types, keys.subList(0, presorted), sort::sort);
     }
 }

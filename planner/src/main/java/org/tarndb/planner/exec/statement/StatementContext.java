@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.BinaryCopyStream;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.exec.ExecutionContext;
+import org.tarndb.planner.exec.Parallelism;
 import org.tarndb.planner.exec.PointInTime;
 import org.tarndb.planner.exec.PooledContext;
 import org.tarndb.planner.exec.Profile;
@@ -64,6 +65,7 @@ public final class StatementContext implements PooledContext, VersionResolver {
             Database database,
             Supplier<SessionInfo> session,
             SessionMemory memory,
+            Supplier<Parallelism> parallelism,
 
             IntConsumer readListener,
             SessionActivity activity,
@@ -266,6 +268,7 @@ public final class StatementContext implements PooledContext, VersionResolver {
         execution.setProfile(profile);
         execution.setReadListener(host.readListener);
         execution.setActivity(host.activity);
+        execution.setParallelism(host.parallelism.get());
         return execution;
     }
 

@@ -109,6 +109,12 @@ public record SubqueryRunner(
     @Override
     public @Nullable Object evaluate(Subquery call, @Nullable Object[] values, EvaluationContext evaluation) {
         ExecutionContext context = ((ExecutionContext) evaluation).current();
+        return outerValues == 0 && !hasHiddenInputs && kind != Kind.ANY
+                ? context.constant(plan, own -> compute(call, values, own))
+                : compute(call, values, context);
+    }
+
+    private @Nullable Object compute(Subquery call, @Nullable Object[] values, ExecutionContext context) {
         List<Expr> children = call.children();
         // Running a correlated ANY again can stop at the first match, but a volatile one must keep its rows.
         boolean runsForEachRow =

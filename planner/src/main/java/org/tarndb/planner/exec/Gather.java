@@ -1,0 +1,273 @@
+package org.tarndb.planner.exec;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.vector.Batch;
+import org.tarndb.planner.vector.ColumnVector;
+import org.tarndb.planner.vector.ObjectVector;
+import org.tarndb.storage.env.WorkerPool;
+import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.SqlType;
+import org.tarndb.txn.memory.Reservation;
+
+/**
+ * An operator that returns the rows of another one morsel by morsel, while workers compute the following morsels. See
+ * Leis et al., "Morsel-Driven Parallelism", SIGMOD 2014.
+ *
+ * <p><b>Invariant: workers affect only the speed.</b> The morsels do not depend on the number of workers, and their
+ * rows are returned in order. If a worker fails for any reason, its work is discarded, and the statement's own thread
+ * runs that morsel when its turn comes. Only that thread therefore raises errors, spills, or changes the session.
+ *
+ * <p>A task ends when its output reaches a limit, and the reader computes the rest. Only reading submits new tasks.
+ */
+final class Gather implements Operator {
+    private static final long MIN_TASK_BYTES = 256 << 10;
+    private static final long MAX_TASK_BYTES = 8 << 20;
+
+    /** The pending tasks may hold this fraction of an operator's memory. */
+    private static final int MEMORY_DIVISOR = 4;
+
+    private final Plan plan;
+    private final Operator operator;
+    private final long morselRows;
+    private final Parallelism parallelism;
+    private final ExecutionContext context;
+    private final Cancellation cancellation;
+    private final List<Offer> offers = new ArrayList<>();
+
+    /** The submitted morsels, oldest first. */
+    private final Deque<Task> pending = new ArrayDeque<>();
+
+    private @Nullable Reducer reducer;
+    private boolean isStarted;
+    private List<Morsel> morsels = List.of();
+    private int nextMorsel;
+    private WorkerPool.@Nullable Tasks<Task> tasks;
+
+    /** The source of the current morsel's rows. */
+    private @Nullable Operator current;
+
+    private record Offer(int column, RuntimeFilter filter) {}
+
+    Gather(Plan plan, Operator operator, long morselRows, Parallelism parallelism, ExecutionContext context) {
+        this.plan = plan;
+        this.operator = operator;
+        this.morselRows = morselRows;
+        this.parallelism = parallelism;
+        this.context = context;
+        this.cancellation = context.cancellation().newChild();
+    }
+
+    @Override
+    public void offerFilter(int column, RuntimeFilter filter) {
+        offers.add(new Offer(column, filter));
+        operator.offerFilter(column, filter);
+    }
+
+    @Override
+    public void offerReducer(Reducer offered) {
+        reducer = offered;
+    }
+
+    @Override
+    public @Nullable List<Morsel> split(long rows) {
+        return operator.split(rows);
+    }
+
+    @Override
+    public @Nullable Batch next() {
+        if (!isStarted) {
+            start();
+        }
+        while (true) {
+            Batch batch = current == null ? null : current.next();
+            if (batch != null) {
+                // A worker may have seen an older state of a filter, which must not show in the rows.
+                batch = morsels.isEmpty() ? batch : applyOffers(batch);
+                if (batch.size() > 0) {
+                    return batch;
+                }
+                continue;
+            }
+            closeCurrent();
+            context.cancellation().throwIfCancelled();
+            if (pending.isEmpty() && nextMorsel == morsels.size()) {
+                return null;
+            }
+            current = advance();
+        }
+    }
+
+    private void start() {
+        isStarted = true;
+        List<Morsel> parts = operator.split(morselRows);
+        if (parts == null) {
+            current = operator;
+        } else {
+            morsels = parts;
+            context.prepareWorkers();
+        }
+    }
+
+    /** Opens the next morsel. The first has no worker, and so prepares the tables and subqueries that they need. */
+    private Operator advance() {
+        long bufferBytes = context.memory().shareBytes() / MEMORY_DIVISOR;
+        if (tasks == null && nextMorsel > 0) {
+            tasks = parallelism.pool().newTasks(parallelism.maxWorkers());
+        }
+        WorkerPool.Tasks<Task> queue = tasks;
+        long window = queue == null ? 0 : Math.min(queue.window(), bufferBytes / MIN_TASK_BYTES);
+        while (queue != null && window > 1 && pending.size() < window && nextMorsel < morsels.size()) {
+            Task task = new Task(morsels.get(nextMorsel++), Math.min(MAX_TASK_BYTES, bufferBytes / window));
+            pending.add(task);
+            queue.submit(task::run);
+        }
+        if (queue == null || pending.isEmpty()) {
+            return context.openInBulk(morsels.get(nextMorsel++));
+        }
+        Task task = queue.take();
+        boolean isAccepted = task.isUsable && (task.summary == null || task.summary.merge());
+        if (isAccepted) {
+            task.worker.reportRowsRead();
+            return pending.remove();
+        }
+        pending.remove();
+        task.discard();
+        return context.openInBulk(task.morsel);
+    }
+
+    private void closeCurrent() {
+        if (current != null) {
+            current.close();
+            current = null;
+        }
+    }
+
+    @Override
+    public void close() {
+        if (tasks != null) {
+            cancellation.cancel(new TarnException(ErrorCode.QUERY_CANCELED, "the rows are no longer needed"));
+            tasks.close();
+        }
+        for (Task task; (task = pending.poll()) != null; ) {
+            task.discard();
+        }
+        Profile profile = context.profile();
+        if (profile != null && !morsels.isEmpty()) {
+            profile.onGather(plan, morsels.size(), tasks == null ? 0 : tasks.peakWorkers());
+        }
+        isStarted = true;
+        morsels = List.of();
+        nextMorsel = 0;
+        tasks = null;
+        closeCurrent();
+        operator.close();
+    }
+
+    /** The work on one morsel. As an operator, it returns the rows that it has stored, and then any remaining ones. */
+    private final class Task implements Operator {
+        private final Morsel morsel;
+        private final long maxBytes;
+        private final ExecutionContext worker = context.newWorker(cancellation);
+        private final Reducer.@Nullable Summary summary = reducer == null ? null : reducer.newSummary(worker);
+        private final Deque<Batch> stored = new ArrayDeque<>();
+        private @Nullable Operator rest;
+        private boolean isUsable;
+
+        Task(Morsel morsel, long maxBytes) {
+            this.morsel = morsel;
+            this.maxBytes = maxBytes;
+        }
+
+        Task run() {
+            try {
+                worker.runDetached(this::compute);
+                isUsable = true;
+            } catch (RuntimeException | VirtualMachineError e) {
+                stored.clear(); // The statement's thread repeats the morsel, and reports the error if it recurs.
+            }
+            return this;
+        }
+
+        private void compute() {
+            Operator rows = morsel.open(worker);
+            rest = rows;
+            List<SqlType> types = plan.outputTypes();
+            Reservation memory = worker.memory().newReservation();
+            for (long bytes = 0; bytes < maxBytes; ) {
+                Batch batch = rows.next();
+                if (batch == null) {
+                    rest = null;
+                    rows.close();
+                    return;
+                }
+                if (summary != null) {
+                    bytes = summary.add(batch);
+                    continue;
+                }
+                batch = applyOffers(batch);
+                if (batch.size() > 0) {
+                    batch = batch.size() < batch.positions() / 2 ? compact(batch) : batch;
+                    stored.add(batch);
+                    bytes += heapBytes(batch, types);
+                    memory.resize(bytes);
+                }
+            }
+        }
+
+        @Override
+        public @Nullable Batch next() {
+            Batch batch = stored.poll();
+            return batch != null || rest == null ? batch : rest.next();
+        }
+
+        @Override
+        public void close() {
+            discard();
+            worker.reportStatistics();
+        }
+
+        void discard() {
+            if (rest != null) {
+                rest.close();
+                rest = null;
+            }
+            worker.memory().close();
+        }
+    }
+
+    private Batch applyOffers(Batch batch) {
+        Batch rows = batch;
+        for (int i = 0; i < offers.size() && rows.size() > 0; i++) {
+            rows = offers.get(i).filter.apply(rows, rows.column(offers.get(i).column));
+        }
+        return rows;
+    }
+
+    private static Batch compact(Batch batch) {
+        int[] sources = new int[batch.size()];
+        Arrays.setAll(sources, batch::position);
+        Batch dense = Batch.of(new ColumnVector[batch.columnCount()], batch.size());
+        Arrays.setAll(dense.columns(), column -> batch.column(column).gather(sources, dense));
+        return dense;
+    }
+
+    private static long heapBytes(Batch batch, List<SqlType> types) {
+        long bytes = (long) Long.BYTES * (batch.positions() + 4) * (batch.columnCount() + 1);
+        for (int column = 0; column < types.size(); column++) {
+            if (batch.column(column) instanceof ObjectVector objects) {
+                for (int row = 0; row < batch.size(); row++) {
+                    Object value = objects.get(batch.position(row));
+                    bytes += value == null ? 0 : types.get(column).heapBytes(value);
+                }
+            }
+        }
+        return bytes;
+    }
+}
