@@ -46,6 +46,11 @@ public final class BatchCursor implements Operator {
         row++;
     }
 
+    /** Consumes at least the current row, and copies rows of the current batch until they have reached a size. */
+    public void copyTo(BatchBuilder target, long maxBytes) {
+        row += target.addAll(batch, row, maxBytes);
+    }
+
     @Override
     public @Nullable Batch next() {
         return next(Integer.MAX_VALUE);

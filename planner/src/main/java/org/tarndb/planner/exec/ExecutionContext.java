@@ -26,6 +26,7 @@ import org.tarndb.storage.catalog.IndexFill;
 import org.tarndb.storage.catalog.IndexState;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.env.Entropy;
+import org.tarndb.storage.env.WorkerPool;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -177,6 +178,30 @@ public final class ExecutionContext implements PooledContext {
         bindings.parallelism = parallelism;
     }
 
+    /** See {@link Parallelism#canSplitInput}. */
+    public boolean canSplitInput(Plan input) {
+        return bindings.parallelism != null && bindings.parallelism.canSplitInput(input, this);
+    }
+
+    /** Runs an action for each number below a count, on several threads. The action must not use this context. */
+    public void forEachInParallel(int count, IntConsumer action) {
+        Parallelism workers = bindings.parallelism;
+        if (workers == null) {
+            IntStream.range(0, count).forEach(action);
+            return;
+        }
+        try (WorkerPool.Tasks<Integer> tasks = workers.pool().newTasks(workers.maxWorkers())) {
+            IntStream.range(0, count)
+                    .forEach(number -> tasks.submit(() -> {
+                        action.accept(number);
+                        return number;
+                    }));
+            while (tasks.pendingCount() > 0) {
+                tasks.take();
+            }
+        }
+    }
+
     /** Starts to record the tables that this context opens, which later workers may then read. */
     void prepareWorkers() {
         openTables = openTables == null ? IdMap.empty() : openTables;
@@ -191,15 +216,15 @@ public final class ExecutionContext implements PooledContext {
      * Runs a worker's task in any thread. The task fails if it needs anything that the leader had not prepared when it
      * created this context. Afterwards, only the leader's thread may use the context.
      */
-    void runDetached(Runnable task) {
+    void runDetached(long memoryLimitBytes, Runnable task) {
         isDetached = true;
-        memory.setMaySpill(false);
+        memory.setWorkerLimit(memoryLimitBytes);
         try (Profile own = bindings.profile == null ? null : bindings.profile.forWorker()) {
             bindings.profile = own;
             task.run();
         } finally {
             isDetached = false;
-            memory.setMaySpill(true);
+            memory.setWorkerLimit(0);
         }
     }
 

@@ -5,6 +5,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.expr.CompiledExpr;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
+import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.vector.Batch;
 
 /** A node that keeps the input rows for which a condition is TRUE. */
@@ -38,6 +39,13 @@ public record Filter(Plan input, CompiledExpr condition, double estimatedRows) i
                     }
                 }
                 return null;
+            }
+
+            @Override
+            public void offerFilter(int column, RuntimeFilter filter) {
+                if (!Exprs.isVolatile(condition.source())) {
+                    source.offerFilter(column, filter);
+                }
             }
 
             @Override

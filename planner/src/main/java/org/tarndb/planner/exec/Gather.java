@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.exec.RuntimeFilter.Offer;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.planner.vector.ObjectVector;
@@ -28,7 +29,7 @@ import org.tarndb.txn.memory.Reservation;
  */
 final class Gather implements Operator {
     private static final long MIN_TASK_BYTES = 256 << 10;
-    private static final long MAX_TASK_BYTES = 8 << 20;
+    private static final long MAX_OUTPUT_BYTES = 16 << 20;
 
     /** The pending tasks may hold this fraction of an operator's memory. */
     private static final int MEMORY_DIVISOR = 4;
@@ -48,12 +49,14 @@ final class Gather implements Operator {
     private boolean isStarted;
     private List<Morsel> morsels = List.of();
     private int nextMorsel;
+
+    /** Halved when a task fails, which leaves more memory for each and limits the wasted work. Grows with each morsel. */
+    private long maxPending = Integer.MAX_VALUE;
+
     private WorkerPool.@Nullable Tasks<Task> tasks;
 
     /** The source of the current morsel's rows. */
     private @Nullable Operator current;
-
-    private record Offer(int column, RuntimeFilter filter) {}
 
     Gather(Plan plan, Operator operator, long morselRows, Parallelism parallelism, ExecutionContext context) {
         this.plan = plan;
@@ -89,7 +92,7 @@ final class Gather implements Operator {
             Batch batch = current == null ? null : current.next();
             if (batch != null) {
                 // A worker may have seen an older state of a filter, which must not show in the rows.
-                batch = morsels.isEmpty() ? batch : applyOffers(batch);
+                batch = morsels.isEmpty() ? batch : Offer.applyAll(offers, batch);
                 if (batch.size() > 0) {
                     return batch;
                 }
@@ -122,9 +125,10 @@ final class Gather implements Operator {
             tasks = parallelism.pool().newTasks(parallelism.maxWorkers());
         }
         WorkerPool.Tasks<Task> queue = tasks;
-        long window = queue == null ? 0 : Math.min(queue.window(), bufferBytes / MIN_TASK_BYTES);
+        long window =
+                queue == null ? 0 : Math.min(Math.min(queue.window(), maxPending++), bufferBytes / MIN_TASK_BYTES);
         while (queue != null && window > 1 && pending.size() < window && nextMorsel < morsels.size()) {
-            Task task = new Task(morsels.get(nextMorsel++), Math.min(MAX_TASK_BYTES, bufferBytes / window));
+            Task task = new Task(morsels.get(nextMorsel++), bufferBytes / window);
             pending.add(task);
             queue.submit(task::run);
         }
@@ -137,6 +141,7 @@ final class Gather implements Operator {
             task.worker.reportRowsRead();
             return pending.remove();
         }
+        maxPending = Math.min(maxPending, window) / 2;
         pending.remove();
         task.discard();
         return context.openInBulk(task.morsel);
@@ -159,7 +164,7 @@ final class Gather implements Operator {
             task.discard();
         }
         Profile profile = context.profile();
-        if (profile != null && !morsels.isEmpty()) {
+        if (profile != null && morsels.size() > 1) {
             profile.onGather(plan, morsels.size(), tasks == null ? 0 : tasks.peakWorkers());
         }
         isStarted = true;
@@ -187,7 +192,7 @@ final class Gather implements Operator {
 
         Task run() {
             try {
-                worker.runDetached(this::compute);
+                worker.runDetached(maxBytes, this::compute);
                 isUsable = true;
             } catch (RuntimeException | VirtualMachineError e) {
                 stored.clear(); // The statement's thread repeats the morsel, and reports the error if it recurs.
@@ -200,7 +205,7 @@ final class Gather implements Operator {
             rest = rows;
             List<SqlType> types = plan.outputTypes();
             Reservation memory = worker.memory().newReservation();
-            for (long bytes = 0; bytes < maxBytes; ) {
+            for (long bytes = 0; bytes < Math.min(MAX_OUTPUT_BYTES, maxBytes / 2); ) {
                 Batch batch = rows.next();
                 if (batch == null) {
                     rest = null;
@@ -211,7 +216,7 @@ final class Gather implements Operator {
                     bytes = summary.add(batch);
                     continue;
                 }
-                batch = applyOffers(batch);
+                batch = Offer.applyAll(offers, batch);
                 if (batch.size() > 0) {
                     batch = batch.size() < batch.positions() / 2 ? compact(batch) : batch;
                     stored.add(batch);
@@ -240,14 +245,6 @@ final class Gather implements Operator {
             }
             worker.memory().close();
         }
-    }
-
-    private Batch applyOffers(Batch batch) {
-        Batch rows = batch;
-        for (int i = 0; i < offers.size() && rows.size() > 0; i++) {
-            rows = offers.get(i).filter.apply(rows, rows.column(offers.get(i).column));
-        }
-        return rows;
     }
 
     private static Batch compact(Batch batch) {

@@ -11,4 +11,7 @@ public interface Parallelism {
 
     /** Returns the number of rows that each morsel of a node reads from its table, or 0 if it is not to be split. */
     long morselRows(Plan plan, ExecutionContext context);
+
+    /** Returns whether an input of a union may be opened ahead of its turn and split. */
+    boolean canSplitInput(Plan input, ExecutionContext context);
 }

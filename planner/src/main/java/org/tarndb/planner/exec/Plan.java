@@ -51,8 +51,13 @@ public interface Plan {
 
     /** Opens this node for a reader that needs all of its rows, whatever limit that reader has itself. */
     default Operator openForAllRows(ExecutionContext context) {
+        return openFor(Long.MAX_VALUE, context);
+    }
+
+    /** Opens this node with a {@linkplain ExecutionContext#rowGoal row goal}. */
+    default Operator openFor(long rows, ExecutionContext context) {
         long goal = context.rowGoal();
-        context.setRowGoal(Long.MAX_VALUE);
+        context.setRowGoal(rows);
         try {
             return open(context);
         } finally {

@@ -1,14 +1,27 @@
 package org.tarndb.planner.exec;
 
+import java.util.List;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
 
 /**
  * A test on one column that an operator derives during execution, such as the threshold of a top-N sort. A scan can
- * apply it before it decodes other columns.
+ * apply it before it decodes other columns. Thread-safe.
  */
 @FunctionalInterface
 public interface RuntimeFilter {
     /** Returns the rows that may affect the operator's result. */
     Batch apply(Batch rows, ColumnVector column);
+
+    /** A filter that an operator has been offered for one of its columns. */
+    record Offer(int column, RuntimeFilter filter) {
+        /** Returns the rows that pass all filters. */
+        public static Batch applyAll(List<Offer> offers, Batch batch) {
+            Batch rows = batch;
+            for (int i = 0; i < offers.size() && rows.size() > 0; i++) {
+                rows = offers.get(i).filter.apply(rows, rows.column(offers.get(i).column));
+            }
+            return rows;
+        }
+    }
 }

@@ -91,6 +91,19 @@ public abstract sealed class ColumnVector permits BooleanVector, LongVector, Dou
         }
     }
 
+    /** Behaves like {@link #copy} for consecutive rows of a batch, which go to consecutive positions. */
+    public final void copyRows(int position, ColumnVector source, Batch rows, int firstRow, int count) {
+        if (source.nulls == null && source.array() instanceof long[] from && array() instanceof long[] to) {
+            for (int i = 0; i < count; i++) {
+                to[position + i] = from[rows.position(firstRow + i)];
+            }
+        } else {
+            for (int i = 0; i < count; i++) {
+                copy(position + i, source, rows.position(firstRow + i));
+            }
+        }
+    }
+
     /** Returns a copy with a larger capacity. */
     public final ColumnVector grow(int newCapacity) {
         ColumnVector copy = newVector(newCapacity);
@@ -102,6 +115,11 @@ public abstract sealed class ColumnVector permits BooleanVector, LongVector, Dou
     public final ColumnVector gather(int[] sources, Batch target) {
         ColumnVector result = newVector(target.positions());
         if (nulls == null && array() instanceof long[] from && result.array() instanceof long[] to) {
+            for (int row = 0; row < target.size(); row++) {
+                int position = target.position(row);
+                to[position] = from[sources[position]];
+            }
+        } else if (nulls == null && array() instanceof Object[] from && result.array() instanceof Object[] to) {
             for (int row = 0; row < target.size(); row++) {
                 int position = target.position(row);
                 to[position] = from[sources[position]];

@@ -31,7 +31,8 @@ import org.tarndb.conformance.Query.Value;
  * <p>Each seed creates one database and compares 500 queries. Tarn runs each query with literals and with parameters,
  * and each statement with several sets of values, so that it reuses plans. Select seeds with {@code -DfirstSeed} and
  * {@code -Dseeds}. The directory {@code target/random-queries} receives a script for each seed that fails, and the
- * counts of the queries and of the operators in a sample of their plans.
+ * counts of the queries and of the operators in a sample of their plans. Odd seeds, or all with
+ * {@code -Dparallel=true}, force parallel execution.
  */
 @Tag("interop")
 class RandomQueryTest {
@@ -80,6 +81,9 @@ class RandomQueryTest {
             if (seed % 8 == 0 || seed % 8 == 3) {
                 // Makes the operators spill.
                 runOnTarn(databases, "SET work_mem = '" + (seed % 4 == 0 ? "300B" : "16kB") + "'");
+            }
+            if (seed % 2 == 1 || Boolean.getBoolean("parallel")) {
+                runOnTarn(databases, "SET debug_parallel_query = on");
             }
             if (seed % 5 == 2) {
                 enablePolicies(databases, new Random(seed));

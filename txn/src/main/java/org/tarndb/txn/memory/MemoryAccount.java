@@ -200,9 +200,15 @@ public final class MemoryAccount {
      * therefore leaves a third of what it found to the operators that start later.
      */
     long operatorShareBytes() {
-        long free = Math.min(limitBytes / 2, limitBytes - transactionBytes.get()) - queryBytes.get();
-        return Math.max(MIN_OPERATOR_BYTES, 2 * Math.min(free, freeWorkBytes()));
+        return Math.max(MIN_OPERATOR_BYTES, 2 * freeQueryBytes());
     }
+
+    /** Returns the memory that queries may still take without exceeding their half of the pool. It can be negative. */
+    long freeQueryBytes() {
+        long free = Math.min(limitBytes / 2, limitBytes - transactionBytes.get()) - queryBytes.get();
+        return Math.min(free, freeWorkBytes());
+    }
+
     /**
      * Returns the query memory that competes with transactions and history. Queries cannot displace more than half of
      * the pool.

@@ -18,7 +18,9 @@ public final class QueryMemory implements AutoCloseable {
     private @Nullable QueryMemory whole;
 
     private long partBytes;
-    private boolean maySpill = true;
+
+    /** The limit of a part while a worker uses it, and otherwise 0. */
+    private long workerLimitBytes;
 
     QueryMemory(SessionMemory session, MemoryAccount account, long operatorLimitBytes) {
         this.session = session;
@@ -33,12 +35,22 @@ public final class QueryMemory implements AutoCloseable {
         return part;
     }
 
-    /** Sets whether {@link #files} is available. Only the statement's own thread may use temporary files. */
-    public void setMaySpill(boolean allowed) {
-        maySpill = allowed;
+    /**
+     * Restricts a part while a worker uses it, so that the worker cannot make any statement run out of memory. Spilling,
+     * exceeding the limit, or using memory that the pool cannot spare then throws {@link IllegalStateException}.
+     *
+     * @param bytes the limit, or 0 to lift the restrictions
+     */
+    public void setWorkerLimit(long bytes) {
+        workerLimitBytes = bytes;
     }
 
     void add(long change) {
+        if (workerLimitBytes > 0
+                && change > 0
+                && change > Math.min(workerLimitBytes - partBytes, account.freeQueryBytes())) {
+            throw new IllegalStateException("a worker needs too much memory");
+        }
         usage().add(change);
         partBytes += change;
     }
@@ -58,7 +70,7 @@ public final class QueryMemory implements AutoCloseable {
 
     /** Returns the location for the statement's temporary files. */
     public SortFiles files() {
-        if (!maySpill) {
+        if (workerLimitBytes > 0) {
             throw new IllegalStateException("a worker cannot spill");
         }
         return usage().group;

@@ -38,6 +38,11 @@ public final class Reservation {
         }
         bytes = newBytes;
     }
+    /** Returns the amount that the owner may add before it must check {@link #isExhausted} again. */
+    public long stepBytes() {
+        return Math.min(STEP_BYTES, query.operatorLimitBytes() - bytes);
+    }
+
     /** Returns whether the owner must stop growing and spill. */
     public boolean isExhausted() {
         return exceedsShare || bytes > query.operatorLimitBytes();

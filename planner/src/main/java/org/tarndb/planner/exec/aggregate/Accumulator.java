@@ -2,6 +2,7 @@ package org.tarndb.planner.exec.aggregate;
 
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
+import org.tarndb.storage.type.SqlType;
 
 /** The running state of one aggregate function for all groups. Groups are numbered from 0. Not thread-safe. */
 public abstract class Accumulator {
@@ -60,6 +61,15 @@ public abstract class Accumulator {
 
     /** Writes the result for a group to a vector position. */
     public abstract void writeResult(int group, ColumnVector destination, int position);
+
+    /** Returns the results of consecutive groups, which have the specified type. */
+    ColumnVector results(int firstGroup, int count, SqlType type) {
+        ColumnVector results = ColumnVector.of(type.representation(), count);
+        for (int i = 0; i < count; i++) {
+            writeResult(firstGroup + i, results, i);
+        }
+        return results;
+    }
 
     /** Releases any buffered rows. */
     public void release() {}

@@ -174,9 +174,10 @@ public final class Accumulators {
 
         @Override
         void addAll(Batch rows, ColumnVector[] arguments, int[] groups) {
+            boolean hasNulls = arguments.length > 1 || (arguments.length == 1 && arguments[0].mayHaveNulls());
             for (int row = 0; row < rows.size(); row++) {
                 int position = rows.position(row);
-                counts[groups[position]] += weight(arguments, position);
+                counts[groups[position]] += hasNulls ? weight(arguments, position) : 1;
             }
         }
 

@@ -1,6 +1,7 @@
 package org.tarndb.planner.exec.aggregate;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.Supplier;
@@ -12,9 +13,12 @@ import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.Reducer;
+import org.tarndb.planner.exec.RuntimeFilter;
+import org.tarndb.planner.exec.RuntimeFilter.Offer;
 import org.tarndb.planner.exec.sort.SortKey;
 import org.tarndb.planner.exec.sort.SortedChunks;
 import org.tarndb.planner.vector.Batch;
+import org.tarndb.storage.type.Representation;
 import org.tarndb.storage.type.SqlType;
 
 /**
@@ -99,16 +103,22 @@ public record Aggregate(
 
     /** An operator that aggregates all grouping sets in one pass over the input and then emits each set in turn. */
     private static final class AggregateOperator implements Operator {
+        private final Aggregate plan;
         private final ExecutionContext context;
         private final Operator input;
         private final Deque<GroupTable> tables = new ArrayDeque<>();
         private final BatchBuilder output;
+
+        /** The filters on the input. It may apply them to only some rows, which would leave incomplete groups. */
+        private final List<Offer> offers = new ArrayList<>();
+
         private boolean inputConsumed;
 
         /** Whether the morsels have had so few groups that merging them is cheaper than adding their rows. */
         private boolean hasFewGroups = true;
 
         AggregateOperator(Aggregate plan, Supplier<Operator> input, ExecutionContext context) {
+            this.plan = plan;
             this.context = context;
             this.output = new BatchBuilder(plan.outputTypes());
             for (List<Integer> set : plan.groupingSets()) {
@@ -125,12 +135,29 @@ public record Aggregate(
                 readInput();
             }
             context.cancellation().throwIfCancelled();
+            Batch whole = tables.isEmpty() ? null : tables.element().emitBatch();
+            if (whole != null) {
+                return whole;
+            }
             while (!output.isFull() && !tables.isEmpty()) {
                 if (!tables.element().emit(output)) {
                     tables.remove().close();
                 }
             }
             return output.buildOrNull();
+        }
+
+        /** Lets the input omit whole groups. Only longs are certain to look alike to the filter if they are equal. */
+        @Override
+        public void offerFilter(int column, RuntimeFilter filter) {
+            if (column < plan.groupColumns().size()
+                    && plan.groupingSets().size() == 1
+                    && plan.groupingSets().get(0).contains(column)
+                    && plan.outputTypes().get(column).representation() == Representation.LONG
+                    && Lists.allMatch(plan.calls(), call -> call.transition() == null)) {
+                offers.add(new Offer(plan.groupColumns().get(column), filter));
+                input.offerFilter(plan.groupColumns().get(column), filter);
+            }
         }
 
         private boolean canMerge() {
@@ -148,10 +175,11 @@ public record Aggregate(
 
             @Override
             public long add(Batch batch) {
-                rows += batch.size();
+                Batch kept = Offer.applyAll(offers, batch);
+                rows += kept.size();
                 long bytes = 0;
                 for (GroupTable part : parts) {
-                    part.add(batch);
+                    part.add(kept);
                     bytes += part.bytes();
                 }
                 return bytes;
@@ -176,9 +204,10 @@ public record Aggregate(
         private void readInput() {
             input.offerReducer(worker -> hasFewGroups && canMerge() ? new PartialGroups(worker) : null);
             for (Batch batch; (batch = input.next()) != null; ) {
+                Batch kept = Offer.applyAll(offers, batch);
                 for (GroupTable table : tables) {
                     context.cancellation().throwIfCancelled();
-                    table.add(batch);
+                    table.add(kept);
                 }
             }
             input.close();

@@ -92,8 +92,8 @@ final class GroupTable implements AutoCloseable {
     void merge(GroupTable part) {
         int[] groupOf = new int[part.groups()];
         int before = keys.size();
-        for (int group = 0; columns.length > 0 && group < groupOf.length; group++) {
-            groupOf[group] = keys.add(part.keys.keys(), group);
+        if (columns.length > 0) {
+            keys.addAll(Batch.of(part.keys.keys(), groupOf.length), 0, groupOf.length, groupOf);
         }
         memory.add((keys.size() - before) * STATE_BYTES * states.size());
         for (int i = 0; i < states.size(); i++) {
@@ -116,18 +116,24 @@ final class GroupTable implements AutoCloseable {
     }
     /** Stores the group number of each row by vector position. Returns the rows whose group is in memory. */
     private Batch assignGroups(Batch batch, int[] groupOf) {
-        ColumnVector[] key = batch.project(columns).columns();
+        Batch keyRows = batch.project(columns);
+        ColumnVector[] key = keyRows.columns();
         int before = keys.size();
-        for (int row = 0; row < batch.size(); row++) {
+        int row = 0;
+        while (row < batch.size() && (overflow == null || isBounded)) {
             // Partitions lose the order, which matters only in a chunk of one batch.
-            if (overflow == null
-                    && !isBounded
+            if (!isBounded
                     && memory.isExhausted()
                     && (before > 0 || plan.presorted().isEmpty())) {
                 overflow = new HashPartitions(inputTypes, context);
+            } else {
+                int end = (int) Math.min(batch.size(), row + Math.max(1, memory.stepBytes() / STATE_BYTES));
+                keys.addAll(keyRows, row, end, groupOf);
+                row = end;
             }
-            int position = batch.position(row);
-            groupOf[position] = overflow == null || isBounded ? keys.add(key, position) : keys.find(key, position);
+        }
+        for (; row < batch.size(); row++) {
+            groupOf[batch.position(row)] = keys.find(key, batch.position(row));
         }
         memory.add((keys.size() - before) * STATE_BYTES * states.size());
         if (overflow == null || isBounded) {
@@ -137,17 +143,52 @@ final class GroupTable implements AutoCloseable {
                 batch.filter(position -> groupOf[position] == KeyTable.ABSENT), position -> keys.hash(key, position));
         return batch.filter(position -> groupOf[position] != KeyTable.ABSENT);
     }
+    /**
+     * Returns the next groups if there are enough in memory to fill a batch and their results can be computed column by
+     * column, and otherwise null. No rows can be added afterward.
+     */
+    @Nullable
+    Batch emitBatch() {
+        if (groups() - nextGroup < Batch.CAPACITY
+                || memory.bytes() / groups() > Batch.MAX_BYTES / Batch.CAPACITY
+                || set.size() < plan.groupColumns().size()
+                || states.size() < plan.calls().size()
+                || !Lists.allMatch(states, state -> state.accumulator.mergesExactly())) {
+            return null;
+        }
+        startEmitting();
+        int[] groups = new int[Batch.CAPACITY];
+        Arrays.setAll(groups, i -> nextGroup + i);
+        ColumnVector[] output = new ColumnVector[set.size() + states.size()];
+        Batch batch = Batch.of(output, groups.length);
+        for (int i = 0; i < set.size(); i++) {
+            output[set.get(i)] = keys.keys()[i].gather(groups, batch);
+        }
+        for (int i = 0; i < states.size(); i++) {
+            output[set.size() + i] = states.get(i)
+                    .accumulator
+                    .results(nextGroup, groups.length, plan.calls().get(i).type());
+        }
+        nextGroup += groups.length;
+        return batch;
+    }
+
+    private void startEmitting() {
+        isBounded = true;
+        if (nextGroup == 0) {
+            for (CallState state : states) {
+                state.finish();
+            }
+        }
+    }
+
     /** Adds the next group to the output, or returns false if there is none. No rows can be added afterward. */
     boolean emit(BatchBuilder output) {
         isBounded = true;
         if (nextGroup == groups() && !loadPartition()) {
             return false;
         }
-        if (nextGroup == 0) {
-            for (CallState state : states) {
-                state.finish();
-            }
-        }
+        startEmitting();
         int column = 0;
         for (; column < plan.groupColumns().size(); column++) {
             int key = set.indexOf(column);

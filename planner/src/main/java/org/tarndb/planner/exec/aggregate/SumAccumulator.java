@@ -57,14 +57,6 @@ abstract class SumAccumulator extends Accumulator {
     }
 
     @Override
-    final void addAll(Batch rows, ColumnVector[] arguments, int[] groups) {
-        for (int row = 0; row < rows.size(); row++) {
-            int position = rows.position(row);
-            add(arguments, position, groups[position]);
-        }
-    }
-
-    @Override
     public void clear(int group) {
         counts[group] = 0;
     }
@@ -102,6 +94,8 @@ abstract class SumAccumulator extends Accumulator {
      * change its scale.
      */
     private static final class ExactSum extends SumAccumulator {
+        private static final long UNSCALED_LIMIT = 1_000_000_000_000_000_000L;
+
         private long[] sums = new long[0];
         private byte[] scales = new byte[0];
         private @Nullable Object[] carried = new @Nullable Object[0];
@@ -129,14 +123,65 @@ abstract class SumAccumulator extends Accumulator {
             }
         }
 
+        @Override
+        void addAll(Batch rows, ColumnVector[] arguments, int[] groups) {
+            ColumnVector vector = arguments[0];
+            if (vector instanceof LongVector longs) {
+                addAll(rows, longs.values(), vector.nulls(), 0, groups);
+            } else if (vector instanceof DecimalVector decimals) {
+                addAll(rows, decimals.values(), vector.nulls(), decimals.scale(), groups);
+            } else {
+                super.addAll(rows, arguments, groups);
+            }
+        }
+
+        private void addAll(Batch rows, long[] values, boolean @Nullable [] nulls, int scale, int[] groups) {
+            for (int row = 0; row < rows.size(); row++) {
+                int position = rows.position(row);
+                if (nulls == null || !nulls[position]) {
+                    addUnscaled(groups[position], values[position], scale);
+                    counts[groups[position]]++;
+                }
+            }
+        }
+
         private void addUnscaled(int group, long value, int scale) {
             long sum = sums[group] + value;
             if (scale != scales[group] || ((sums[group] ^ sum) & (value ^ sum)) < 0) {
-                carry(group, BigDecimal.valueOf(sums[group], scales[group]));
-                scales[group] = (byte) scale;
+                restart(group, scale);
                 sum = value;
             }
             sums[group] = sum;
+        }
+
+        private void restart(int group, int scale) {
+            if (sums[group] != 0 || scales[group] > scale) {
+                carry(group, BigDecimal.valueOf(sums[group], scales[group]));
+            }
+            scales[group] = (byte) scale;
+        }
+
+        /** Leaves the sums unboxed if all of them are small and have the same scale. */
+        @Override
+        ColumnVector results(int firstGroup, int count, SqlType type) {
+            boolean isDecimal = type.equals(SqlType.NUMERIC);
+            int scale = isDecimal ? scales[firstGroup] : 0;
+            boolean fits = call.function() == AggregateFunction.SUM && (isDecimal || type.equals(SqlType.BIGINT));
+            for (int group = firstGroup; fits && group < firstGroup + count; group++) {
+                fits = counts[group] > 0
+                        && carried[group] == null
+                        && scales[group] == scale
+                        && sums[group] > -UNSCALED_LIMIT
+                        && sums[group] < UNSCALED_LIMIT;
+            }
+            if (!fits) {
+                return super.results(firstGroup, count, type);
+            }
+            ColumnVector results = isDecimal ? new DecimalVector(count, scale) : new LongVector(count);
+            long[] values =
+                    results instanceof DecimalVector decimals ? decimals.values() : ((LongVector) results).values();
+            System.arraycopy(sums, firstGroup, values, 0, count);
+            return results;
         }
 
         private void carry(int group, @Nullable Object value) {
@@ -158,7 +203,9 @@ abstract class SumAccumulator extends Accumulator {
         void merge(int target, Accumulator other, int source) {
             super.merge(target, other, source);
             ExactSum from = (ExactSum) other;
-            addUnscaled(target, from.sums[source], from.scales[source]);
+            if (from.counts[source] > 0) {
+                addUnscaled(target, from.sums[source], from.scales[source]);
+            }
             carry(target, from.carried[source]);
         }
 
@@ -202,6 +249,17 @@ abstract class SumAccumulator extends Accumulator {
                 double deviation = value * (counts[group] + 1) - sums[group];
                 if (Double.isInfinite(deviation * deviation) && Double.isFinite(sums[group])) {
                     throw ArithmeticErrors.overflow("avg", call.type());
+                }
+            }
+        }
+
+        @Override
+        void addAll(Batch rows, ColumnVector[] arguments, int[] groups) {
+            for (int row = 0; row < rows.size(); row++) {
+                int position = rows.position(row);
+                if (!arguments[0].isNull(position)) {
+                    addValue(arguments[0], position, groups[position]);
+                    counts[groups[position]]++;
                 }
             }
         }

@@ -236,14 +236,8 @@ public record Correlate(Plan left, Plan right, JoinKind kind, int correlationId,
 
         private BatchCursor openRight() {
             matched = false;
-            long outerGoal = context.rowGoal();
-            context.setRowGoal(rightGoal);
-            try {
-                right = new BatchCursor(plan.right.open(context));
-                return right;
-            } finally {
-                context.setRowGoal(outerGoal);
-            }
+            right = new BatchCursor(plan.right.openFor(rightGoal, context));
+            return right;
         }
 
         /** Adds the next match of the current left row, or finishes the row. */

@@ -123,10 +123,12 @@ final class JoinOperator implements Operator {
 
     /** Lets the scans below the left input drop the rows that have no match. */
     private void offerKeyFilter() {
-        if (join.keys().size() == 1 && !join.kind().emitsUnmatchedLeft()) {
-            HashJoin.Key key = join.keys().get(0);
-            if (join.type(key).acceptsUnchanged(join.leftTypes().get(key.left()))) {
-                left.offerFilter(key.left(), table::selectMatches);
+        for (int i = 0; i < join.keys().size() && !join.kind().emitsUnmatchedLeft(); i++) {
+            HashJoin.Key key = join.keys().get(i);
+            RuntimeFilter filter =
+                    join.type(key).acceptsUnchanged(join.leftTypes().get(key.left())) ? table.keyFilter(i) : null;
+            if (filter != null) {
+                left.offerFilter(key.left(), filter);
             }
         }
     }

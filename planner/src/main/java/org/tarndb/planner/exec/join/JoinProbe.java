@@ -55,7 +55,10 @@ final class JoinProbe implements Operator {
     private @Nullable RowSpool currentPass;
 
     private @Nullable Batch leftBatch;
-    private ColumnVector[] leftKeys = {};
+
+    /** The first candidate for each position of {@link #leftBatch}. */
+    private int[] firstRows = {};
+
     private BooleanVector leftMatched = new BooleanVector(0);
     private int leftRow;
     /** The right row at which to resume the current left row, or NONE. */
@@ -126,7 +129,9 @@ final class JoinProbe implements Operator {
             context.cancellation().throwIfCancelled();
             Batch current = leftBatch == null ? nextLeft() : leftBatch;
             Batch result;
-            if (current != null) {
+            if (current != null && leftRow == 0 && (result = joinInPlace(current)) != null) {
+                leftBatch = null;
+            } else if (current != null) {
                 collectPairs(current);
                 result = pairs > 0 ? matchPairs(current) : finish(current);
             } else {
@@ -139,6 +144,40 @@ final class JoinProbe implements Operator {
                 return result;
             }
         }
+    }
+
+    /**
+     * Joins a whole batch without copying its columns, if each row needs only its first candidate. Returns null
+     * otherwise, or if the result would waste most of its positions.
+     */
+    private @Nullable Batch joinInPlace(Batch batch) {
+        if (join.condition() != null
+                || nextPass != null
+                || currentPass != null
+                || (kind.outputsRight() && (kind != JoinKind.INNER || !table.isUnique()))) {
+            return null;
+        }
+        int[] selection = new int[batch.size()];
+        int count = 0;
+        int keepsMatches = kind.emitsUnmatchedLeft() ? 0 : 1;
+        for (int row = 0; row < selection.length; row++) {
+            int position = batch.position(row);
+            selection[count] = position;
+            count += (firstRows[position] >>> (Integer.SIZE - 1)) ^ keepsMatches; // NONE is negative.
+        }
+        Batch kept = batch.select(selection, count);
+        if (!kind.outputsRight() || count == 0) {
+            return kept;
+        } else if (count < batch.positions() / 2) {
+            return null;
+        }
+        int width = join.leftTypes().size();
+        ColumnVector[] stored = table.rows().columns();
+        ColumnVector[] columns = Arrays.copyOf(batch.columns(), width + stored.length);
+        for (int c = 0; c < stored.length; c++) {
+            columns[width + c] = stored[c].gather(firstRows, kept);
+        }
+        return kept.withColumns(columns);
     }
 
     private boolean startNextPass() {
@@ -165,7 +204,7 @@ final class JoinProbe implements Operator {
         int flag = join.leftTypes().size();
         leftMatched = currentPass == null ? new BooleanVector(batch.positions()) : (BooleanVector) batch.column(flag);
         leftBatch = currentPass == null ? batch : batch.withoutColumn(flag);
-        leftKeys = table.leftKeys(batch, context);
+        firstRows = table.firstRows(batch, context);
         leftRow = 0;
         return leftBatch;
     }
@@ -178,7 +217,7 @@ final class JoinProbe implements Operator {
         pairs = 0;
         while (leftRow < batch.size() && pairs < maxPairs) {
             int position = batch.position(leftRow);
-            int row = candidate == JoinTable.NONE ? table.first(leftKeys, position) : candidate;
+            int row = candidate == JoinTable.NONE ? firstRows[position] : candidate;
             if (needsOneMatch && row != JoinTable.NONE && (matched[position] || join.condition() == null)) {
                 matched[position] = true;
                 row = JoinTable.NONE;

@@ -14,6 +14,7 @@ import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Logical;
 import org.tarndb.planner.function.ComparisonType;
 import org.tarndb.planner.function.Intrinsic;
+import org.tarndb.storage.type.Representation;
 import org.tarndb.storage.type.SqlType;
 
 /** The definition of a hash join, or of a nested loop join if there are no keys.
@@ -62,6 +63,16 @@ record JoinSpec(
     ComparisonType type(HashJoin.Key key) {
         return ComparisonType.of(leftTypes.get(key.left()), rightTypes.get(key.right()));
     }
+    /** Returns whether a key compares the longs of its right column unchanged, and never matches NULL. */
+    boolean comparesRightLongs(HashJoin.Key key) {
+        SqlType right = rightTypes.get(key.right());
+        return !key.nullsMatch()
+                && right.representation() == Representation.LONG
+                && leftTypes.get(key.left()).representation() == Representation.LONG
+                && type(key).representation() == Representation.LONG
+                && type(key).acceptsUnchanged(right);
+    }
+
     /** Returns the same join for left rows that end with a row number. */
     JoinSpec withRowNumber() {
         return new JoinSpec(

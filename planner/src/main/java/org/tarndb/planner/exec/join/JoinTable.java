@@ -3,17 +3,20 @@ package org.tarndb.planner.exec.join;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.collect.Lists;
 import org.tarndb.planner.exec.BatchBuilder;
 import org.tarndb.planner.exec.BatchCursor;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.KeyTable;
+import org.tarndb.planner.exec.RuntimeFilter;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.CompiledExpr;
 import org.tarndb.planner.expr.ExprCompiler;
 import org.tarndb.planner.function.ComparisonType;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
+import org.tarndb.planner.vector.LongVector;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.memory.Reservation;
 
@@ -24,9 +27,17 @@ final class JoinTable {
     private static final int INITIAL_ROWS = 16;
     private static final int LINK_BYTES = 4 * Integer.BYTES;
 
+    /** The size of a {@link LongIndex} and a {@link KeyBitmap} for each row. */
+    private static final int INDEX_BYTES = 48;
+
     private final List<CompiledExpr> leftKeys = new ArrayList<>();
     private final List<CompiledExpr> rightKeys = new ArrayList<>();
     private final boolean[] nullsMatch;
+
+    /** The right columns of the key if they are longs that a {@link LongIndex} can compare, and otherwise null. */
+    private final int @Nullable [] longColumns;
+
+    private @Nullable LongIndex index;
     private final ExecutionContext context;
     private final Reservation memory;
     private final BatchBuilder rows;
@@ -55,6 +66,9 @@ final class JoinTable {
             leftKeys.add(compileKey(key.left(), join.leftTypes(), join.type(key)));
             rightKeys.add(compileKey(key.right(), join.rightTypes(), join.type(key)));
         }
+        int[] columns = new int[nullsMatch.length];
+        Arrays.setAll(columns, i -> join.keys().get(i).right());
+        this.longColumns = Lists.allMatch(join.keys(), join::comparesRightLongs) ? columns : null;
     }
 
     private static CompiledExpr compileKey(int column, List<SqlType> types, ComparisonType type) {
@@ -64,16 +78,26 @@ final class JoinTable {
     void load(BatchCursor right) {
         clear();
         while (!memory.isExhausted() && right.hasRow()) {
-            loadBatch(right);
+            if (longColumns == null) {
+                loadBatch(right, rightKeys(right.batch()));
+            } else {
+                context.cancellation().throwIfCancelled();
+                right.copyTo(rows, memory.stepBytes());
+                memory.resize(rows.bytes() + (long) rows.size() * (longColumns.length == 0 ? 1 : INDEX_BYTES));
+            }
+        }
+        if (longColumns != null && longColumns.length > 0) {
+            index = new LongIndex(rows.view().project(longColumns), context.cancellation());
+            links = index.links;
         }
     }
 
-    /** Adds the rest of the current batch, or as much as fits. Returns whether there is memory for more. */
-    boolean loadBatch(BatchCursor right) {
-        return loadBatch(right, rightKeys(right.batch()));
-    }
-
-    /** Loads like {@link #loadBatch(BatchCursor)}, with keys that the caller has computed for the batch. */
+    /**
+     * Adds the rest of the current batch, or as much as fits, to a table that is not filled by {@link #load}.
+     *
+     * @param key the keys of the batch
+     * @return whether there is memory for more
+     */
     boolean loadBatch(BatchCursor right, ColumnVector[] key) {
         context.cancellation().throwIfCancelled();
         Batch batch = right.batch();
@@ -140,10 +164,37 @@ final class JoinTable {
         return keys.hash(key, position);
     }
 
-    /** Returns the rows whose single-column key is in the table. */
-    Batch selectMatches(Batch left, ColumnVector column) {
-        ColumnVector[] key = {column};
-        return left.filter(position -> keys.find(key, position) != KeyTable.ABSENT);
+    /** Returns a filter for the left values of a key part that may be in the loaded table, or null. Thread-safe. */
+    @Nullable
+    RuntimeFilter keyFilter(int part) {
+        if (longColumns != null) {
+            return new KeyBitmap((LongVector) rows.columns()[longColumns[part]], rows.size());
+        }
+        return nullsMatch.length > 1
+                ? null
+                : (left, column) -> {
+                    ColumnVector[] key = {column};
+                    return left.filter(position -> keys.find(key, position) != KeyTable.ABSENT);
+                };
+    }
+
+    /** Returns whether it is known that no two rows have the same key. */
+    boolean isUnique() {
+        return index != null && index.isUnique;
+    }
+
+    /** Returns the first candidate of the loaded table for each selected position of a left batch. Thread-safe. */
+    int[] firstRows(Batch left, ExecutionContext reader) {
+        ColumnVector[] key = leftKeys(left, reader);
+        int[] firstRows = new int[left.positions()];
+        if (index != null) {
+            index.find(key, left, firstRows);
+        } else {
+            for (int row = 0; row < left.size(); row++) {
+                firstRows[left.position(row)] = first(key, left.position(row));
+            }
+        }
+        return firstRows;
     }
 
     /** Returns the first candidate for a left key, or {@link #NONE}. */
@@ -165,6 +216,7 @@ final class JoinTable {
     void clear() {
         rows.clear();
         keys.clear();
+        index = null;
         heads = new int[INITIAL_ROWS];
         links = new int[INITIAL_ROWS];
         tails = new int[INITIAL_ROWS];

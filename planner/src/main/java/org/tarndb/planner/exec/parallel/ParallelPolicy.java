@@ -1,5 +1,6 @@
 package org.tarndb.planner.exec.parallel;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Filter;
@@ -9,7 +10,10 @@ import org.tarndb.planner.exec.Project;
 import org.tarndb.planner.exec.join.Correlate;
 import org.tarndb.planner.exec.join.HashJoin;
 import org.tarndb.planner.exec.join.NestedLoopJoin;
+import org.tarndb.planner.exec.scan.PartitionScan;
 import org.tarndb.planner.exec.scan.TableScan;
+import org.tarndb.planner.exec.setop.UnionAll;
+import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.env.WorkerPool;
 
 /**
@@ -53,23 +57,63 @@ public record ParallelPolicy(WorkerPool pool, int maxWorkers, long minBytes, boo
         for (Plan input; (input = streamedInput(node)) != null; node = input) {
             work += workAbove(node, input);
         }
-        if (!(node instanceof TableScan scan)) {
-            return 0;
-        }
-        double rows = scan.estimatedRows() * (scan.filter() == null ? 1 : READS_PER_MATCH);
-        if (scan.bounds().isAll() || rows > MIN_MORSEL_WORK || isForced) {
-            long tableRows = context.view().estimateRows(scan.table());
-            rows = scan.bounds().isAll() ? tableRows : Math.min(rows, (double) tableRows);
-        }
-        work += rows * (scan.index() == null || scan.indexOnly() ? 1 : LOOKUP_WORK);
-        if ((work * ROW_BYTES < minBytes && !isForced)
-                || !isSafePipeline(plan, context.current() == context ? ParallelSafety.CURRENT : ParallelSafety.PAST)) {
+        double rows = scannedRows(node, context);
+        work += rows * (node instanceof TableScan scan && scan.index() != null && !scan.indexOnly() ? LOOKUP_WORK : 1);
+        if (rows == 0 || (work * ROW_BYTES < minBytes && !isForced) || !isSafePipeline(plan, safety(context))) {
             return 0;
         }
         double morsels = isForced
                 ? Math.max(FORCED_MORSELS, work / MIN_MORSEL_WORK)
                 : work / Math.max(MIN_MORSEL_WORK, Math.min(MAX_MORSEL_WORK, work / TARGET_MORSELS));
         return (long) Math.max(1, rows / morsels);
+    }
+
+    @Override
+    public boolean canSplitInput(Plan input, ExecutionContext context) {
+        Plan source = withoutRowOperations(input);
+        return isSource(source)
+                && isSafePipeline(input, safety(context))
+                && !(source instanceof TableScan scan && !safety(context).canOpenEarly(scan));
+    }
+
+    private static ParallelSafety safety(ExecutionContext context) {
+        return context.current() == context ? ParallelSafety.CURRENT : ParallelSafety.PAST;
+    }
+
+    private static boolean isSource(Plan plan) {
+        return plan instanceof TableScan || plan instanceof PartitionScan || plan instanceof UnionAll;
+    }
+
+    /** Joins are not split below a union, because all of their tables would be in memory at once. */
+    private static Plan withoutRowOperations(Plan plan) {
+        return plan instanceof Project || plan instanceof Filter
+                ? withoutRowOperations(((Plan.Unary) plan).input())
+                : plan;
+    }
+
+    /** Estimates the rows that the source of a pipeline reads. Returns 0 for a node that cannot be split. */
+    private double scannedRows(Plan source, ExecutionContext context) {
+        if (source instanceof TableScan scan) {
+            return scan.bounds().isAll()
+                    ? (double) context.view().estimateRows(scan.table())
+                    : limited(
+                            scan.estimatedRows() * (scan.filter() == null ? 1 : READS_PER_MATCH),
+                            scan.table(),
+                            context);
+        } else if (source instanceof PartitionScan scan) {
+            return limited(scan.estimatedRows() * READS_PER_MATCH, scan.table(), context);
+        }
+        double rows = 0;
+        for (Plan input : source instanceof UnionAll ? source.inputs() : List.<Plan>of()) {
+            rows += scannedRows(withoutRowOperations(input), context);
+        }
+        return rows;
+    }
+
+    private double limited(double rows, TableDef table, ExecutionContext context) {
+        return rows > MIN_MORSEL_WORK || isForced
+                ? Math.min(rows, (double) context.view().estimateRows(table))
+                : rows;
     }
 
     /** Returns the input whose rows pass through a node, or null if the node ends a pipeline. */
@@ -95,10 +139,13 @@ public record ParallelPolicy(WorkerPool pool, int maxWorkers, long minBytes, boo
         return plan instanceof HashJoin ? plan.estimatedRows() : 0;
     }
 
-    /** The statement's thread evaluates the bounds of the scan, and reads the right inputs of uncorrelated joins. */
+    /**
+     * The statement's thread evaluates the bounds of the scan, and reads the right inputs of uncorrelated joins. A union
+     * checks each of its inputs with {@link #canSplitInput}.
+     */
     private static boolean isSafePipeline(Plan plan, ParallelSafety safety) {
         Plan input = streamedInput(plan);
-        return safety.isSafeNode(plan)
+        return (plan instanceof PartitionScan || safety.isSafeNode(plan))
                 && (!(plan instanceof Correlate join) || safety.isSafe(join.right()))
                 && (input == null || isSafePipeline(input, safety));
     }

@@ -1,6 +1,7 @@
 package org.tarndb.planner.exec.parallel;
 
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.collect.Lists;
 import org.tarndb.planner.exec.Filter;
@@ -83,15 +84,23 @@ final class ParallelSafety {
     /** Returns whether a worker may open and run a whole plan. */
     boolean isSafe(Plan plan) {
         return isSafeNode(plan)
-                && (!(plan instanceof TableScan scan) || isSafe(scan.bounds()))
+                && (!(plan instanceof TableScan scan) || allBounds(scan.bounds(), this::isSafe))
                 && Lists.allMatch(plan.inputs(), this::isSafe);
     }
 
-    private boolean isSafe(KeyBounds bounds) {
-        return Lists.allMatch(bounds.points(), part -> Lists.allMatch(part, point -> isSafe(point.value())))
-                && Lists.allMatch(bounds.intervals(), range -> isSafe(range.lower()) && isSafe(range.upper()))
-                && Lists.allMatch(bounds.excluded(), this::isSafe)
-                && Lists.allMatch(bounds.alternatives(), this::isSafe);
+    /** Returns whether evaluating the bounds of a scan ahead of its turn has no effect and raises no error. */
+    boolean canOpenEarly(TableScan scan) {
+        return allBounds(scan.bounds(), bound -> isSafe(bound) && !bound.canFail());
+    }
+
+    private static boolean allBounds(KeyBounds bounds, Predicate<CompiledExpr> test) {
+        return Lists.allMatch(bounds.points(), part -> Lists.allMatch(part, point -> test.test(point.value())))
+                && Lists.allMatch(
+                        bounds.intervals(),
+                        range -> (range.lower() == null || test.test(range.lower()))
+                                && (range.upper() == null || test.test(range.upper())))
+                && Lists.allMatch(bounds.excluded(), part -> allBounds(part, test))
+                && Lists.allMatch(bounds.alternatives(), part -> allBounds(part, test));
     }
 
     private boolean areSafe(List<CompiledExpr> expressions) {

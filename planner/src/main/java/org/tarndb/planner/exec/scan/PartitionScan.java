@@ -191,7 +191,7 @@ public final class PartitionScan implements Plan.Scan {
                         KeyRanges.of(selection.bounds, partitions.key().codec(), context));
         context.openPartitions(table(), ids);
         if (ids.size() == 1) {
-            return input(ids.get(0), context).open(context);
+            return UnionAll.openOnly(input(ids.get(0), context), context);
         }
         if (!isConcatenated(ids)) {
             return new SortedMerge(Lists.map(ids, id -> input(id, context)), order).createOperator(context);

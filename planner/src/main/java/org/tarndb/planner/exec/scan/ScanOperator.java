@@ -45,7 +45,7 @@ final class ScanOperator implements Operator {
     private final List<CompiledExpr> conditions;
     private final List<OfferedFilter> offered = new ArrayList<>();
     private final ExpressionMemory memory;
-    private @Nullable LongFunction<@Nullable List<Function<ExecutionContext, ScanOperator>>> splitter;
+    private @Nullable LongFunction<List<Function<ExecutionContext, ScanOperator>>> splitter;
     private int growth;
     private final long goal;
     private final byte @Nullable [][] stepKeys;
@@ -98,8 +98,8 @@ final class ScanOperator implements Operator {
         offered.add(new OfferedFilter(column, filter));
     }
 
-    /** Sets the source of the scans for the parts of this one, given their number of rows. It may return null. */
-    void setSplitter(LongFunction<@Nullable List<Function<ExecutionContext, ScanOperator>>> parts) {
+    /** Sets the source of the scans for the parts of this one, given their number of rows. */
+    void setSplitter(LongFunction<List<Function<ExecutionContext, ScanOperator>>> parts) {
         splitter = parts;
     }
 

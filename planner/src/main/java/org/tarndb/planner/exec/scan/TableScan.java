@@ -123,8 +123,8 @@ public record TableScan(
         return scan;
     }
 
-    /** Returns the ranges of each morsel in the order of the scan, or null if there would be only one. */
-    private @Nullable List<Function<ExecutionContext, ScanOperator>> split(
+    /** Returns the scan of each morsel, in order. */
+    private List<Function<ExecutionContext, ScanOperator>> split(
             TableView view, KeyRanges keys, List<KeyRange> ranges, long rows) {
         KeyRange all = ranges.size() == 1
                 ? ranges.get(0)
@@ -134,8 +134,8 @@ public record TableScan(
                         ranges.get(ranges.size() - 1).to(),
                         false);
         List<KeyRange> parts = view.split(index, all, rows);
-        if (parts.size() < 2) {
-            return null;
+        if (parts.size() == 1) {
+            return List.of(context -> scan(context, view, keys, ranges, true));
         }
         List<Function<ExecutionContext, ScanOperator>> morsels = new ArrayList<>();
         int first = 0;

@@ -81,7 +81,13 @@ public final class ExternalSort implements Operator {
     }
 
     public void addAll(Batch batch) {
-        for (int row = 0; row < batch.size(); row++) {
+        int row = 0;
+        while (row < batch.size() && limit == Long.MAX_VALUE && encoded == null) {
+            context.cancellation().throwIfCancelled();
+            row += rows.addAll(batch, row, memory.stepBytes());
+            afterAdding();
+        }
+        for (; row < batch.size(); row++) {
             if (row % Batch.CAPACITY == 0) {
                 context.cancellation().throwIfCancelled();
             }
@@ -99,6 +105,10 @@ public final class ExternalSort implements Operator {
             return;
         }
         rows.add(columns, position);
+        afterAdding();
+    }
+
+    private void afterAdding() {
         updateMemory();
         long surplus = rows.size() - limit;
         if (surplus >= Math.max(limit, MIN_DISCARDED_ROWS) || (memory.isExhausted() && surplus > limit / 4)) {

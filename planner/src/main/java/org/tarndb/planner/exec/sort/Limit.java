@@ -42,13 +42,7 @@ public record Limit(
         if (limit == 0) {
             return Operator.of(() -> null, () -> {}); // Opening a scan evaluates its bounds, which can fail.
         }
-        long outerGoal = context.rowGoal();
-        context.setRowGoal(saturatedAdd(skipped, limit));
-        try {
-            return new LimitOperator(input.open(context), skipped, limit);
-        } finally {
-            context.setRowGoal(outerGoal);
-        }
+        return new LimitOperator(input.openFor(saturatedAdd(skipped, limit), context), skipped, limit);
     }
 
     public static long evaluateOffset(@Nullable CompiledExpr expr, ExecutionContext context) {

@@ -1,0 +1,285 @@
+package org.tarndb.planner.session;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Random;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.tarndb.planner.api.Rows;
+import org.tarndb.storage.env.Env;
+import org.tarndb.storage.env.Processors;
+import org.tarndb.storage.env.Signal;
+import org.tarndb.storage.env.SimulatedFileSystem;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.testkit.DeterministicScheduler;
+import org.tarndb.storage.testkit.Sweep;
+import org.tarndb.storage.testkit.YieldingFileSystem;
+import org.tarndb.txn.Database;
+import org.tarndb.txn.DatabaseOptions;
+
+/** Runs queries on 16 simulated processors, and compares them with their execution without morsels. */
+class ParallelQueryTest {
+    private static final Pattern USES_WORKERS = Pattern.compile("workers=[1-9]");
+
+    /** Queries whose complete results, including their order, must not depend on the workers. */
+    private static final List<String> QUERIES = List.of(
+            "SELECT id, s || n FROM t WHERE g <> 3",
+            "SELECT id FROM t WHERE id > 20 AND id < 2900 ORDER BY id DESC",
+            "SELECT id, s FROM t WHERE g BETWEEN 2 AND 9 OR g = 40 ORDER BY g, id",
+            "SELECT sum(f), avg(f), stddev(f), string_agg(s, ',') FROM t",
+            "SELECT n, count(*), min(n), max(n), sum(n), avg(n), any_value(s), var_pop(g) FROM t GROUP BY n",
+            "SELECT g, s, count(n), sum(id), bit_xor(id) FILTER (WHERE f > 1) FROM t GROUP BY ROLLUP (g, s)",
+            "SELECT id / 2, sum(n), sum(g), count(DISTINCT s) FROM t GROUP BY 1",
+            "SELECT id / 2, sum(id * 0.5), sum(id), max(s) FROM t GROUP BY 1",
+            "SELECT id, s FROM t ORDER BY s DESC, n LIMIT 70",
+            "SELECT t.id, d.name FROM t JOIN d ON d.k = t.g",
+            "SELECT t.id, d.name FROM t FULL JOIN d ON d.k = t.g AND d.name <> t.s",
+            "SELECT id FROM t WHERE g NOT IN (SELECT k FROM d WHERE k < 30)",
+            "SELECT count(*) FROM t, d WHERE t.g < d.k",
+            "SELECT a.id, (SELECT sum(b.n) FROM t b WHERE b.id BETWEEN a.id AND a.id + 2) FROM t a",
+            "SELECT id FROM t WHERE CASE WHEN id > 2500 THEN n > (SELECT avg(n) FROM t) AND now() > '2001-01-01' END",
+            "SELECT id, CASE WHEN id > 2500 THEN (SELECT name FROM d WHERE d.id = t.g) END FROM t",
+            "SELECT d.k, 100 / x.c FROM d JOIN (SELECT g, count(*) / 50 c FROM t GROUP BY g) x ON x.g = d.k WHERE k < 5",
+            "SELECT g, count(*), sum(n) FROM p WHERE s <> 'v1' GROUP BY g",
+            "SELECT id FROM t UNION ALL SELECT count(*) FROM d UNION ALL SELECT id FROM p WHERE id < 1000");
+
+    private final Random random = new Random(Sweep.seed());
+    private final DeterministicScheduler scheduler = new DeterministicScheduler(Sweep.seed());
+
+    /** Runs whenever a thread consults the pool. */
+    private Runnable onSchedule = () -> {};
+
+    private @Nullable InMemoryDatabase database;
+
+    /** Sometimes pauses the thread that asks, so that the threads overtake each other. */
+    private final Processors processors = new Processors() {
+        @Override
+        public int count() {
+            return 16;
+        }
+
+        @Override
+        public double load() {
+            onSchedule.run();
+            scheduler.awaitUninterruptibly(new Signal(), scheduler.nanoTime() + random.nextInt(3) * 1000L);
+            return 0;
+        }
+    };
+
+    private Client open(boolean onDisk, long memoryLimitBytes) {
+        Env env = new Env(
+                new YieldingFileSystem(new SimulatedFileSystem(), scheduler),
+                scheduler,
+                scheduler,
+                scheduler,
+                random::nextLong,
+                processors);
+        DatabaseOptions options = DatabaseOptions.defaults().withMemoryLimitBytes(memoryLimitBytes);
+        database = onDisk
+                ? new InMemoryDatabase(Database.open(Path.of("/db"), env, options), SqlEngine.PlanningPath.SIMPLE_FIRST)
+                : new InMemoryDatabase(env, options);
+        Client client = database.connect();
+        client.run("CREATE TABLE t (id int PRIMARY KEY, g int, n numeric, f float8, s text)");
+        client.run("CREATE INDEX ON t (g)");
+        client.run("INSERT INTO t SELECT i, nullif(i % 47, 11), round(i % 5, i % 3), 10.0 ^ (i % 19) / i, 'v' || i % 7"
+                + " FROM generate_series(1, 3000) i");
+        client.run("CREATE TABLE d (id int PRIMARY KEY, k int, name text)");
+        client.run("INSERT INTO d SELECT i, i * 3 % 60, 'v' || i FROM generate_series(1, 40) i");
+        client.run("CREATE TABLE p (LIKE t) PARTITION BY RANGE (id)");
+        client.run("CREATE TABLE p1 PARTITION OF p FOR VALUES FROM (0) TO (1200)");
+        client.run("CREATE TABLE p2 PARTITION OF p DEFAULT");
+        client.run("INSERT INTO p SELECT * FROM t");
+        client.run("CHECKPOINT");
+        client.run("UPDATE t SET s = 'new' WHERE id % 100 = 0");
+        return client;
+    }
+
+    private Client openForced() {
+        Client client = open(false, 256 << 20);
+        client.run("SET debug_parallel_query = on");
+        return client;
+    }
+
+    private long queryBytes() {
+        return Objects.requireNonNull(database).database().memory().queryBytes();
+    }
+
+    @AfterEach
+    void closingEndsAllThreads() {
+        try (scheduler) {
+            Objects.requireNonNull(database).close();
+            assertEquals(0, scheduler.backgroundCount());
+        }
+    }
+
+    private static boolean usesWorkers(Client client, String sql) {
+        return USES_WORKERS.matcher(client.text("EXPLAIN ANALYZE " + sql)).find();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void returnsTheSameRowsInTheSameOrder(boolean onDisk) {
+        Client client = open(onDisk, 256 << 20);
+        client.run("BEGIN");
+        client.run("DELETE FROM t WHERE id BETWEEN 500 AND 900");
+        client.run("INSERT INTO t VALUES (-1, 1, 1.000, 1, 'own'), (5000, 2, 2, 2, 'own')");
+        List<String> expected = QUERIES.stream().map(client::text).toList();
+        client.run("SET debug_parallel_query = on");
+        for (int workers : new int[] {0, 1, 15}) {
+            client.run("SET max_parallel_workers_per_gather = " + workers);
+            for (int i = 0; i < QUERIES.size(); i++) {
+                assertEquals(expected.get(i), client.text(QUERIES.get(i)), QUERIES.get(i));
+                assertTrue(workers == 1 || usesWorkers(client, QUERIES.get(i)) == workers > 0, QUERIES.get(i));
+            }
+        }
+        assertEquals(0, queryBytes());
+    }
+
+    @Test
+    void raisesTheErrorOfTheFirstFailingRow() {
+        Client client = openForced();
+        String failing =
+                "SELECT 1 / (id - 2900), (CASE WHEN id IN (1400, 2000) THEN 'x' || id ELSE '1' END)::int FROM t";
+        for (int i = 0; i < 10; i++) {
+            assertEquals("error 22P02", client.outcome(failing));
+            assertTrue(Objects.requireNonNull(client.lastError()).contains("x1400"), client.lastError());
+            assertEquals("error 22012", client.outcome("SELECT sum(1 / (id - 2900)) FROM t"));
+        }
+        assertEquals(600, client.rows(failing + " LIMIT 600").size());
+        assertEquals(0, queryBytes());
+    }
+
+    @Test
+    void leavesUnsafeWorkToTheSession() {
+        Client client = openForced();
+        client.run("CREATE SEQUENCE q");
+        client.run("CREATE FUNCTION twice(x int) RETURNS int IMMUTABLE LANGUAGE plpgsql "
+                + "AS 'BEGIN x := 2 * x; RETURN x; END'");
+        assertEquals("[[3000]]", client.text("SELECT count(*) FROM t WHERE nextval('q') = id"));
+        for (String condition : List.of("nextval('q') > 0", "twice(g) > 0", "random() < 2", "s <> current_user")) {
+            List<String> parallel = client.rows("EXPLAIN ANALYZE SELECT " + condition + " FROM t").stream()
+                    .map(line -> String.valueOf(line.get(0)).strip())
+                    .filter(line -> line.contains("morsels="))
+                    .map(line -> line.split(" ", 2)[0])
+                    .toList();
+            assertEquals(List.of("TableScan"), parallel, condition);
+        }
+        assertFalse(usesWorkers(client, "SELECT * FROM t LIMIT 2000"));
+        client.run("BEGIN ISOLATION LEVEL SERIALIZABLE");
+        client.run("UPDATE d SET k = 1 WHERE id = 1");
+        assertFalse(usesWorkers(client, "SELECT sum(g) FROM t"));
+    }
+
+    @Test
+    void feedsDataStatementsAndCountsEachRowOnce() {
+        Client client = openForced();
+        client.run("BEGIN");
+        String counts = "SELECT seq_scan, seq_tup_read FROM pg_stat_xact_user_tables WHERE relname = 't'";
+        String plan = client.text("EXPLAIN ANALYZE SELECT sum(id) FROM t");
+        assertTrue(plan.contains("actual rows=3000 loops=1 morsels=8 workers="), plan);
+        assertEquals("[[1, 3000]]", client.text(counts));
+        assertTrue(usesWorkers(client, "INSERT INTO t SELECT id + 3000, g FROM t"));
+        assertEquals("[[6000, 18003000]]", client.text("SELECT count(*), sum(id) FROM t"));
+    }
+
+    @Test
+    void startsNoThreadForSmallQueries() {
+        Client client = open(false, 256 << 20);
+        scheduler.runUntilIdle();
+        onSchedule = () -> {
+            throw new AssertionError("a task was submitted");
+        };
+        QUERIES.subList(0, 12).forEach(client::run);
+        onSchedule = () -> {};
+    }
+
+    @Test
+    void stopsWhenCanceledAtAnyPoint() {
+        Client client = openForced();
+        client.run(QUERIES.get(4));
+        for (int point = 0; point < 7; point++) {
+            int[] remaining = {point};
+            onSchedule = () -> {
+                if (remaining[0]-- == 0) {
+                    client.cancel();
+                }
+            };
+            client.fails(ErrorCode.QUERY_CANCELED, QUERIES.get(4));
+            assertEquals(0, queryBytes());
+        }
+        client.run("SET statement_timeout = '1s'");
+        onSchedule = () -> scheduler.awaitUninterruptibly(new Signal(), scheduler.nanoTime() + 400_000_000);
+        client.fails(ErrorCode.QUERY_TIMEOUT, QUERIES.get(4));
+        onSchedule = () -> {};
+    }
+
+    @Test
+    void unreadResultHoldsNoWorker() {
+        Client client = openForced();
+        String sql = "SELECT a.id, b.id FROM t a, t b WHERE a.g <> b.g";
+        Rows rows = Objects.requireNonNull(client.execute(sql).rows());
+        for (int i = 0; i < 400_000; i++) {
+            assertTrue(rows.next());
+        }
+        assertTrue(scheduler.backgroundCount() > 1);
+        scheduler.awaitUninterruptibly(new Signal(), scheduler.nanoTime() + 60_000_000_000L);
+        assertEquals(0, scheduler.backgroundCount());
+        assertTrue(queryBytes() < 64 << 20);
+        rows.close();
+        assertEquals(0, queryBytes());
+    }
+
+    @Test
+    void continuesTheMorselsThatExceedTheirMemory() {
+        Client client = open(true, 16 << 20);
+        List<String> queries = List.of(
+                "SELECT md5(string_agg(x, '')) FROM (SELECT md5(t.id::text || d.id) x FROM t, d) pairs",
+                "SELECT count(*), sum(c), min(x), max(x) FROM"
+                        + " (SELECT repeat(t.s, 20) || t.id || d.k x, count(*) c FROM t, d GROUP BY 1) groups",
+                "SELECT count(*), sum(a.id + b.id) FROM t a JOIN t b ON repeat(a.id::text, 2000) = repeat(b.id::text, 2000)");
+        List<String> expected = queries.stream().map(client::text).toList();
+        client.run("SET debug_parallel_query = on");
+        assertEquals(expected, queries.stream().map(client::text).toList());
+        assertTrue(usesWorkers(client, queries.get(0)));
+        assertTrue(client.text("EXPLAIN ANALYZE " + queries.get(1)).matches(".*workers=[1-9].*spilled=[1-9].*"));
+        assertEquals(0, queryBytes());
+    }
+
+    @Test
+    void closesTheDatabaseUnderARunningQuery() {
+        Client client = openForced();
+        Rows rows = Objects.requireNonNull(client.execute("SELECT * FROM t").rows());
+        for (int i = 0; i < 500; i++) {
+            assertTrue(rows.next());
+        }
+        assertTrue(scheduler.backgroundCount() > 0);
+        Objects.requireNonNull(database).close();
+        assertEquals(0, scheduler.backgroundCount());
+        assertThrows(TarnException.class, () -> client.run("SELECT * FROM t"));
+    }
+
+    @Test
+    void sortsManyRowsStably() {
+        Client client = open(false, 256 << 20);
+        String source = "SELECT 'key ' || chr((ARRAY[65, 127, 128, 233, 20000, 65500, 128512])[i * 31 % 97 % 7 + 1])"
+                + " || i % 11, i FROM generate_series(1, 70000) i";
+        List<List<@Nullable Object>> expected = new ArrayList<>(client.rows(source));
+        expected.sort(Comparator.comparing(
+                row -> String.valueOf(row.get(0)).codePoints().toArray(), Arrays::compare));
+        assertEquals(expected, client.rows(source + " ORDER BY 1"));
+    }
+}
