@@ -34,8 +34,10 @@ public final class Profile implements AutoCloseable {
         long spilledBytes;
         long cachedBlocks;
         long readBlocks;
+        long skippedBlocks;
 
-        void add(long spilled, long cached, long read) {
+        void add(long spilled, long cached, long read, long skipped) {
+            skippedBlocks += skipped;
             spilledBytes += spilled;
             cachedBlocks += cached;
             readBlocks += read;
@@ -49,6 +51,7 @@ public final class Profile implements AutoCloseable {
         private final long spilledBefore;
         private final long cachedBefore = pendingCached();
         private final long readBefore = pendingRead();
+        private final long skippedBefore = pendingSkipped();
 
         Step(ExecutionContext context) {
             this.memory = context.memory();
@@ -60,8 +63,9 @@ public final class Profile implements AutoCloseable {
             long spilled = memory.spilledBytes() - attributed.spilledBytes - spilledBefore;
             long cached = pendingCached() - cachedBefore;
             long read = pendingRead() - readBefore;
-            counters.add(spilled, cached, read);
-            attributed.add(spilled, cached, read);
+            long skipped = pendingSkipped() - skippedBefore;
+            counters.add(spilled, cached, read, skipped);
+            attributed.add(spilled, cached, read, skipped);
         }
     }
 
@@ -71,6 +75,10 @@ public final class Profile implements AutoCloseable {
 
     private long pendingRead() {
         return blocks == null ? 0 : blocks.read() - attributed.readBlocks;
+    }
+
+    private long pendingSkipped() {
+        return blocks == null ? 0 : blocks.skipped() - attributed.skippedBlocks;
     }
 
     /** Takes ownership of the counter, which is null if the database has no runs. */
@@ -145,6 +153,7 @@ public final class Profile implements AutoCloseable {
                         + (counters.cachedBlocks + counters.readBlocks > 0
                                 ? " blocks cached=" + counters.cachedBlocks + " read=" + counters.readBlocks
                                 : "")
+                        + (counters.skippedBlocks > 0 ? " skipped=" + counters.skippedBlocks : "")
                         + (counters.spilledBytes > 0
                                 ? " spilled=" + MemoryAccount.formatSize(counters.spilledBytes)
                                 : "")
@@ -168,6 +177,9 @@ public final class Profile implements AutoCloseable {
         if (counters.cachedBlocks + counters.readBlocks > 0) {
             values.put("Cached Blocks", counters.cachedBlocks);
             values.put("Read Blocks", counters.readBlocks);
+        }
+        if (counters.skippedBlocks > 0) {
+            values.put("Skipped Blocks", counters.skippedBlocks);
         }
         if (counters.spilledBytes > 0) {
             values.put("Disk Usage", counters.spilledBytes / 1024);

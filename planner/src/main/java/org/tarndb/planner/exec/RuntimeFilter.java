@@ -1,5 +1,7 @@
 package org.tarndb.planner.exec;
 
+import org.tarndb.planner.expr.ValueRange;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
 
@@ -11,4 +13,9 @@ import org.tarndb.planner.vector.ColumnVector;
 public interface RuntimeFilter {
     /** Returns the rows that may affect the operator's result. */
     Batch apply(Batch rows, ColumnVector column);
+
+    /** Returns a range that contains the value of every such row, or null. Only a column of longs can have one. */
+    default @Nullable ValueRange range() {
+        return null;
+    }
 }

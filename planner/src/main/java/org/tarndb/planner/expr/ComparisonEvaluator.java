@@ -1,5 +1,6 @@
 package org.tarndb.planner.expr;
 
+import java.math.BigDecimal;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.function.ComparisonType;
 import org.tarndb.planner.function.EvaluationContext;
@@ -24,6 +25,9 @@ final class ComparisonEvaluator extends CompiledExpr {
     private final CompiledExpr right;
     /** A bit mask of the comparison results (LESS, EQUAL, GREATER) for which the operator is TRUE. */
     private final int accepted;
+
+    /** Smaller batches do not repay the computation of a range. */
+    private static final int MIN_RANGE_ROWS = 16;
 
     ComparisonEvaluator(Call call) {
         super(call);
@@ -61,6 +65,65 @@ final class ComparisonEvaluator extends CompiledExpr {
             case BOOLEAN, OBJECT -> compareObjects(input, a, b, result);
         }
         return result;
+    }
+
+    @Override
+    public int select(Batch input, EvaluationContext context, int[] selection) {
+        CompiledExpr constant = input.size() < MIN_RANGE_ROWS ? null : constantOperand();
+        if (constant == null || !(otherThan(constant) instanceof ColumnRef.ColumnEvaluator column)) {
+            return super.select(input, context, selection);
+        }
+        ColumnVector vector = column.evaluate(input, context);
+        if (vector instanceof LongVector longs && constant.value(context) instanceof Long value) {
+            return accepted(new ValueRange(value, value), constant, true)
+                    .select(longs.values(), longs.nulls(), input, selection);
+        } else if (vector instanceof DecimalVector decimals && constant.value(context) instanceof BigDecimal value) {
+            ValueRange equal = ValueRange.ofDecimal(value, decimals.scale());
+            if (equal != null) {
+                return accepted(equal, constant, true).select(decimals.values(), decimals.nulls(), input, selection);
+            }
+        }
+        return super.select(input, context, selection);
+    }
+
+    @Override
+    public @Nullable ValueRange summaryRange(EvaluationContext context) {
+        CompiledExpr constant = constantOperand();
+        if (constant == null || !(otherThan(constant) instanceof ColumnRef.ColumnEvaluator column)) {
+            return null;
+        }
+        Object value = constant.value(context);
+        ValueRange equal = value == null ? null : ValueRange.summariesOf(value, column.source().type(), commonType.target());
+        return equal == null ? null : accepted(equal, constant, !(value instanceof String));
+    }
+
+    /** Returns the operand that is the same for all rows, or null if there is none or the operator is {@code <>}. */
+    private @Nullable CompiledExpr constantOperand() {
+        return accepted == (LESS | GREATER) ? null : right.isRowIndependent() ? right : left.isRowIndependent() ? left : null;
+    }
+
+    private CompiledExpr otherThan(CompiledExpr operand) {
+        return operand == left ? right : left;
+    }
+
+    /**
+     * Returns the range of the other operand in which the comparison can be TRUE.
+     *
+     * @param equal the range in which it can equal the constant
+     * @param isExact whether it does equal the constant throughout that range
+     */
+    private ValueRange accepted(ValueRange equal, CompiledExpr constant, boolean isExact) {
+        boolean isStrict = isExact && (accepted & EQUAL) == 0;
+        if (accepted == EQUAL) {
+            return equal;
+        } else if (((accepted & LESS) != 0) == (constant == right)) {
+            return isStrict && equal.min() == Long.MIN_VALUE
+                    ? ValueRange.EMPTY
+                    : new ValueRange(Long.MIN_VALUE, isStrict ? equal.min() - 1 : equal.max());
+        }
+        return isStrict && equal.max() == Long.MAX_VALUE
+                ? ValueRange.EMPTY
+                : new ValueRange(isStrict ? equal.max() + 1 : equal.min(), Long.MAX_VALUE);
     }
 
     @Override

@@ -124,6 +124,16 @@ public abstract class CompiledExpr {
     public List<CompiledExpr> conjuncts() {
         return List.of(this);
     }
+
+    /**
+     * Returns a range that contains the {@linkplain ValueRange summary} of this condition's only input column wherever
+     * it is TRUE, or null if none is known. If there is a range, the condition has no effect and, given the
+     * value of its row-independent parts, cannot fail. This method evaluates those parts.
+     */
+    public @Nullable ValueRange summaryRange(EvaluationContext context) {
+        return null;
+    }
+
     /** Returns the indexes of the columns that the expression reads. */
     public final List<Integer> inputColumns() {
         List<Integer> known = inputColumns;
@@ -211,6 +221,11 @@ public abstract class CompiledExpr {
     /** Returns whether the value is the same for all rows and is available without computation. */
     boolean isConstant() {
         return false;
+    }
+
+    /** Returns whether the value is the same for all rows. */
+    boolean isRowIndependent() {
+        return isConstant();
     }
 
     @Override

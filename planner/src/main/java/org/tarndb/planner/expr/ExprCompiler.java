@@ -184,6 +184,11 @@ public final class ExprCompiler {
         }
 
         @Override
+        boolean isRowIndependent() {
+            return true;
+        }
+
+        @Override
         public ColumnVector evaluate(Batch input, EvaluationContext context) {
             if (input.size() == 0) {
                 return ColumnVector.of(node.representation(), input.positions());

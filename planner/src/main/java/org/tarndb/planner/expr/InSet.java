@@ -99,6 +99,26 @@ public record InSet(Expr operand, List<Expr> items) implements Expr {
         }
 
         @Override
+        public @Nullable ValueRange summaryRange(EvaluationContext context) {
+            if (!(operand instanceof ColumnRef.ColumnEvaluator) || commonType.dependsOnZone()) {
+                return null;
+            }
+            ValueRange range = ValueRange.EMPTY;
+            for (int i = 0; i < items.size(); i++) {
+                Object item = compiledItems.get(i).value(context);
+                if (item != null) {
+                    Object value = commonType.convert(item, items.get(i).type(), ZoneOffset.UTC);
+                    ValueRange equal = ValueRange.summariesOf(value, operand.source().type(), commonType.target());
+                    if (equal == null) {
+                        return null;
+                    }
+                    range = range.span(equal);
+                }
+            }
+            return range;
+        }
+
+        @Override
         public ColumnVector evaluate(Batch input, EvaluationContext context) {
             ColumnVector operands = operand.evaluate(input, context);
             BooleanVector result = new BooleanVector(input.positions());

@@ -1,5 +1,6 @@
 package org.tarndb.planner.vector;
 
+import java.util.Objects;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntPredicate;
@@ -141,6 +142,54 @@ public final class Batch {
     /** Returns the vector position of a selected row. */
     public int position(int row) {
         return selection == null ? row : selection[row];
+    }
+
+    /** Returns the positions of the selected rows, or null if each row is at its own index. Must not be modified. */
+    public int @Nullable [] selection() {
+        return selection;
+    }
+
+    /** Returns the number of selected rows before a position, of which there must be at least {@code min}. */
+    public int countBefore(int position, int min) {
+        if (selection == null) {
+            return Math.min(position, size);
+        }
+        int count = min;
+        while (count < size && selection[count] < position) {
+            count++;
+        }
+        return count;
+    }
+
+    /**
+     * Returns for each selected position the first one that has the same values in some columns, so that work on those
+     * values need not be repeated. Returns null unless the {@linkplain ObjectVector#setCodes codes} of the columns show
+     * that most rows are duplicates.
+     */
+    public int @Nullable [] firstEqualPositions(int[] indexes) {
+        int combinations = 1;
+        for (int index : indexes) {
+            combinations *= columns[index] instanceof ObjectVector vector ? vector.codeCount : 0;
+            if (combinations == 0 || combinations > size / 2) {
+                return null;
+            }
+        }
+        int[] result = new int[positions];
+        for (int index : indexes) {
+            ObjectVector vector = (ObjectVector) columns[index];
+            byte[] codes = Objects.requireNonNull(vector.codes);
+            for (int position = 0; position < positions; position++) {
+                result[position] = result[position] * vector.codeCount + codes[position];
+            }
+        }
+        int[] firsts = new int[combinations];
+        for (int row = size - 1; row >= 0; row--) {
+            firsts[result[position(row)]] = position(row);
+        }
+        for (int row = 0; row < size; row++) {
+            result[position(row)] = firsts[result[position(row)]];
+        }
+        return result;
     }
 
     /** Returns the boxed values of a selected row. */

@@ -9,6 +9,11 @@ import org.tarndb.storage.type.Representation;
 public final class ObjectVector extends ColumnVector {
     private final @Nullable Object[] values;
 
+    /** For each position, a number below {@link #codeCount}, or null if the vector has no codes. */
+    byte @Nullable [] codes;
+
+    int codeCount;
+
     public ObjectVector(int capacity) {
         super(capacity);
         this.values = new @Nullable Object[capacity];
@@ -17,6 +22,15 @@ public final class ObjectVector extends ColumnVector {
     /** Returns the backing array. Only the producer of the vector may write to it. */
     public @Nullable Object[] values() {
         return values;
+    }
+
+    /**
+     * Numbers the values, for {@link Batch#firstEqualPositions}. Positions that have the same code must all be NULL or
+     * have indistinguishable values, unless they are not selected.
+     */
+    public void setCodes(byte[] newCodes, int count) {
+        codes = newCodes;
+        codeCount = count;
     }
 
     @Override

@@ -106,6 +106,11 @@ public sealed class IndexEntries permits TaskEntries {
         return table.layout();
     }
 
+    /** Returns the layout of the entry values if they are the rows of a job's copy of the table, and otherwise null. */
+    public @Nullable RowLayout copyLayout() {
+        return null;
+    }
+
     /** Returns the layout of entry values, or null if the index has no included columns. */
     public @Nullable RowLayout includedLayout() {
         return included;

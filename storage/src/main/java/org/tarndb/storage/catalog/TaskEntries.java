@@ -72,6 +72,11 @@ final class TaskEntries extends IndexEntries {
     }
 
     @Override
+    public @Nullable RowLayout copyLayout() {
+        return kind == Kind.COPY ? conversion.target().layout() : null;
+    }
+
+    @Override
     public @Nullable KeyCodec codecIfAvailable() {
         return kind == Kind.INDEX ? super.codecIfAvailable() : null;
     }

@@ -35,7 +35,8 @@ import org.tarndb.storage.version.TableVersion;
 
 /** The contents of a checkpoint manifest, whose format is specified in docs/internals/file-format.md. Thread-safe. */
 public final class Checkpoint {
-    private static final SectionType SECTION_TYPE = new SectionType("TARN-CKP", 4, "checkpoint manifest");
+    /** Version 5 differs only in that its runs can have columnar blocks. */
+    private static final SectionType SECTION_TYPE = new SectionType("TARN-CKP", 4, 5, "checkpoint manifest");
 
     /** With fewer tables, a base saves less time than its file costs. */
     private static final int MIN_BASE_TABLES = 100;

@@ -40,7 +40,7 @@ final class RowFormat implements RowReader {
     static final int NULLS_OFFSET = 3;
 
     // The parts of the byte at WIDTH_OFFSET.
-    private static final int WIDTH_MASK = 7;
+    static final int WIDTH_MASK = 7;
     static final byte HAS_REFERENCES = 8;
     static final byte HAS_ATTACHMENTS = 16;
 
@@ -96,6 +96,45 @@ final class RowFormat implements RowReader {
 
     SqlType type(int column) {
         return types[column];
+    }
+
+    /** Returns the width of a column's values, or 0 if it is variable. */
+    int width(int column) {
+        return widths[column];
+    }
+
+    /** Returns the start offset of a fixed-width column. */
+    int fixedStart(int column) {
+        return positions[column];
+    }
+
+    /** Returns the total size of a row's variable-width values. */
+    int variableBytes(byte[] row) {
+        return valuesEnd(row) - variablePart(row);
+    }
+
+    /** Returns whether a row is {@linkplain #isWellFormed well-formed}, and its NULLs are zero-filled or empty. */
+    boolean isCanonical(byte[] row) {
+        if (!isWellFormed(row)) {
+            return false;
+        }
+        for (int first = 0; first < types.length; first += Byte.SIZE) {
+            for (int nulls = row[NULLS_OFFSET + (first >> 3)] & 0xFF; nulls != 0; nulls &= nulls - 1) {
+                int column = first + Integer.numberOfTrailingZeros(nulls);
+                if (column >= types.length || !isBlank(row, column)) {
+                    return false;
+                }
+            }
+        }
+        return true;
+    }
+
+    private boolean isBlank(byte[] row, int column) {
+        int bits = positions[column] < 0 ? variableEnd(row, column) - variableStart(row, column) : 0;
+        for (int i = 0; i < widths[column]; i++) {
+            bits |= row[positions[column] + i];
+        }
+        return bits == 0;
     }
 
     @Override

@@ -42,6 +42,9 @@ public final class RowLayout implements RowReader {
 
     private final boolean hasDroppedColumns;
 
+    /** Created on first use. A race only repeats that. */
+    private @Nullable StoredSchema currentSchema;
+
     /** Creates the layout of a table that has never been altered. */
     public RowLayout(List<SqlType> types) {
         this(new RowFormat(types), 0, NONE);
@@ -269,6 +272,20 @@ public final class RowLayout implements RowReader {
         return id == schemaId || find(id) != null;
     }
 
+    /** Returns the schema with an ID, or null if this layout does not know it. */
+    public @Nullable StoredSchema storedSchema(int id) {
+        if (id != schemaId) {
+            OldSchemaReader old = find(id);
+            return old == null ? null : old.schema(id);
+        }
+        StoredSchema known = currentSchema;
+        if (known == null) {
+            known = new StoredSchema(id, current, null, new Object[0]);
+            currentSchema = known;
+        }
+        return known;
+    }
+
     /** Returns the reader for the row's schema, which avoids a schema lookup for every column. */
     public RowReader reader(byte[] row) {
         return schemaId(row) == schemaId ? current : oldSchemaReader(row);
@@ -467,7 +484,11 @@ public final class RowLayout implements RowReader {
 
     /** Returns the ID of the schema in which the row was written. */
     public static int schemaId(byte[] row) {
-        return (row[RowFormat.SCHEMA_OFFSET] & 0xFF) << 8 | (row[RowFormat.SCHEMA_OFFSET + 1] & 0xFF);
+        return schemaId(row[RowFormat.SCHEMA_OFFSET], row[RowFormat.SCHEMA_OFFSET + 1]);
+    }
+
+    static int schemaId(byte high, byte low) {
+        return (high & 0xFF) << 8 | (low & 0xFF);
     }
 
     /**
@@ -484,6 +505,9 @@ public final class RowLayout implements RowReader {
         /** The value of each current column in rows that do not contain it. */
         private final @Nullable Object[] missingValues;
 
+        /** Created on first use. A race only repeats that. */
+        private @Nullable StoredSchema schema;
+
         OldSchemaReader(RowFormat stored, int[] sources, @Nullable Object[] missingValues) {
             this.stored = stored;
             this.sources = sources;
@@ -496,6 +520,15 @@ public final class RowLayout implements RowReader {
             }
             this.dropped = unused.isEmpty() ? new int[0] : unused.stream().toArray();
             this.missingValues = missingValues;
+        }
+
+        StoredSchema schema(int id) {
+            StoredSchema known = schema;
+            if (known == null) {
+                known = new StoredSchema(id, stored, sources, missingValues);
+                schema = known;
+            }
+            return known;
         }
 
         RowFormat stored() {

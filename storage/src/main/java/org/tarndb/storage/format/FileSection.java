@@ -104,7 +104,7 @@ public final class FileSection {
             throw FileErrors.corruptedAt(path, offset, "checksum mismatch in " + type.description());
         }
         int version = fields.getInt(VERSION_OFFSET);
-        if (version != type.version()) {
+        if (version < type.oldestVersion() || version > type.version()) {
             throw FileErrors.unsupportedVersion(
                     type.description() + " in file \"" + path + "\"", version, type.version());
         }

@@ -88,7 +88,7 @@ final class Compactor {
         if (!named.store().hasRuns()) {
             return null;
         }
-        StoreSpace space = stores.diskSpace(named.index());
+        StoreSpace space = stores.diskSpaceOf(named);
         UnaryOperator<byte[]> trim = all ? trimmers.apply(named) : null;
         return trim == null
                 ? Compaction.plan(named.store(), space, started, all)

@@ -247,7 +247,7 @@ public final class StoreMaintenance implements AutoCloseable {
     private void dumpFrozen(List<NamedStore> confirmed, Runnable pacer) {
         for (NamedStore named : confirmed) {
             if (named.store().hasRuns() && named.store().heapBytes() > 0) {
-                dumps.add(stores.diskSpace(named.index()).dumpFrozen(named.store(), pacer));
+                dumps.add(stores.diskSpaceOf(named).dumpFrozen(named.store(), pacer));
             }
         }
     }
@@ -278,7 +278,7 @@ public final class StoreMaintenance implements AutoCloseable {
         }
         for (NamedStore named : stale) {
             if (staleBytes > stores.memtableBytes() && named.store().heapBytes() > MAX_INLINE_BYTES) {
-                stores.diskSpace(named.index()).dumpAlone(named.store(), pacer);
+                stores.diskSpaceOf(named).dumpAlone(named.store(), pacer);
             }
         }
     }
@@ -308,7 +308,7 @@ public final class StoreMaintenance implements AutoCloseable {
                     hasDroppedColumns(named) ? named.table().layout()::trim : UnaryOperator.identity();
             SortedStore copy = unchanged != null
                     ? unchanged
-                    : stores.diskSpace(named.index()).copy(named.store(), trim, pacer);
+                    : stores.diskSpaceOf(named).copy(named.store(), trim, pacer);
             copies.put(named.store(), copy);
             return copy;
         };

@@ -1,5 +1,7 @@
 package org.tarndb.storage.lsm;
 
+import org.tarndb.storage.codec.RowLayout;
+import org.tarndb.storage.version.NamedStore;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
@@ -122,7 +124,7 @@ public final class StoreManager {
 
     /** Returns the space for stores that are keyed by the table's row keys. */
     public StoreSpace space(TableDef table) {
-        return engineOf(table) == TableEngine.LSM ? diskSpace(null) : StoreSpace.HEAP;
+        return engineOf(table) == TableEngine.LSM ? diskSpace(null).forRows(table.layout()) : StoreSpace.HEAP;
     }
 
     /** Returns the space for the entries of an index. */
@@ -135,8 +137,22 @@ public final class StoreManager {
         return diskSpace(null).forChanges();
     }
 
+    /** Behaves like {@link #changeSpace()} for rows that the table, if it is known, may adopt with their runs. */
+    public StoreSpace changeSpace(@Nullable TableDef table) {
+        return table == null || engineOf(table) != TableEngine.LSM ? changeSpace() : space(table).forChanges();
+    }
+
+    /** Returns the space in the run directory for a store of either engine. */
+    public StoreSpace diskSpaceOf(NamedStore named) {
+        boolean isRows = named.index() == null && named.columnId() == null;
+        return isRows && engineOf(named.table()) == TableEngine.LSM ? space(named.table()) : diskSpace(named.index());
+    }
+
     /** Returns the space in the run directory, regardless of the engine, for an index or, if it is null, for rows. */
     public StoreSpace diskSpace(@Nullable IndexEntries index) {
-        return new StoreSpace(directory, () -> index == null ? null : index.codecIfAvailable(), memtableBytes());
+        StoreSpace space =
+                new StoreSpace(directory, () -> index == null ? null : index.codecIfAvailable(), memtableBytes());
+        RowLayout copy = index == null ? null : index.copyLayout();
+        return copy == null ? space : space.forRows(copy);
     }
 }

@@ -1,5 +1,6 @@
 package org.tarndb.storage.run;
 
+import org.tarndb.storage.codec.ColumnRanges;
 import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.format.BigEndian;
@@ -9,15 +10,14 @@ import org.tarndb.storage.tree.Keys;
 /**
  * A decoded block of sorted entries. Keys are expanded when the block is read, so searches and reverse scans need no
  * restart points. In an index block, each key is the last key of a child, and each value is the number of entries that
- * precede the child in the run, followed by page handles.
+ * precede the child in the run, followed by page handles and, for a columnar block, the ranges of its columns.
  */
-final class Block extends Page {
+final class Block extends DataBlock {
     /** The entry count, the total key length and the total value length. */
     static final int TRAILER_BYTES = 3 * Integer.BYTES;
 
     private static final Page[] NO_CHILDREN = {};
 
-    final int size;
     final byte[] keys;
     final int[] keyOffsets;
     /** The cached pages that the handles refer to. */
@@ -29,8 +29,8 @@ final class Block extends Page {
 
     /** Decodes the first bytes of an array, which are the contents of a page whose checksum has been verified. */
     Block(byte[] bytes, int length, int handlesPerEntry) {
+        super(BigEndian.getInt(bytes, length - TRAILER_BYTES));
         int trailer = length - TRAILER_BYTES;
-        size = BigEndian.getInt(bytes, trailer);
         keys = new byte[BigEndian.getInt(bytes, trailer + Integer.BYTES)];
         int valueBytes = BigEndian.getInt(bytes, trailer + 2 * Integer.BYTES);
         values = valueBytes == 0 ? Run.NO_VALUE : bytes;
@@ -73,10 +73,17 @@ final class Block extends Page {
         return deleted;
     }
 
+    @Override
+    boolean isTombstone(int index) {
+        return tombstones != null && tombstones.get(index);
+    }
+
+    @Override
     boolean hasTombstones() {
         return tombstones != null;
     }
 
+    @Override
     byte[] key(int index) {
         return copy(keys, keyOffsets[index], keyOffsets[index + 1]);
     }
@@ -88,9 +95,10 @@ final class Block extends Page {
         return copy;
     }
 
+    @Override
     byte[] value(int index) {
         if (valueOffsets[index] == valueOffsets[index + 1]) {
-            return tombstones != null && tombstones.get(index) ? Run.TOMBSTONE : Run.NO_VALUE;
+            return isTombstone(index) ? Run.TOMBSTONE : Run.NO_VALUE;
         }
         return copy(values, valueOffsets[index], valueOffsets[index + 1]);
     }
@@ -119,16 +127,28 @@ final class Block extends Page {
         return PageHandle.read(values, valueOffsets[index] + Integer.BYTES + number * PageHandle.BYTES);
     }
 
+    /** Returns whether the ranges of a data block's columns show that it has no wanted row. */
+    boolean isExcluded(int child, ColumnRanges wanted) {
+        return wanted.excludes(values, rangesStart(child), valueOffsets[child + 1]);
+    }
+
+    /** Returns whether the ranges that this index block has for a data block contain its values. */
+    boolean hasCorrectRanges(int child, DataBlock data) {
+        return data instanceof ColumnBlock columns
+                ? ColumnRanges.areCorrect(values, rangesStart(child), valueOffsets[child + 1], columns.groups)
+                : rangesStart(child) == valueOffsets[child + 1];
+    }
+
+    private int rangesStart(int child) {
+        return valueOffsets[child] + Integer.BYTES + PageHandle.BYTES;
+    }
+
+    @Override
     int compare(int index, byte[] key) {
         return Keys.compare(keys, keyOffsets[index], keyOffsets[index + 1], key, 0, key.length);
     }
 
-    /** Returns the number of keys less than the key, or less than or equal if {@code orEqual} is set. */
-    int countBelow(byte[] key, boolean orEqual) {
-        return countBelow(key, orEqual, 0, size);
-    }
-
-    /** Behaves like {@link #countBelow(byte[], boolean)} for a result that is known to lie between two bounds. */
+    @Override
     int countBelow(byte[] key, boolean orEqual, int min, int max) {
         int low = min;
         int high = max;
@@ -144,16 +164,6 @@ final class Block extends Page {
             }
         }
         return low;
-    }
-
-    /** Returns the same as {@link #countBelow}, but is faster for a bound that lies outside the block. */
-    int countBelowBound(byte[] bound, boolean orEqual) {
-        return compare(size - 1, bound) < 0 ? size : compare(0, bound) > 0 ? 0 : countBelow(bound, orEqual);
-    }
-
-    /** Returns the first child whose last key is not less than the key, or else the last child. */
-    int childFor(byte[] key) {
-        return Math.min(countBelow(key, false), size - 1);
     }
 
     /** Returns the first child whose first page ends after a file offset, or else the last child. */

@@ -6,6 +6,7 @@ public final class BlockCounter implements AutoCloseable {
     private final Thread reader = Thread.currentThread();
     private long cached;
     private long read;
+    private long skipped;
 
     /** Starts counting for the current thread. */
     public BlockCounter(RunDirectory directory) {
@@ -23,6 +24,19 @@ public final class BlockCounter implements AutoCloseable {
                 counter.read += isCached ? 0 : 1;
             }
         }
+    }
+
+    static void countSkipped(RunDirectory directory) {
+        for (BlockCounter counter : directory.counters) {
+            if (counter.reader.equals(Thread.currentThread())) {
+                counter.skipped++;
+            }
+        }
+    }
+
+    /** Returns the number of blocks that scans did not need, because of the ranges of their columns. */
+    public long skipped() {
+        return skipped;
     }
 
     /** Returns the number of blocks that were found in the cache. */

@@ -1,7 +1,7 @@
 package org.tarndb.storage.run;
 
 /** A decoded part of a run that the {@link BlockCache} can hold. Its contents are immutable. */
-abstract sealed class Page permits Block, BloomFilter {
+abstract sealed class Page permits DataBlock, BloomFilter {
     /** The size of the page's objects and its cache entry, excluding array elements. */
     static final int OVERHEAD_BYTES = 160;
 

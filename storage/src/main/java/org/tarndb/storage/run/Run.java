@@ -108,6 +108,11 @@ public final class Run {
         return summary.contentBytes();
     }
 
+    /** Returns whether the run was written with the layout of its rows, and so has columnar blocks where they help. */
+    public boolean isColumnar() {
+        return summary.columnar();
+    }
+
     public long sizeBytes() {
         return (long) summary.root().offset() + summary.root().length();
     }
@@ -162,7 +167,7 @@ public final class Run {
                 || summary.prefixFilter()
                 || filter(root, partition).mayContain(key, 0, key.length)) {
             Block index = index(root, partition, true);
-            Block data = data(index, index.childFor(key), true, null);
+            DataBlock data = data(index, index.childFor(key), true, null);
             int entry = data.childFor(key);
             value = data.compare(entry, key) == 0 ? data.value(entry) : null;
         }
@@ -223,8 +228,8 @@ public final class Run {
                 : cache(readFilter(root, partition), root.children, slot, true);
     }
 
-    Block data(Block index, int block, boolean fillCache, @Nullable ReadAhead ahead) {
-        if (cached(index.children, block) instanceof Block data) {
+    DataBlock data(Block index, int block, boolean fillCache, @Nullable ReadAhead ahead) {
+        if (cached(index.children, block) instanceof DataBlock data) {
             directory.cacheHits.increment();
             BlockCounter.count(directory, true);
             return data;
@@ -249,18 +254,28 @@ public final class Run {
     }
 
     Block readRoot() {
-        return readBlock(summary.root(), PARTITION_PAGES, null, false);
+        return readParent(summary.root(), PARTITION_PAGES);
     }
 
     Block readIndex(Block root, int partition) {
-        return readBlock(root.handle(partition, 0), 1, null, false);
+        return readParent(root.handle(partition, 0), 1);
     }
 
     /** @param isTransient whether the block is needed only until the scan reads its next one */
-    Block readData(Block index, int block, @Nullable ReadAhead ahead, boolean isTransient) {
+    DataBlock readData(Block index, int block, @Nullable ReadAhead ahead, boolean isTransient) {
         directory.blockReads.increment();
         BlockCounter.count(directory, false);
-        return readBlock(index.handle(block, 0), 0, ahead, isTransient);
+        return decodeData(readStored(index.handle(block, 0), ahead), isTransient ? ahead : null);
+    }
+
+    /** @param buffers the owner of an array that the block may use until the next call, or null */
+    private static DataBlock decodeData(StoredPage page, @Nullable ReadAhead buffers) {
+        if (page.isColumnar()) {
+            return page.toColumnBlock();
+        }
+        int length = page.contentLength();
+        byte[] buffer = buffers == null ? null : buffers.pageBuffer(length);
+        return new Block(buffer == null ? page.decompress() : page.decompress(buffer), length, 0);
     }
 
     private BloomFilter readFilter(Block root, int partition) {
@@ -268,11 +283,9 @@ public final class Run {
         return new BloomFilter(page.decompress(), page.contentLength());
     }
 
-    private Block readBlock(PageHandle handle, int handlesPerEntry, @Nullable ReadAhead ahead, boolean isTransient) {
-        StoredPage page = readStored(handle, ahead);
-        int length = page.contentLength();
-        byte[] buffer = isTransient && ahead != null ? ahead.pageBuffer(length) : null;
-        return new Block(buffer == null ? page.decompress() : page.decompress(buffer), length, handlesPerEntry);
+    private Block readParent(PageHandle handle, int handlesPerEntry) {
+        StoredPage page = readStored(handle, null);
+        return new Block(page.decompress(), page.contentLength(), handlesPerEntry);
     }
 
     /** Passes each data block to an action as it is stored, in key order. Verifies the checksums. */
@@ -289,8 +302,7 @@ public final class Run {
 
     /** Reports the keys and values of an intact block that {@link #forEachStoredBlock} has returned. */
     public static void forEachEntry(byte[] storedBlock, BiConsumer<byte[], byte[]> action) {
-        StoredPage page = new StoredPage(storedBlock);
-        Block block = new Block(page.decompress(), page.contentLength(), 0);
+        DataBlock block = decodeData(new StoredPage(storedBlock), null);
         for (int i = 0; i < block.size; i++) {
             action.accept(block.key(i), block.value(i));
         }
@@ -312,7 +324,7 @@ public final class Run {
     }
 
     /**
-     * Reads the whole file, bypassing the cache, and checks its checksums, key order, counts and filters.
+     * Reads the whole file, bypassing the cache, and checks its checksums, key order, counts, filters and column ranges.
      *
      * @param indexKey the codec of the index key, or null if the run holds rows or the codec is unknown
      * @param cancellationCheck called for each block; throws to cancel
@@ -334,7 +346,7 @@ public final class Run {
             BloomFilter filter = readFilter(root, partition);
             for (int block = 0; block < index.size; block++) {
                 cancellationCheck.run();
-                Block data = readData(index, block, null, false);
+                DataBlock data = readData(index, block, null, false);
                 int offset = index.handle(block, 0).offset();
                 require(
                         last == null ? data.compare(0, firstKey()) == 0 : data.compare(0, last) > 0,
@@ -345,6 +357,7 @@ public final class Run {
                         index.entriesBefore(block) == count && data.compare(data.size - 1, last) == 0,
                         offset,
                         "block does not match the index");
+                require(index.hasCorrectRanges(block, data), offset, "column ranges do not match the block");
                 verifyKeys(data, isCurrent ? filter : null, indexKey, offset);
                 count += data.size;
             }
@@ -369,12 +382,12 @@ public final class Run {
 
     /** @param height 2 for the root block, 1 for an index block and 0 for a data block */
     private void salvage(
-            Supplier<Block> reader,
+            Supplier<DataBlock> reader,
             int height,
             KeyRange range,
             BiConsumer<byte[], byte[]> entries,
             Consumer<KeyRange> lost) {
-        Block block;
+        DataBlock block;
         try {
             block = reader.get();
         } catch (TarnException e) {
@@ -384,11 +397,11 @@ public final class Run {
         }
         for (int i = 0; i < block.size; i++) {
             int child = i;
-            if (height == 0) {
+            if (height == 0 || !(block instanceof Block parent)) {
                 entries.accept(block.key(i), block.value(i));
             } else {
                 salvage(
-                        () -> height == 2 ? readIndex(block, child) : readData(block, child, null, false),
+                        () -> height == 2 ? readIndex(parent, child) : readData(parent, child, null, false),
                         height - 1,
                         new KeyRange(
                                 i == 0 ? range.from() : block.key(i - 1),
@@ -401,7 +414,7 @@ public final class Run {
         }
     }
 
-    private void verifyKeys(Block data, @Nullable BloomFilter filter, @Nullable KeyCodec indexKey, int offset) {
+    private void verifyKeys(DataBlock data, @Nullable BloomFilter filter, @Nullable KeyCodec indexKey, int offset) {
         for (int i = 0; i < data.size; i++) {
             byte[] key = data.key(i);
             require(i == 0 || data.compare(i - 1, key) < 0, offset, "keys are out of order");

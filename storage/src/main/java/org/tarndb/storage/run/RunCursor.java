@@ -1,5 +1,6 @@
 package org.tarndb.storage.run;
 
+import org.tarndb.storage.codec.ColumnRanges;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -9,7 +10,7 @@ import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.tree.Keys;
 
 /** A cursor over a sorted list of disjoint runs, including their tombstones. It holds one block at a time. */
-public final class RunCursor implements Cursor<byte[]> {
+public final class RunCursor implements BlockCursor {
     /** A scan stops adding to the cache after filling this fraction of it, so that it cannot evict the working set. */
     private static final int CACHE_SHARE_DIVISOR = 4;
 
@@ -42,7 +43,20 @@ public final class RunCursor implements Cursor<byte[]> {
     private int blockNumber;
     private @Nullable Block root;
     private @Nullable Block index;
-    private @Nullable Block block;
+
+    /** Null at the start, and after a block has been skipped. */
+    private @Nullable DataBlock block;
+
+    private boolean isStarted;
+    private @Nullable ColumnRanges wanted;
+
+    /** The key up to which entries may hide those of older layers, or null if there are no such layers. */
+    private byte @Nullable [] hidesUpTo;
+
+    private boolean hasSkipped;
+
+    /** The batch that has been charged with the memory of the current block. */
+    private @Nullable RowBatch charged;
 
     /** The unread entries of the current block are the window {@code [low, high)}. */
     private int low;
@@ -71,7 +85,7 @@ public final class RunCursor implements Cursor<byte[]> {
         while (low >= high) {
             if (lastBlock) {
                 return false;
-            } else if (block == null) {
+            } else if (!isStarted) {
                 position(descending ? range.to() : range.from());
             } else {
                 nextBlock();
@@ -83,9 +97,9 @@ public final class RunCursor implements Cursor<byte[]> {
 
     @Override
     public boolean next(KeyTest isWanted) {
-        if (!descending && block != null) {
-            byte[] keys = block.keys;
-            int[] offsets = block.keyOffsets;
+        if (!descending && block instanceof Block rows) {
+            byte[] keys = rows.keys;
+            int[] offsets = rows.keyOffsets;
             int first = low;
             while (first < high && !isWanted.test(keys, offsets[first])) {
                 first++;
@@ -93,6 +107,54 @@ public final class RunCursor implements Cursor<byte[]> {
             low = first;
         }
         return next();
+    }
+
+    @Override
+    public void addTo(RowBatch batch, byte @Nullable [] limit) {
+        if (!(block instanceof ColumnBlock columns && columns.group(entry).hasSchema())) {
+            batch.addCurrent(this);
+            return;
+        }
+        int end = descending ? entry + 1 : Math.min(high, entry + batch.room());
+        if (limit != null && end > entry + 1) {
+            end = columns.searchForward(limit, entry + 1, end);
+        }
+        end = columns.endOfGroup(entry, end);
+        batch.addStretch(columns, entry, end - entry);
+        if (charged != batch) {
+            charged = batch;
+            batch.addBytes(Math.max(columns.contentBytes, columns.heapBytes()));
+        }
+        if (end > entry + 1) {
+            low = end;
+            moveTo(end - 1);
+        }
+    }
+
+    @Override
+    public void skipOutside(ColumnRanges ranges) {
+        skipOutside(ranges, null);
+    }
+
+    /** Behaves like {@link #skipOutside(ColumnRanges)} above layers that end at a key, or above none if it is null. */
+    public void skipOutside(ColumnRanges ranges, byte @Nullable [] olderLastKey) {
+        wanted = ranges;
+        hidesUpTo = olderLastKey;
+    }
+
+    @Override
+    public boolean hasSkipped() {
+        return hasSkipped;
+    }
+
+    /** Returns the last key of the runs, regardless of the cursor's range. */
+    public byte[] lastKey() {
+        return runs.get(runs.size() - 1).lastKey();
+    }
+
+    /** Returns whether the value is {@link Run#TOMBSTONE}, without reading it. */
+    public boolean isTombstone() {
+        return tombstone == Run.TOMBSTONE && block().isTombstone(entry);
     }
 
     private void moveTo(int newEntry) {
@@ -114,15 +176,15 @@ public final class RunCursor implements Cursor<byte[]> {
             int offset,
             int max,
             @Nullable Buffers buffers) {
-        Block current = block();
+        DataBlock current = block();
         int available = high - low;
         if (limit != null) {
             int below = current.countBelowBound(limit, descending);
             available = Math.min(available, descending ? high - below : below - low);
         }
         int count = current.hasTombstones() ? 0 : Math.min(available, max);
-        if (buffers != null && keys != null && !descending && count > 0) {
-            count = buffers.fill(current, low, count, keys, values, offset);
+        if (buffers != null && keys != null && !descending && count > 0 && current instanceof Block rows) {
+            count = buffers.fill(rows, low, count, keys, values, offset);
             low += count;
             moveTo(low - 1);
             return count;
@@ -158,9 +220,9 @@ public final class RunCursor implements Cursor<byte[]> {
     @Override
     public boolean skipTo(byte[] target, boolean reversed) {
         if (descending) {
-            return Cursor.super.skipTo(target, true);
+            return BlockCursor.super.skipTo(target, true);
         }
-        Block current = block();
+        DataBlock current = block();
         int probe = low;
         for (int distance = 1; probe < high && current.compare(probe, target) < 0; distance *= 2) {
             low = probe + 1;
@@ -246,14 +308,40 @@ public final class RunCursor implements Cursor<byte[]> {
             number = target == null ? first(index.size) : index.childFor(target);
         }
         Block parent = Objects.requireNonNull(index);
+        if (wanted != null && !mayHideEntries(parent, number) && parent.isExcluded(number, wanted)) {
+            skip(parent, number);
+            return;
+        }
         boolean cached = parent.children[number] != null;
         blockNumber = number - step();
-        Block entered = useCache
+        DataBlock entered = useCache
                 ? run.data(parent, number, fillsCache(run), readAhead)
                 : run.readData(parent, number, readAhead, true);
         blockNumber = number;
         loadedBytes += cached ? 0 : entered.heapBytes();
         setWindow(entered);
+    }
+
+    private boolean mayHideEntries(Block parent, int number) {
+        if (hidesUpTo == null) {
+            return false;
+        } else if (number > 0) {
+            return parent.compare(number - 1, hidesUpTo) < 0;
+        }
+        return partition > 0
+                ? Objects.requireNonNull(root).compare(partition - 1, hidesUpTo) < 0
+                : Keys.compare(runs.get(runNumber).firstKey(), hidesUpTo) <= 0;
+    }
+
+    private void skip(Block parent, int number) {
+        byte[] end = descending ? range.from() : range.to();
+        BlockCounter.countSkipped(runs.get(runNumber).directory);
+        hasSkipped = true;
+        isStarted = true;
+        block = null;
+        blockNumber = number;
+        low = high;
+        lastBlock = end != null && step() * parent.compare(number, end) >= 0;
     }
 
     private boolean isPastRange(Run run) {
@@ -266,16 +354,18 @@ public final class RunCursor implements Cursor<byte[]> {
         return loadedBytes < run.directory.cache.capacityBytes() / CACHE_SHARE_DIVISOR;
     }
 
-    private void setWindow(Block entered) {
+    private void setWindow(DataBlock entered) {
         byte[] from = range.from();
         byte[] to = range.to();
         block = entered;
+        isStarted = true;
+        charged = null;
         low = from == null ? 0 : entered.countBelowBound(from, !range.fromInclusive());
         high = to == null ? entered.size : entered.countBelowBound(to, range.toInclusive());
         lastBlock = descending ? low > 0 : high < entered.size;
     }
 
-    private Block block() {
+    private DataBlock block() {
         return Objects.requireNonNull(block, "cursor is not positioned on an entry");
     }
 
@@ -289,17 +379,17 @@ public final class RunCursor implements Cursor<byte[]> {
 
     @Override
     public byte[] keyBytes() {
-        return block().keys;
+        return block instanceof Block rows ? rows.keys : key();
     }
 
     @Override
     public int keyStart() {
-        return block().keyOffsets[entry];
+        return block instanceof Block rows ? rows.keyOffsets[entry] : 0;
     }
 
     @Override
     public int keyEnd() {
-        return block().keyOffsets[entry + 1];
+        return block instanceof Block rows ? rows.keyOffsets[entry + 1] : key().length;
     }
 
     @Override

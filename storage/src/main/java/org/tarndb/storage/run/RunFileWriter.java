@@ -18,6 +18,12 @@ final class RunFileWriter {
     /** Each block of a scan starts with several cache misses, which would dominate a search of sketches. */
     private static final int SKETCH_BLOCK_BYTES = 32 << 10;
 
+    /** The stored size at which a columnar block should end. A lookup reads all of it, but decodes only one row. */
+    private static final int COLUMN_BLOCK_BYTES = 8 << 10;
+
+    /** The limit for the keys and values of a columnar block, however well they compress. */
+    private static final int MAX_COLUMN_CONTENT_BYTES = 32 << 10;
+
     /** Bounds the filter of a partition to about the size of a block. */
     private static final int MAX_FILTER_KEYS = 4096;
 
@@ -33,12 +39,16 @@ final class RunFileWriter {
     private final RunDirectory directory;
     private final RunFile file;
     private final @Nullable KeyCodec indexKey;
-    private final int dataBlockBytes;
+    private final @Nullable ColumnBlockBuilder columns;
     private final BlockBuilder data = new BlockBuilder();
     private final BlockBuilder index = new BlockBuilder();
     private final BlockBuilder root = new BlockBuilder();
     private final PageCompressor compressor;
     private final byte[] buffer = new byte[BUFFER_BYTES];
+
+    /** The size of the keys and values at which the current data block ends. */
+    private int dataBlockBytes;
+
     private int buffered;
     private @Nullable FileHandle handle;
     private long[] hashes = new long[64];
@@ -56,11 +66,12 @@ final class RunFileWriter {
     private int writtenTo;
     private int forcedTo;
 
-    RunFileWriter(RunDirectory directory, @Nullable KeyCodec indexKey, PageCompressor compressor) {
+    RunFileWriter(RunDirectory directory, @Nullable KeyCodec indexKey, @Nullable ColumnBlockBuilder columns, PageCompressor compressor) {
+        this.columns = columns;
         this.directory = directory;
         this.compressor = compressor;
         this.indexKey = indexKey;
-        this.dataBlockBytes = indexKey == InvertedKeys.SKETCH_CODEC ? SKETCH_BLOCK_BYTES : BLOCK_BYTES;
+        this.dataBlockBytes = indexKey == InvertedKeys.SKETCH_CODEC ? SKETCH_BLOCK_BYTES : columns == null ? BLOCK_BYTES : COLUMN_BLOCK_BYTES;
         this.file = directory.newFile();
         byte[] header = FileSection.encode(Run.HEADER, Run.NO_VALUE);
         append(header, header.length);
@@ -78,14 +89,20 @@ final class RunFileWriter {
                 endPartition();
             }
         }
-        int maxEntries = Math.min(batch.size - from, BLOCK_BYTES + 1); // Only one key can be empty.
+        if (columns != null && batch.values[from].length >= BLOCK_BYTES) {
+            dataBlockBytes = BLOCK_BYTES; // The value gets a block of its own.
+        }
+        int maxEntries = Math.min(batch.size - from, BLOCK_BYTES);
         if (hashes.length < hashCount + maxEntries) {
             hashes = Arrays.copyOf(hashes, 2 * hashCount + maxEntries);
         }
         if (sharedLengths.length < maxEntries) {
-            sharedLengths = new int[Math.min(2 * maxEntries, BLOCK_BYTES + 1)];
+            sharedLengths = new int[Math.min(2 * maxEntries, BLOCK_BYTES)];
         }
-        int next = fillBlock(batch, from, (int) Math.min(dataBlockBytes, Math.max(0, targetBytes - sizeBytes())));
+        int next = fillBlock(batch, from, from + maxEntries, (int) Math.min(dataBlockBytes, Math.max(0, targetBytes - sizeBytes())));
+        for (int i = from; columns != null && i < next; i++) {
+            columns.add(batch.keys, batch.keyOffsets[i], batch.keyOffsets[i + 1], batch.values[i]);
+        }
         if (indexKey == null) {
             hashKeys(batch, from, next);
         } else {
@@ -96,14 +113,14 @@ final class RunFileWriter {
     }
 
     // Tables and indexes take the same branches here, so an index build can use the code compiled during the load.
-    private int fillBlock(EntryBatch batch, int from, int limitBytes) {
+    private int fillBlock(EntryBatch batch, int from, int to, int limitBytes) {
         int next = from;
         do {
             byte[] value = batch.values[next];
             sharedLengths[next - from] =
                     data.add(batch.keys, batch.keyOffsets[next], batch.keyOffsets[next + 1], value);
             tombstones += value == Run.TOMBSTONE ? 1 : 0;
-        } while (++next < batch.size && data.contentBytes() < limitBytes && batch.values[next].length < BLOCK_BYTES);
+        } while (++next < to && data.contentBytes() < limitBytes && batch.values[next].length < BLOCK_BYTES);
         return next;
     }
 
@@ -133,14 +150,25 @@ final class RunFileWriter {
     }
 
     private void endBlock() {
-        contentBytes += data.contentBytes();
+        int blockBytes = data.contentBytes();
+        contentBytes += blockBytes;
         filterKeyLength = Integer.MAX_VALUE;
         int entriesBefore = entries - data.size();
         int length = data.finish();
+        if (columns != null && columns.finish(blockBytes)) {
+            PageHandle page = writePage(columns.block.bytes(), columns.block.length(), StoredPage.COLUMNAR);
+            addChild(index, entriesBefore, Arrays.copyOf(columns.ranges.bytes(), columns.ranges.length()), page);
+            // The next block probably compresses like this one.
+            long fitting = (long) blockBytes * COLUMN_BLOCK_BYTES / page.length();
+            dataBlockBytes = (int) Math.max(COLUMN_BLOCK_BYTES, Math.min(MAX_COLUMN_CONTENT_BYTES, fitting));
+            return;
+        }
+        dataBlockBytes = columns == null ? dataBlockBytes : BLOCK_BYTES;
         int compressed = compressor.compress(data.buffer(), length);
         addChild(
                 index,
                 entriesBefore,
+                Run.NO_VALUE,
                 writePage(
                         compressed == 0 ? data.buffer() : compressor.buffer(),
                         compressed == 0 ? length : compressed,
@@ -152,14 +180,16 @@ final class RunFileWriter {
         addChild(
                 root,
                 entriesBeforePartition,
+                Run.NO_VALUE,
                 writeUncompressed(index),
                 writePage(Arrays.copyOf(filter, filter.length + PageCompressor.SUFFIX_BYTES), filter.length, 0));
         entriesBeforePartition = entries;
         hashCount = 0;
     }
 
-    private void addChild(BlockBuilder parent, int entriesBefore, PageHandle... pages) {
-        byte[] value = new byte[Integer.BYTES + pages.length * PageHandle.BYTES];
+    private void addChild(BlockBuilder parent, int entriesBefore, byte[] ranges, PageHandle... pages) {
+        byte[] value = new byte[Integer.BYTES + pages.length * PageHandle.BYTES + ranges.length];
+        System.arraycopy(ranges, 0, value, value.length - ranges.length, ranges.length);
         BigEndian.putInt(value, 0, entriesBefore);
         for (int i = 0; i < pages.length; i++) {
             pages[i].write(value, Integer.BYTES + i * PageHandle.BYTES);
@@ -219,7 +249,7 @@ final class RunFileWriter {
                 directory,
                 file,
                 new RunSummary(
-                        firstKey, data.lastKey(), entries, tombstones, contentBytes, indexKey != null, rootPage));
+                        firstKey, data.lastKey(), entries, tombstones, contentBytes, indexKey != null, columns != null, rootPage));
     }
 
     void abort() {

@@ -1,5 +1,6 @@
 package org.tarndb.storage.run;
 
+import org.tarndb.storage.codec.RowLayout;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;
@@ -21,6 +22,7 @@ public final class RunWriter implements AutoCloseable {
 
     private final RunDirectory directory;
     private final @Nullable KeyCodec indexKey;
+    private final @Nullable ColumnBlockBuilder columns;
     private final byte[] tombstone;
     private final LongSupplier targetBytes;
     private final HelperThread helper;
@@ -34,14 +36,26 @@ public final class RunWriter implements AutoCloseable {
     private @Nullable RunFileWriter current;
     private long currentTargetBytes;
 
+    /** Creates a writer that stores values whole. */
+    public RunWriter(RunDirectory directory, @Nullable KeyCodec indexKey, byte[] tombstone, LongSupplier targetBytes) {
+        this(directory, indexKey, null, tombstone, targetBytes);
+    }
+
     /**
      * Creates a writer.
      *
      * @param indexKey the codec of the key prefix to put in the Bloom filters, or null for whole keys
+     * @param layout the layout by which to split values into columns, or null. Other values are still preserved.
      * @param tombstone the value that is written as a tombstone
      * @param targetBytes returns the size at which the next run ends
      */
-    public RunWriter(RunDirectory directory, @Nullable KeyCodec indexKey, byte[] tombstone, LongSupplier targetBytes) {
+    public RunWriter(
+            RunDirectory directory,
+            @Nullable KeyCodec indexKey,
+            @Nullable RowLayout layout,
+            byte[] tombstone,
+            LongSupplier targetBytes) {
+        this.columns = layout == null ? null : new ColumnBlockBuilder(layout);
         this.tombstone = tombstone;
         this.directory = directory;
         this.indexKey = indexKey;
@@ -94,7 +108,7 @@ public final class RunWriter implements AutoCloseable {
             }
             if (current == null) {
                 currentTargetBytes = nextTargetBytes;
-                current = new RunFileWriter(directory, indexKey, compressor);
+                current = new RunFileWriter(directory, indexKey, columns, compressor);
             }
             next = current.add(entries, next, currentTargetBytes);
         }

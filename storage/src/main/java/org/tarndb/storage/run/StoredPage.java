@@ -12,6 +12,9 @@ record StoredPage(byte[] bytes, int start, int length) {
     private static final LZ4SafeDecompressor DECOMPRESSOR =
             LZ4Factory.safeInstance().safeDecompressor();
 
+    /** The suffix of a {@link ColumnBlock}, which is never compressed as a whole. */
+    static final int COLUMNAR = -1;
+
     StoredPage(byte[] bytes) {
         this(bytes, 0, bytes.length);
     }
@@ -22,6 +25,15 @@ record StoredPage(byte[] bytes, int start, int length) {
 
     byte[] toBytes() {
         return Arrays.copyOfRange(bytes, start, start + length);
+    }
+
+    boolean isColumnar() {
+        return BigEndian.getInt(bytes, end()) == COLUMNAR;
+    }
+
+    /** Decodes a columnar page. A page that fills its array is not copied. */
+    ColumnBlock toColumnBlock() {
+        return ColumnBlock.read(length == bytes.length ? bytes : toBytes());
     }
 
     /** Returns the length of the contents. The checksum must have been verified. */

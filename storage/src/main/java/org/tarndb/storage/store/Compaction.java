@@ -75,7 +75,9 @@ public final class Compaction implements AutoCloseable {
                 busy.addAll(other.inputs);
             }
         }
-        List<RunLayer> inputs = new CompactionPolicy(store, busy::contains).choose(all);
+        CompactionPolicy policy = new CompactionPolicy(store, busy::contains);
+        boolean converts = all && SortedStore.runsOf(policy.candidates()).stream().anyMatch(space::converts);
+        List<RunLayer> inputs = converts ? policy.candidates() : policy.choose(all);
         return inputs.isEmpty() ? null : new Compaction(store, space, inputs);
     }
 
@@ -167,6 +169,7 @@ public final class Compaction implements AutoCloseable {
     private boolean isReusable(Run run) {
         KeyRange range = new KeyRange(run.firstKey(), true, run.lastKey(), true);
         return trim == null
+                && !space.converts(run)
                 && run.contentBytes() >= space.smallRunBytes()
                 && !(atBottom && oldest().hidesKeys(run))
                 && Arrays.compareUnsigned(position, run.firstKey()) < 0

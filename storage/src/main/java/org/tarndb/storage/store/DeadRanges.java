@@ -39,6 +39,11 @@ public final class DeadRanges<S> {
 
         S state();
 
+        /** Returns whether the scan may have omitted live entries, so that it cannot tell which ranges are dead. */
+        default boolean hasSkipped() {
+            return false;
+        }
+
         /** Shortens a jump over entries that were dead in another state, which may be older or newer. */
         void verify(S other, Jump jump);
     }
@@ -132,7 +137,7 @@ public final class DeadRanges<S> {
                 }
             }
         }
-        if (jumped || steps >= 2 * MIN_ENTRIES) {
+        if ((jumped || steps >= 2 * MIN_ENTRIES) && !scan.hasSkipped()) {
             latestStart = first;
             last = found ? scan.key() : last;
             add(descending ? last : first, new Range<>(descending ? first : last, scan.state()));

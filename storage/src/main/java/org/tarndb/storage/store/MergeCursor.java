@@ -1,5 +1,10 @@
 package org.tarndb.storage.store;
 
+import org.tarndb.storage.tree.Keys;
+import org.tarndb.storage.run.RowBatch;
+import org.tarndb.storage.run.BlockCursor;
+import org.tarndb.storage.codec.ColumnRanges;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -9,7 +14,7 @@ import org.tarndb.storage.run.RunCursor;
 import org.tarndb.storage.tree.Cursor;
 
 /** A cursor that merges layers. For each key, it returns the entry of the newest layer. */
-final class MergeCursor implements Cursor<byte[]>, DeadRanges.Scan<Representation> {
+final class MergeCursor implements BlockCursor, DeadRanges.Scan<Representation> {
     /** After this many consecutive entries from one input, the rest of its block is probably next too. */
     private static final int BATCH_STREAK = 2;
 
@@ -68,7 +73,7 @@ final class MergeCursor implements Cursor<byte[]>, DeadRanges.Scan<Representatio
 
     @Override
     public boolean isDead() {
-        return value() == Run.TOMBSTONE;
+        return current() instanceof RunCursor run ? run.isTombstone() : value() == Run.TOMBSTONE;
     }
 
     @Override
@@ -174,6 +179,31 @@ final class MergeCursor implements Cursor<byte[]>, DeadRanges.Scan<Representatio
             return 1 + run.readWithinBlock(limit, keys, values, offset + 1, max - 1, buffers);
         }
         return 1;
+    }
+
+    /** Adds the entries of the current input that precede those of all others, so that they need no merge. */
+    @Override
+    public void addTo(RowBatch batch, byte @Nullable [] limit) {
+        byte[] end = limit;
+        if (waitingCount > 0 && current() instanceof RunCursor) {
+            byte[] next = waiting[waitingCount - 1].cursor.key();
+            end = limit == null || direction * Keys.compare(next, limit) < 0 ? next : limit;
+        }
+        batch.add(current(), end);
+    }
+
+    @Override
+    public void skipOutside(ColumnRanges ranges) {
+        byte[] olderLastKey = null;
+        for (int i = cursors.size() - 1; i >= 0 && cursors.get(i) instanceof RunCursor run; i--) {
+            run.skipOutside(ranges, olderLastKey);
+            olderLastKey = Arrays.compareUnsigned(run.lastKey(), olderLastKey) > 0 ? run.lastKey() : olderLastKey;
+        }
+    }
+
+    @Override
+    public boolean hasSkipped() {
+        return cursors.stream().anyMatch(cursor -> cursor instanceof RunCursor run && run.hasSkipped());
     }
 
     @Override

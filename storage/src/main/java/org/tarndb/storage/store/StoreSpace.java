@@ -1,5 +1,6 @@
 package org.tarndb.storage.store;
 
+import org.tarndb.storage.codec.RowLayout;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -42,6 +43,7 @@ public final class StoreSpace {
     private final @Nullable RunDirectory directory;
     private final Supplier<@Nullable KeyCodec> indexKey;
     private final long memtableBytes;
+    private final @Nullable RowLayout layout;
 
     /** The value that runs store as a tombstone. */
     final byte[] deletion;
@@ -54,14 +56,16 @@ public final class StoreSpace {
      * @param memtableBytes the database's dump threshold, from which the other sizes are derived
      */
     public StoreSpace(@Nullable RunDirectory directory, Supplier<@Nullable KeyCodec> indexKey, long memtableBytes) {
-        this(directory, indexKey, memtableBytes, Run.TOMBSTONE);
+        this(directory, indexKey, memtableBytes, null, Run.TOMBSTONE);
     }
 
     private StoreSpace(
             @Nullable RunDirectory directory,
             Supplier<@Nullable KeyCodec> indexKey,
             long memtableBytes,
+            @Nullable RowLayout layout,
             byte[] deletion) {
+        this.layout = layout;
         this.deletion = deletion;
         this.directory = directory;
         this.indexKey = indexKey;
@@ -73,7 +77,17 @@ public final class StoreSpace {
      * no key is removed. Their runs have a tombstone for each such value, so {@link SortedStore#asLayer} can share them.
      */
     public StoreSpace forChanges() {
-        return new StoreSpace(directory, indexKey, memtableBytes, SortedStore.NO_VALUE);
+        return new StoreSpace(directory, indexKey, memtableBytes, layout, SortedStore.NO_VALUE);
+    }
+
+    /** Returns this space for rows of a layout, which its runs store by column. They also preserve any other values. */
+    public StoreSpace forRows(RowLayout rows) {
+        return new StoreSpace(directory, indexKey, memtableBytes, rows, deletion);
+    }
+
+    /** Returns whether rewriting a run in this space would give it columnar blocks that it lacks. */
+    boolean converts(Run run) {
+        return layout != null && !run.isColumnar();
     }
 
     public boolean isOnDisk() {
@@ -232,6 +246,7 @@ public final class StoreSpace {
         return new RunWriter(
                 Objects.requireNonNull(directory),
                 indexKey.get(),
+                layout,
                 deletion,
                 () -> targetRunBytes(storeBytes.getAsLong()));
     }

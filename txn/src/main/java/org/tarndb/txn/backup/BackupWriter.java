@@ -78,7 +78,7 @@ final class BackupWriter {
             scratch.directory().reserveNumber(lastNumber);
             DatabaseVersion exported = NamedStore.replaceAll(version, named -> {
                 repository.renewLock();
-                return scratch.diskSpace(named.index()).export(named.store(), inlineBytes, job.pacer);
+                return scratch.diskSpaceOf(named).export(named.store(), inlineBytes, job.pacer);
             });
             Checkpoint checkpoint = Checkpoint.of(exported, Recovery.standaloneProperties(version, state.outcomes()));
             Map<Long, String> names = new TreeMap<>();

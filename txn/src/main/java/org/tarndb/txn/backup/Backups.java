@@ -364,7 +364,7 @@ public final class Backups {
                 checkpoints.write(
                         NamedStore.replaceAll(
                                 forked,
-                                named -> stores.diskSpace(named.index())
+                                named -> stores.diskSpaceOf(named)
                                         .export(named.store(), inlineBytes, cancellation::throwIfCancelled)),
                         Recovery.standaloneProperties(forked, new TransactionOutcomes()));
                 return forked.csn();

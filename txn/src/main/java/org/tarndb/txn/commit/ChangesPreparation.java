@@ -106,14 +106,14 @@ public final class ChangesPreparation implements Preparation {
         this.id = transaction == null || !endsTransaction ? null : transaction.id();
 
         if (spool != null) {
-            collectSpilled(all);
+            collectSpilled(all, pipeline.tip().catalog());
         }
     }
 
-    private void collectSpilled(Changes all) {
+    private void collectSpilled(Changes all, Catalog catalog) {
         for (int i = 0; i < allRows.tableCount(); i++) {
             if (allRows.writes(i).hasRuns()) {
-                sorts.stores().changeSpace().flatten(allRows.changes(i), cancellation::throwIfCancelled);
+                sorts.stores().changeSpace(catalog.table(allRows.tableId(i))).flatten(allRows.changes(i), cancellation::throwIfCancelled);
                 if (!ChangeApplier.isDropped(all, allRows.tableId(i))) {
                     spilled.add(new SpilledRows(
                             allRows.tableId(i),

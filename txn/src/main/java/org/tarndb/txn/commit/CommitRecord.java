@@ -50,6 +50,9 @@ public final class CommitRecord {
     private static final int HAS_ID = 1;
     private static final int HAS_FIELDS = 2;
 
+    /** Makes a release that lacks columnar blocks reject the record instead of reporting damage. */
+    private static final int MAY_HAVE_COLUMNS = 4;
+
     // Table flags.
     private static final int TRUNCATED = 1;
     private static final int HAS_BLOCKS = 2;
@@ -110,6 +113,7 @@ public final class CommitRecord {
         TransactionId id = entry.id();
         List<CatalogChange> catalogChanges = entry.changes().catalogChanges();
         int flags = (id == null ? 0 : HAS_ID) | (catalogChanges.isEmpty() ? 0 : HAS_FIELDS);
+        flags |= sink != null && entry.changes().writeSet().isSpilled() ? MAY_HAVE_COLUMNS : 0;
         writer.putByte(VERSION).putByte(COMMIT).putByte(flags).putLong(0);
         if (id != null) {
             writer.putVarint(id.epoch()).putVarint(id.number());
@@ -213,7 +217,7 @@ public final class CommitRecord {
             throw reader.unsupportedError("record kind " + kind);
         }
         int flags = reader.getByte();
-        if ((flags & ~(HAS_ID | HAS_FIELDS)) != 0) {
+        if ((flags & ~(HAS_ID | HAS_FIELDS | MAY_HAVE_COLUMNS)) != 0) {
             throw reader.unsupportedError("commit flags " + flags);
         }
         reader.getLong(); // See commitMicros.

@@ -244,7 +244,7 @@ final class SpilledRows {
             valueLayers = values.buildLayers();
         }
         SortedStore rows = carriesValues
-                ? sorts.stores().changeSpace().copy(changes, LargeValue::detachAll, cancellationCheck)
+                ? sorts.stores().changeSpace(table).copy(changes, LargeValue::detachAll, cancellationCheck)
                 : changes;
         return rows.asLayer(addedRows);
     }

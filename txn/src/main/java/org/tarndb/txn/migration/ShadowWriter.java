@@ -86,7 +86,7 @@ final class ShadowWriter {
         void put(byte[] key, byte[] row) {
             onRow.run();
             if (loader == null) {
-                loader = (hasRuns ? context.stores.changeSpace() : StoreSpace.HEAP).loader(HEAP_COMMIT_BYTES);
+                loader = (hasRuns ? context.stores.changeSpace(into) : StoreSpace.HEAP).loader(HEAP_COMMIT_BYTES);
             }
             loader.add(key, row);
             lastKey = key;

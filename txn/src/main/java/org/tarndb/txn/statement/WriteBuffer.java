@@ -64,7 +64,7 @@ public final class WriteBuffer {
                 && statement.changes().writeSet().changesOf(full.tableId()).heapBytes() == 0) {
             transaction
                     .batch(full.tableId())
-                    .streamTo(transaction.sorts().stores().changeSpace());
+                    .streamTo(transaction.sorts().stores().changeSpace(statement.catalog().table(full.tableId())));
         }
     }
 
@@ -91,17 +91,21 @@ public final class WriteBuffer {
     private void spillLargestTable(WriteSet writeSet, SortSpace sorts) {
         Catalog catalog = statement.catalog();
         SortedStore largest = SortedStore.empty();
+        TableDef largestTable = null;
         long spillableBytes = 0;
         for (int i = 0; i < writeSet.tableCount(); i++) {
             TableDef table = catalog.table(writeSet.tableId(i));
             SortedStore rows = writeSet.changes(i);
             if (table == null || sorts.stores().engineOf(table) == TableEngine.LSM) {
                 spillableBytes += rows.heapBytes();
-                largest = rows.heapBytes() > largest.heapBytes() ? rows : largest;
+                if (rows.heapBytes() > largest.heapBytes()) {
+                    largest = rows;
+                    largestTable = table;
+                }
             }
         }
         if (spillableBytes > sorts.spillBytes()) {
-            sorts.stores().changeSpace().spill(largest, statement::throwIfCancelled);
+            sorts.stores().changeSpace(largestTable).spill(largest, statement::throwIfCancelled);
         }
     }
 

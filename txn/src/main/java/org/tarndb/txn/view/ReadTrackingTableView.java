@@ -1,5 +1,7 @@
 package org.tarndb.txn.view;
 
+import org.tarndb.storage.run.RowBatch;
+import org.tarndb.storage.codec.ColumnRanges;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.LongFunction;
@@ -130,6 +132,23 @@ final class ReadTrackingTableView implements TableView {
             int count = cursor.read(keys, rows, max);
             recordProgress(count, max);
             return count;
+        }
+
+        @Override
+        public boolean hasBlocks() {
+            return cursor.hasBlocks();
+        }
+
+        @Override
+        public boolean fill(RowBatch batch) {
+            boolean isFull = cursor.fill(batch);
+            recordProgress(isFull ? 1 : 0, 1);
+            return isFull;
+        }
+
+        @Override
+        public void skipOutside(ColumnRanges ranges) {
+            cursor.skipOutside(ranges); // The recorded key range includes the omitted rows.
         }
 
         private void recordProgress(int found, int requested) {

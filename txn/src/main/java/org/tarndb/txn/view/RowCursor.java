@@ -1,5 +1,7 @@
 package org.tarndb.txn.view;
 
+import org.tarndb.storage.run.RowBatch;
+import org.tarndb.storage.codec.ColumnRanges;
 import org.jspecify.annotations.Nullable;
 
 /** An ordered cursor over the rows of a {@link TableView}. Not thread-safe. */
@@ -30,4 +32,17 @@ public interface RowCursor {
         }
         return count;
     }
+
+    /** Returns whether the rows may lie in columnar blocks, so that {@link #fill} is supported. */
+    default boolean hasBlocks() {
+        return false;
+    }
+
+    /** Adds rows to a batch until it is full, without reassembling them. Returns false at the end. */
+    default boolean fill(RowBatch batch) {
+        throw new UnsupportedOperationException();
+    }
+
+    /** Allows the cursor to omit rows that lie outside some ranges. */
+    default void skipOutside(ColumnRanges ranges) {}
 }

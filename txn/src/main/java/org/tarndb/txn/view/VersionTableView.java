@@ -1,5 +1,8 @@
 package org.tarndb.txn.view;
 
+import org.tarndb.storage.run.BlockCursor;
+import org.tarndb.storage.run.RowBatch;
+import org.tarndb.storage.codec.ColumnRanges;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -263,6 +266,29 @@ final class VersionTableView implements TableView {
         public int read(byte @Nullable [][] keys, byte[][] into, int max) {
             return rows.read(keys, into, 0, max);
         }
+
+        @Override
+        public boolean hasBlocks() {
+            return rows instanceof BlockCursor;
+        }
+
+        @Override
+        public boolean fill(RowBatch batch) {
+            while (batch.room() > 0) {
+                if (!rows.next()) {
+                    return false;
+                }
+                batch.add(rows, null);
+            }
+            return true;
+        }
+
+        @Override
+        public void skipOutside(ColumnRanges ranges) {
+            if (rows instanceof BlockCursor blocks) {
+                blocks.skipOutside(ranges);
+            }
+        }
     }
 
     /** A table scan that merges a version's rows with the write set in key order. */
@@ -307,6 +333,35 @@ final class VersionTableView implements TableView {
             atChange = hasChange && order >= 0;
             current = atChange ? changed : rows;
             return atRow || atChange;
+        }
+
+        @Override
+        public boolean hasBlocks() {
+            return rows instanceof BlockCursor || changed instanceof BlockCursor;
+        }
+
+        @Override
+        public boolean fill(RowBatch batch) {
+            while (batch.room() > 0) {
+                if (!next()) {
+                    return false;
+                }
+                // The other input is at its next key, or at this one if the row is replaced.
+                batch.add(current, atChange ? (hasRow ? rows.key() : null) : (hasChange ? changed.key() : null));
+            }
+            return true;
+        }
+
+        @Override
+        public void skipOutside(ColumnRanges ranges) {
+            if (rows instanceof BlockCursor blocks) {
+                blocks.skipOutside(ranges);
+            }
+        }
+
+        @Override
+        public boolean hasSkipped() {
+            return rows instanceof BlockCursor blocks && blocks.hasSkipped();
         }
 
         @Override

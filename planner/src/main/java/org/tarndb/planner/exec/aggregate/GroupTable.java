@@ -76,6 +76,7 @@ final class GroupTable implements AutoCloseable {
     /** Stores the group number of each row by vector position. Returns the rows whose group is in memory. */
     private Batch assignGroups(Batch batch, int[] groupOf) {
         ColumnVector[] key = batch.project(columns).columns();
+        int[] firsts = batch.firstEqualPositions(columns);
         int before = keys.size();
         for (int row = 0; row < batch.size(); row++) {
             // Partitions lose the order, which matters only in a chunk of one batch.
@@ -85,6 +86,10 @@ final class GroupTable implements AutoCloseable {
                 overflow = new HashPartitions(inputTypes, context);
             }
             int position = batch.position(row);
+            if (firsts != null && firsts[position] < position) {
+                groupOf[position] = groupOf[firsts[position]];
+                continue;
+            }
             groupOf[position] = overflow == null || emitting ? keys.add(key, position) : keys.find(key, position);
         }
         memory.add((keys.size() - before) * STATE_BYTES * states.size());

@@ -85,7 +85,7 @@ final class JoinOperator implements Operator {
         if (join.keys().size() == 1 && !join.kind().emitsUnmatchedLeft()) {
             HashJoin.Key key = join.keys().get(0);
             if (join.type(key).acceptsUnchanged(join.leftTypes().get(key.left()))) {
-                left.offerFilter(key.left(), table::selectMatches);
+                left.offerFilter(key.left(), table.keyFilter());
             }
         }
     }

@@ -1,5 +1,9 @@
 package org.tarndb.planner.exec.join;
 
+import org.tarndb.planner.vector.LongVector;
+import org.tarndb.planner.exec.RuntimeFilter;
+import org.tarndb.planner.expr.ValueRange;
+import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -136,10 +140,22 @@ final class JoinTable {
         return keys.hash(key, position);
     }
 
-    /** Returns the rows whose single-column key is in the table. */
-    Batch selectMatches(Batch left, ColumnVector column) {
-        ColumnVector[] key = {column};
-        return left.filter(position -> keys.find(key, position) != KeyTable.ABSENT);
+    /** Returns a filter for the rows whose single-column key is in the table. */
+    RuntimeFilter keyFilter() {
+        return new RuntimeFilter() {
+            @Override
+            public Batch apply(Batch left, ColumnVector column) {
+                ColumnVector[] key = {column};
+                return left.filter(position -> keys.find(key, position) != KeyTable.ABSENT);
+            }
+
+            @Override
+            public @Nullable ValueRange range() {
+                return !nullsMatch[0] && keys.keys()[0] instanceof LongVector longs
+                        ? ValueRange.of(longs.values(), keys.size())
+                        : null;
+            }
+        };
     }
 
     /** Returns the first candidate for a left key, or {@link #NONE}. */

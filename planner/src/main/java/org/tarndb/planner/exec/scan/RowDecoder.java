@@ -1,5 +1,9 @@
 package org.tarndb.planner.exec.scan;
 
+import org.tarndb.storage.run.RowBatch;
+import org.tarndb.storage.codec.ColumnRanges;
+import java.util.ArrayList;
+import org.jspecify.annotations.Nullable;
 import java.util.List;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.BooleanVector;
@@ -49,6 +53,27 @@ final class RowDecoder implements ScanDecoder {
     @Override
     public void begin(byte[][] keys, byte[][] rows, int count) {
         reader = layout.reader(rows, count);
+    }
+
+    @Override
+    public Columns begin(RowBatch rows) {
+        if (rows.stretchCount() == 0) {
+            return ScanDecoder.super.begin(rows);
+        }
+        ColumnDecoder decoder = new ColumnDecoder(layout, rows);
+        return (output, selected) -> decoder.decode(columns.get(output), selected);
+    }
+
+    /** Returns a test for the blocks with rows whose output columns lie in ranges, or null if it would pass all. */
+    @Nullable
+    ColumnRanges toColumnRanges(List<ColumnRanges.Range> outputRanges) {
+        List<ColumnRanges.Range> ranges = new ArrayList<>();
+        for (ColumnRanges.Range range : outputRanges) {
+            if (columns.get(range.column()) >= 0) {
+                ranges.add(new ColumnRanges.Range(columns.get(range.column()), range.min(), range.max()));
+            }
+        }
+        return ranges.isEmpty() ? null : new ColumnRanges(layout, ranges);
     }
 
     @Override

@@ -1,10 +1,17 @@
 package org.tarndb.planner.exec.scan;
 
+import org.tarndb.storage.run.RowBatch;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
 
 /** A decoder that converts blocks of encoded rows or index entries to column vectors. Not thread-safe. */
 interface ScanDecoder {
+    /** The columns of one block. */
+    interface Columns {
+        /** Decodes an output column for the selected rows only. */
+        ColumnVector decode(int output, Batch selected);
+    }
+
     /** Returns whether the decoder reads keys. If not, the caller may pass an empty key array. */
     boolean needsKeys();
 
@@ -20,6 +27,12 @@ interface ScanDecoder {
 
     /** Prepares to decode a new block. */
     void begin(byte[][] keys, byte[][] rows, int count);
+
+    /** Prepares to decode a new block. Only a {@link RowDecoder} accepts one with stretches. */
+    default Columns begin(RowBatch rows) {
+        begin(rows.keys(), rows.rows(), rows.size());
+        return (output, selected) -> decode(output, selected, rows.keys(), rows.rows());
+    }
 
     int columnCount();
 

@@ -1,5 +1,9 @@
 package org.tarndb.planner.exec.scan;
 
+import org.tarndb.planner.expr.ValueRange;
+import org.tarndb.planner.expr.Exprs;
+import org.tarndb.storage.run.RowBatch;
+import org.tarndb.storage.codec.ColumnRanges;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -18,7 +22,8 @@ import org.tarndb.txn.view.RowCursor;
 
 /**
  * The operator for table and index scans. It reads key ranges in blocks and tests one condition at a time, so each
- * column is decoded only for the rows that have passed so far.
+ * column is decoded only for the rows that have passed so far. From the second block on, the cursor may skip the stored
+ * blocks in which the conditions cannot hold.
  *
  * <p>Blocks start small and grow, so a query with a small LIMIT reads little. When reads are tracked for SERIALIZABLE,
  * the first block is no larger than the limit, because reading ahead would cause false conflicts.
@@ -46,14 +51,18 @@ final class ScanOperator implements Operator {
     private final long goal;
     private final byte @Nullable [][] stepKeys;
     private final byte[][] stepRows = new byte[MAX_STEP][];
-    /** Empty if the decoder does not need keys. */
-    private byte[][] keys = {};
-
-    private byte[][] rows = {};
     private int blockRows;
     private long openedRanges;
     private int step = 1;
     private @Nullable RowCursor cursor;
+
+    /** The number of leading conditions that have been evaluated for some row. */
+    private int reachedConditions;
+
+    /** Whether {@link #columnRanges} could now be narrower. */
+    private boolean areRangesStale;
+
+    private @Nullable ColumnRanges columnRanges;
 
     ScanOperator(
             ExecutionContext context,
@@ -120,12 +129,12 @@ final class ScanOperator implements Operator {
     @Nullable
     Batch next(long maxRejected) {
         for (long rejected = 0; ; ) {
-            int count = read();
-            if (count == 0) {
+            RowBatch rows = read();
+            if (rows == null || rows.size() == 0) {
                 return null;
             }
-            Batch batch = decode(count);
-            rejected += count;
+            Batch batch = decode(rows);
+            rejected += rows.size();
             if (batch.size() > 0 || rejected >= maxRejected) {
                 return batch;
             }
@@ -144,76 +153,138 @@ final class ScanOperator implements Operator {
         }
     }
 
-    /** Reads the next block, advancing to the next range if necessary. Returns the row count, or 0 at the end. */
-    private int read() {
+    /** Reads the next block, advancing to the next range if necessary. Returns null or no rows at the end. */
+    private @Nullable RowBatch read() {
         context.cancellation().throwIfCancelled();
         if (cursor == null && !ranges.hasNext()) {
-            return 0;
+            return null;
         }
         ScanGate gate = context.scanGate();
         blockRows = gate == null ? blockRows : gate.beforeBlock(blockRows);
-        rows = new byte[blockRows][];
-        keys = stepKeys == null ? keys : new byte[blockRows][];
-        int count = 0;
-        for (long bytes = 0; count < blockRows && bytes < Batch.MAX_BYTES && (cursor != null || ranges.hasNext()); ) {
+        RowBatch rows = new RowBatch(blockRows, Batch.MAX_BYTES, stepKeys != null);
+        while (rows.room() > 0 && (cursor != null || ranges.hasNext())) {
             RowCursor source = cursor == null ? openRange() : cursor;
-            int wanted = Math.min(step, blockRows - count);
-            int found = source.read(stepKeys, stepRows, wanted);
-            long stepBytes = append(stepRows, rows, count, found)
-                    + (stepKeys == null ? 0 : append(stepKeys, keys, count, found));
-            count += found;
-            cursor = found < wanted ? null : source;
-            bytes += stepBytes;
-            if (decoder.readsLargeValues()) {
-                // Any row may fill the block, so the step stays 1.
-                bytes += found == 0 ? 0 : decoder.largeValueBytes(stepRows[0]);
+            boolean hasMore;
+            if (source.hasBlocks() && decoder instanceof RowDecoder table && !table.readsLargeValues()) {
+                if (gate == null) { // A job paces itself by the rows that it reads.
+                    allowSkipping(source, table);
+                }
+                hasMore = source.fill(rows);
             } else {
-                step = stepBytes * GROWTH > Batch.MAX_BYTES ? 1 : Math.min(MAX_STEP, step * GROWTH);
+                hasMore = readStep(source, rows);
             }
+            cursor = hasMore ? source : null;
         }
+        int count = rows.size();
         report(count);
         if (count > 0 && gate != null) {
-            gate.afterBlock(keys[count - 1], count);
+            gate.afterBlock(rows.key(count - 1), count);
         } else if (count > 0) {
             context.onRowsRead(count);
         }
         if (count == blockRows) {
             blockRows = Math.min(blockRows * growth, Batch.CAPACITY);
         }
-        return count;
-    }
-    /** Copies entries into a block and returns their size in bytes. */
-    private static long append(byte[][] entries, byte[][] block, int offset, int count) {
-        System.arraycopy(entries, 0, block, offset, count);
-        long bytes = 0;
-        for (int i = 0; i < count; i++) {
-            bytes += entries[i].length;
-        }
-        return bytes;
+        return rows;
     }
 
-    private Batch decode(int count) {
-        decoder.begin(keys, rows, count);
-        Batch batch = Batch.of(new ColumnVector[decoder.columnCount()], count);
-        for (int i = 0; i < conditions.size() && batch.size() > 0; i++) {
-            for (int column : conditions.get(i).inputColumns()) {
-                column(batch, column);
+    /** Reads a few whole rows. Returns false at the end of the range. */
+    private boolean readStep(RowCursor source, RowBatch rows) {
+        int wanted = Math.min(step, rows.room());
+        int found = source.read(stepKeys, stepRows, wanted);
+        long before = rows.bytes();
+        rows.addAll(stepKeys, stepRows, found);
+        if (decoder.readsLargeValues()) {
+            // Any row may fill the block, so the step stays 1.
+            rows.addBytes(found == 0 ? 0 : decoder.largeValueBytes(stepRows[0]));
+        } else {
+            step = (rows.bytes() - before) * GROWTH > Batch.MAX_BYTES ? 1 : Math.min(MAX_STEP, step * GROWTH);
+        }
+        return found == wanted;
+    }
+
+    private void allowSkipping(RowCursor source, RowDecoder table) {
+        if (areRangesStale) {
+            areRangesStale = false;
+            columnRanges = table.toColumnRanges(requiredRanges());
+        }
+        if (columnRanges != null) {
+            source.skipOutside(columnRanges);
+        }
+    }
+
+    /**
+     * Returns ranges that the output columns of every result lie in. Omitting other rows hides no error or effect,
+     * because the ranges stem only from conditions that precede the first one that could have any.
+     */
+    private List<ColumnRanges.Range> requiredRanges() {
+        List<ColumnRanges.Range> required = new ArrayList<>();
+        for (int i = 0; i < conditions.size(); i++) {
+            CompiledExpr condition = conditions.get(i);
+            boolean isHarmless = !condition.canFail() && !Exprs.isVolatile(condition.source());
+            ValueRange range = isHarmless || i < reachedConditions ? condition.summaryRange(context) : null;
+            if (range != null) {
+                required.add(new ColumnRanges.Range(condition.inputColumns().get(0), range.min(), range.max()));
+            } else if (!isHarmless) {
+                return required;
             }
-            batch = memory.filter(batch, conditions.get(i));
         }
         for (OfferedFilter filter : offered) {
-            batch = filter.apply(batch);
+            ValueRange range = filter.filter.range();
+            if (range != null) {
+                required.add(new ColumnRanges.Range(filter.index, range.min(), range.max()));
+            }
+        }
+        return required;
+    }
+
+    private Batch decode(RowBatch rows) {
+        ScanDecoder.Columns source = decoder.begin(rows);
+        Batch batch = Batch.of(new ColumnVector[decoder.columnCount()], rows.size());
+        int reached = 0;
+        for (; reached < conditions.size() && batch.size() > 0; reached++) {
+            for (int column : conditions.get(reached).inputColumns()) {
+                column(source, batch, column);
+            }
+            batch = filter(batch, conditions.get(reached));
+        }
+        areRangesStale |= reached > reachedConditions;
+        reachedConditions = Math.max(reached, reachedConditions);
+        for (OfferedFilter filter : offered) {
+            batch = filter.apply(source, batch);
         }
         for (int column = 0; column < batch.columnCount() && batch.size() > 0; column++) {
-            column(batch, column);
+            column(source, batch, column);
         }
         return batch;
     }
+
+    /** Applies a condition. One that reads a column with few distinct values is evaluated once for each of them. */
+    private Batch filter(Batch batch, CompiledExpr condition) {
+        List<Integer> inputs = condition.inputColumns();
+        int[] firsts = inputs.size() == 1 ? batch.firstEqualPositions(new int[] {inputs.get(0)}) : null;
+        if (firsts == null || Exprs.isVolatile(condition.source())) {
+            return memory.filter(batch, condition);
+        }
+        Batch accepted = memory.filter(batch.filter(position -> firsts[position] == position), condition);
+        byte[] isAccepted = new byte[batch.positions()];
+        for (int row = 0; row < accepted.size(); row++) {
+            isAccepted[accepted.position(row)] = 1;
+        }
+        int[] selection = new int[batch.size()];
+        int count = 0;
+        for (int row = 0; row < batch.size(); row++) {
+            selection[count] = batch.position(row);
+            count += isAccepted[firsts[batch.position(row)]];
+        }
+        return batch.select(selection, count);
+    }
+
     /** Returns a column, decoding it for the selected rows on first use. */
-    private ColumnVector column(Batch selected, int index) {
+    private static ColumnVector column(ScanDecoder.Columns source, Batch selected, int index) {
         ColumnVector[] columns = selected.columns();
         if (columns[index] == null) {
-            columns[index] = decoder.decode(index, selected, keys, rows);
+            columns[index] = source.decode(index, selected);
         }
         return columns[index];
     }
@@ -229,17 +300,20 @@ final class ScanOperator implements Operator {
         private final int index;
         private final RuntimeFilter filter;
         private int pause;
+        private boolean isNew = true;
 
         OfferedFilter(int index, RuntimeFilter filter) {
             this.index = index;
             this.filter = filter;
         }
 
-        Batch apply(Batch batch) {
+        Batch apply(ScanDecoder.Columns source, Batch batch) {
+            areRangesStale |= isNew;
+            isNew = false;
             if (batch.size() == 0 || pause-- > 0) {
                 return batch;
             }
-            Batch kept = filter.apply(batch, column(batch, index));
+            Batch kept = filter.apply(batch, column(source, batch, index));
             pause = kept.size() > batch.size() / 2 ? PAUSE_BLOCKS : 0;
             return kept;
         }
