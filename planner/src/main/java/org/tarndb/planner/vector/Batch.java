@@ -154,11 +154,8 @@ public final class Batch {
         if (selection == null) {
             return Math.min(position, size);
         }
-        int count = min;
-        while (count < size && selection[count] < position) {
-            count++;
-        }
-        return count;
+        int found = Arrays.binarySearch(selection, min, size, position);
+        return found < 0 ? ~found : found;
     }
 
     /**

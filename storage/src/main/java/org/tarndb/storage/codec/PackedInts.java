@@ -64,7 +64,10 @@ public final class PackedInts {
      * @param selection the positions, or null if each is its own index
      */
     public void get(int shift, int @Nullable [] selection, int from, int to, long[] target) {
-        if (selection != null) {
+        if (to - from == 1) { // Entering an unrolled loop would take longer.
+            int position = selection == null ? from : selection[from];
+            target[position] = get(position + shift);
+        } else if (selection != null) {
             for (int i = from; i < to; i++) {
                 target[selection[i]] = get(selection[i] + shift);
             }

@@ -20,15 +20,22 @@ final class Block extends DataBlock {
 
     final byte[] keys;
     final int[] keyOffsets;
-    /** The cached pages that the handles refer to. */
+    /** The cached pages that the handles refer to, followed by the row forms of columnar blocks. */
     final @Nullable Page[] children;
 
     private final byte[] values;
     private final int[] valueOffsets;
     private final @Nullable BitSet tombstones;
 
+    /** A hash table of entry numbers plus one, or null. A binary search of a large block has many cache misses. */
+    private final char @Nullable [] hashTable;
+
     /** Decodes the first bytes of an array, which are the contents of a page whose checksum has been verified. */
-    Block(byte[] bytes, int length, int handlesPerEntry) {
+    Block(byte[] bytes, int length, int slotsPerEntry) {
+        this(bytes, length, slotsPerEntry, false);
+    }
+
+    Block(byte[] bytes, int length, int slotsPerEntry, boolean isHashed) {
         super(BigEndian.getInt(bytes, length - TRAILER_BYTES));
         int trailer = length - TRAILER_BYTES;
         keys = new byte[BigEndian.getInt(bytes, trailer + Integer.BYTES)];
@@ -36,8 +43,34 @@ final class Block extends DataBlock {
         values = valueBytes == 0 ? Run.NO_VALUE : bytes;
         keyOffsets = new int[size + 1];
         valueOffsets = new int[size + 1];
-        children = handlesPerEntry == 0 ? NO_CHILDREN : new Page[size * handlesPerEntry];
+        children = slotsPerEntry == 0 ? NO_CHILDREN : new Page[size * slotsPerEntry];
         tombstones = decodeKeys(bytes, valueBytes);
+        hashTable = isHashed ? hashKeys() : null;
+    }
+
+    private char[] hashKeys() {
+        char[] table = new char[4 * Integer.highestOneBit(size)];
+        for (int i = 0; i < size; i++) {
+            int slot = (int) BloomFilter.hash(keys, keyOffsets[i], keyOffsets[i + 1]);
+            while (table[slot & (table.length - 1)] != 0) {
+                slot++;
+            }
+            table[slot & (table.length - 1)] = (char) (i + 1);
+        }
+        return table;
+    }
+
+    @Override
+    int find(byte[] key) {
+        if (hashTable == null) {
+            return super.find(key);
+        }
+        for (int slot = (int) BloomFilter.hash(key, 0, key.length); ; slot++) {
+            int entry = hashTable[slot & (hashTable.length - 1)] - 1;
+            if (entry < 0 || compare(entry, key) == 0) {
+                return entry;
+            }
+        }
     }
 
     private @Nullable BitSet decodeKeys(byte[] bytes, int start) {
@@ -97,7 +130,7 @@ final class Block extends DataBlock {
 
     @Override
     byte[] value(int index) {
-        if (valueOffsets[index] == valueOffsets[index + 1]) {
+        if (isEmpty(index)) {
             return isTombstone(index) ? Run.TOMBSTONE : Run.NO_VALUE;
         }
         return copy(values, valueOffsets[index], valueOffsets[index + 1]);
@@ -117,6 +150,11 @@ final class Block extends DataBlock {
             System.arraycopy(keys, keyOffsets[index], keyBuffers[i], 0, keyLength);
             System.arraycopy(values, valueOffsets[index], valueBuffers[i], 0, valueLength);
         }
+    }
+
+    /** Returns whether an entry is a tombstone or has an empty value. */
+    boolean isEmpty(int index) {
+        return valueOffsets[index] == valueOffsets[index + 1];
     }
 
     int entriesBefore(int index) {
@@ -182,6 +220,6 @@ final class Block extends DataBlock {
 
     @Override
     long heapBytes() {
-        return OVERHEAD_BYTES + (2L * size + children.length) * Integer.BYTES + keys.length + values.length;
+        return OVERHEAD_BYTES + (2L * size + children.length) * Integer.BYTES + keys.length + values.length + (hashTable == null ? 0 : (long) Character.BYTES * hashTable.length);
     }
 }

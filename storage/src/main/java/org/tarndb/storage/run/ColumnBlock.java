@@ -1,5 +1,6 @@
 package org.tarndb.storage.run;
 
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.codec.ColumnGroup;
 import org.tarndb.storage.codec.PackedInput;
@@ -14,6 +15,11 @@ final class ColumnBlock extends DataBlock {
     /** The group number of a tombstone. The groups follow. */
     static final int DELETED = 0;
 
+    /** Reassembling this many rows in sequence takes about as long as reassembling one at random. */
+    private static final int ROWS_PER_LOOKUP = 8;
+
+    private static final int MIN_LOOKUPS = 4;
+
     /** The total length of the keys and values. */
     final int contentBytes;
 
@@ -26,6 +32,9 @@ final class ColumnBlock extends DataBlock {
 
     private final boolean hasTombstones;
     private final long heapBytes;
+
+    /** Updated without synchronization, because it is only a hint. */
+    private int lookups;
 
     /** Decodes the start of an array, which the block keeps. The checksum must have been verified. */
     static ColumnBlock read(byte[] bytes) {
@@ -54,6 +63,26 @@ final class ColumnBlock extends DataBlock {
             hasTombstones = counts[DELETED] > 0;
         }
         heapBytes = OVERHEAD_BYTES + length + in.heapBytes() + (positions == null ? 0 : 2L * size);
+    }
+
+    /** Counts a lookup. Returns true each time that the lookups have cost about as much as {@link #toRows} does. */
+    boolean onLookup() {
+        boolean isDue = ++lookups >= MIN_LOOKUPS + size / ROWS_PER_LOOKUP;
+        if (isDue) {
+            lookups = 0;
+        }
+        return isDue;
+    }
+
+    /** Returns the same entries in a block that stores them whole. */
+    Block toRows() {
+        BlockBuilder rows = new BlockBuilder();
+        for (int i = 0; i < size; i++) {
+            byte[] key = key(i);
+            rows.add(key, 0, key.length, value(i));
+        }
+        int length = rows.finish();
+        return new Block(Arrays.copyOf(rows.buffer(), length), length, 0, true);
     }
 
     /** Returns the group of an entry that is not a tombstone. */

@@ -33,6 +33,12 @@ abstract sealed class DataBlock extends Page permits Block, ColumnBlock {
         return compare(size - 1, bound) < 0 ? size : compare(0, bound) > 0 ? 0 : countBelow(bound, orEqual);
     }
 
+    /** Returns the entry that has a key, or -1. */
+    int find(byte[] key) {
+        int entry = childFor(key);
+        return compare(entry, key) == 0 ? entry : -1;
+    }
+
     /** Returns the first entry whose key is not less than the key, or else the last entry. */
     final int childFor(byte[] key) {
         return Math.min(countBelow(key, false), size - 1);

@@ -7,24 +7,28 @@ import org.tarndb.storage.codec.ColumnGroup;
 import org.tarndb.storage.tree.Cursor;
 
 /**
- * Consecutive rows of a scan. A row is either an array, or part of a <em>stretch</em> of adjacent rows that are still
- * in a columnar block, from which single columns can be read. Not thread-safe.
+ * Consecutive rows of a scan. Most lie in <em>stretches</em> of adjacent rows that are still in a columnar block, from
+ * which single columns can be read. The others are <em>singles</em>: arrays, or stretches of one row. A single can
+ * replace a row within a stretch, so that scattered updates do not fragment the batch. Not thread-safe.
  */
 public final class RowBatch {
     private static final byte[][] NO_ARRAYS = {};
     private static final Stretch[] NO_STRETCHES = {};
 
-    /** The rows at the positions from {@link #start} to just before {@link #end}. */
+    /** Fewer adjacent rows of a block become singles, unless they continue a stretch. */
+    private static final int MIN_STRETCH_ROWS = 3;
+
+    /** The rows at the positions from {@link #start} to just before {@link #end()}, except for singles. */
     public static final class Stretch {
         public final ColumnGroup group;
         public final int start;
-        public final int end;
 
         /** The difference between a row's position in the group and in the batch. */
         public final int shift;
 
         private final ColumnBlock block;
         private final int firstEntry;
+        private int end;
 
         private Stretch(ColumnBlock block, int firstEntry, int start, int end) {
             this.block = block;
@@ -33,6 +37,10 @@ public final class RowBatch {
             this.start = start;
             this.end = end;
             this.shift = block.position(firstEntry) - start;
+        }
+
+        public int end() {
+            return end;
         }
     }
 
@@ -43,6 +51,10 @@ public final class RowBatch {
     private byte[][] rows = NO_ARRAYS;
     private Stretch[] stretches = NO_STRETCHES;
     private int stretchCount;
+
+    /** The singles that are not arrays, by position. */
+    private @Nullable Stretch[] singles = NO_STRETCHES;
+
     private int size;
     private long bytes;
 
@@ -127,11 +139,46 @@ public final class RowBatch {
 
     /** Adds entries of a block that belong to one group with a schema. */
     void addStretch(ColumnBlock block, int firstEntry, int count) {
-        if (stretchCount == stretches.length) {
-            stretches = Arrays.copyOf(stretches, Math.max(8, 4 * stretchCount));
+        Stretch last = stretchCount == 0 ? null : stretches[stretchCount - 1];
+        if (last != null
+                && last.group == block.group(firstEntry)
+                && last.firstEntry - last.start == firstEntry - size
+                && last.shift == block.position(firstEntry) - size) {
+            last.end = size + count;
+        } else if (count < MIN_STRETCH_ROWS) {
+            singles = singles.length == 0 ? new Stretch[capacity] : singles;
+            for (int i = 0; i < count; i++) {
+                singles[size + i] = new Stretch(block, firstEntry + i, size + i, size + i + 1);
+            }
+        } else {
+            if (stretchCount == stretches.length) {
+                stretches = Arrays.copyOf(stretches, Math.max(8, 4 * stretchCount));
+            }
+            stretches[stretchCount++] = new Stretch(block, firstEntry, size, size + count);
         }
-        stretches[stretchCount++] = new Stretch(block, firstEntry, size, size + count);
         size += count;
+    }
+
+    /** Returns whether all rows are arrays. */
+    public boolean hasOnlyArrays() {
+        return stretchCount == 0 && singles.length == 0;
+    }
+
+    public boolean hasSingles() {
+        return rows.length > 0 || singles.length > 0;
+    }
+
+    public boolean isSingle(int position) {
+        return isArray(position) || single(position) != null;
+    }
+
+    private boolean isArray(int position) {
+        return rows.length > 0 && rows[position] != null;
+    }
+
+    /** Returns the single at a position, or null if there is none or it is an array. */
+    public @Nullable Stretch single(int position) {
+        return singles.length == 0 ? null : singles[position];
     }
 
     public int stretchCount() {
@@ -143,21 +190,21 @@ public final class RowBatch {
         return stretches[number];
     }
 
-    /** Returns the rows of a batch without stretches. */
+    /** Returns the rows of a batch that has only arrays. */
     public byte[][] rows() {
-        assert stretchCount == 0;
+        assert hasOnlyArrays();
         return rows;
     }
 
-    /** Returns the keys of a batch without stretches, or an empty array if it has no keys. */
+    /** Returns the keys of a batch that has only arrays, or an empty array if it has no keys. */
     public byte[][] keys() {
-        assert stretchCount == 0;
+        assert hasOnlyArrays();
         return keys;
     }
 
     /** Returns a row, reassembling it if necessary. Calls in ascending order of position take constant time. */
     public byte[] row(int position) {
-        if (rows.length > 0 && rows[position] != null) {
+        if (isArray(position)) {
             return rows[position];
         }
         Stretch stretch = stretchAt(position);
@@ -166,7 +213,7 @@ public final class RowBatch {
 
     /** Returns the key of a row. Calls in ascending order of position take constant time. */
     public byte[] key(int position) {
-        if (rows.length > 0 && rows[position] != null) {
+        if (isArray(position)) {
             return keys[position];
         }
         Stretch stretch = stretchAt(position);
@@ -174,6 +221,10 @@ public final class RowBatch {
     }
 
     private Stretch stretchAt(int position) {
+        Stretch single = single(position);
+        if (single != null) {
+            return single;
+        }
         latest = position < stretches[latest].start ? 0 : latest;
         while (position >= stretches[latest].end) {
             latest++;

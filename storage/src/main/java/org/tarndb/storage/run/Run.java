@@ -167,9 +167,9 @@ public final class Run {
                 || summary.prefixFilter()
                 || filter(root, partition).mayContain(key, 0, key.length)) {
             Block index = index(root, partition, true);
-            DataBlock data = data(index, index.childFor(key), true, null);
-            int entry = data.childFor(key);
-            value = data.compare(entry, key) == 0 ? data.value(entry) : null;
+            DataBlock data = dataForLookup(index, index.childFor(key), true, null);
+            int entry = data.find(key);
+            value = entry < 0 ? null : data.value(entry);
         }
         int newHits = value == null ? 0 : Math.min(hits + 1, FILTER_BYPASS_HITS);
         if (newHits != hits) {
@@ -196,7 +196,7 @@ public final class Run {
         Block index = index(root, root.childFor(key), true);
         int block = index.childFor(key);
         return (long) index.entriesBefore(block)
-                + data(index, block, true, null).countBelow(key, orEqual);
+                + dataForLookup(index, block, true, null).countBelow(key, orEqual);
     }
 
     /**
@@ -230,12 +230,29 @@ public final class Run {
 
     DataBlock data(Block index, int block, boolean fillCache, @Nullable ReadAhead ahead) {
         if (cached(index.children, block) instanceof DataBlock data) {
-            directory.cacheHits.increment();
-            BlockCounter.count(directory, true);
+            countHit();
             return data;
         }
         directory.cacheMisses.increment();
         return cache(readData(index, block, ahead, !fillCache), index.children, block, fillCache);
+    }
+
+    /** Behaves like {@link #data}, but also caches a columnar block as whole rows once it has had many lookups. */
+    DataBlock dataForLookup(Block index, int block, boolean fillCache, @Nullable ReadAhead ahead) {
+        int slot = index.size + block;
+        if (slot < index.children.length && cached(index.children, slot) instanceof Block rows) {
+            countHit();
+            return rows;
+        }
+        DataBlock data = data(index, block, fillCache, ahead);
+        return fillCache && data instanceof ColumnBlock columns && columns.onLookup()
+                ? cache(columns.toRows(), index.children, slot, true)
+                : data;
+    }
+
+    private void countHit() {
+        directory.cacheHits.increment();
+        BlockCounter.count(directory, true);
     }
 
     private static @Nullable Page cached(@Nullable Page[] slots, int slot) {
@@ -258,7 +275,7 @@ public final class Run {
     }
 
     Block readIndex(Block root, int partition) {
-        return readParent(root.handle(partition, 0), 1);
+        return readParent(root.handle(partition, 0), isColumnar() ? 2 : 1);
     }
 
     /** @param isTransient whether the block is needed only until the scan reads its next one */
@@ -283,9 +300,9 @@ public final class Run {
         return new BloomFilter(page.decompress(), page.contentLength());
     }
 
-    private Block readParent(PageHandle handle, int handlesPerEntry) {
+    private Block readParent(PageHandle handle, int slotsPerEntry) {
         StoredPage page = readStored(handle, null);
-        return new Block(page.decompress(), page.contentLength(), handlesPerEntry);
+        return new Block(page.decompress(), page.contentLength(), slotsPerEntry);
     }
 
     /** Passes each data block to an action as it is stored, in key order. Verifies the checksums. */

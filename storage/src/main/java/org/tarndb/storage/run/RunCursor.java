@@ -111,10 +111,21 @@ public final class RunCursor implements BlockCursor {
 
     @Override
     public void addTo(RowBatch batch, byte @Nullable [] limit) {
-        if (!(block instanceof ColumnBlock columns && columns.group(entry).hasSchema())) {
-            batch.addCurrent(this);
+        if (block instanceof ColumnBlock columns && columns.group(entry).hasSchema()) {
+            addStretch(columns, batch, limit);
             return;
         }
+        batch.addCurrent(this);
+        if (block instanceof Block rows && !descending) {
+            int end = limit == null ? high : rows.countBelow(limit, false, low, high);
+            while (low < end && batch.room() > 0 && !rows.isEmpty(low)) {
+                moveTo(low++);
+                batch.addCurrent(this);
+            }
+        }
+    }
+
+    private void addStretch(ColumnBlock columns, RowBatch batch, byte @Nullable [] limit) {
         int end = descending ? entry + 1 : Math.min(high, entry + batch.room());
         if (limit != null && end > entry + 1) {
             end = columns.searchForward(limit, entry + 1, end);
@@ -312,11 +323,18 @@ public final class RunCursor implements BlockCursor {
             skip(parent, number);
             return;
         }
-        boolean cached = parent.children[number] != null;
+        int slots = parent.children.length;
+        boolean cached = parent.children[number] != null
+                || (target != null && slots > parent.size && parent.children[parent.size + number] != null);
         blockNumber = number - step();
-        DataBlock entered = useCache
-                ? run.data(parent, number, fillsCache(run), readAhead)
-                : run.readData(parent, number, readAhead, true);
+        DataBlock entered;
+        if (!useCache) {
+            entered = run.readData(parent, number, readAhead, true);
+        } else if (target != null) {
+            entered = run.dataForLookup(parent, number, fillsCache(run), readAhead);
+        } else {
+            entered = run.data(parent, number, fillsCache(run), readAhead);
+        }
         blockNumber = number;
         loadedBytes += cached ? 0 : entered.heapBytes();
         setWindow(entered);

@@ -99,7 +99,8 @@ final class RunFileWriter {
         if (sharedLengths.length < maxEntries) {
             sharedLengths = new int[Math.min(2 * maxEntries, BLOCK_BYTES)];
         }
-        int next = fillBlock(batch, from, from + maxEntries, (int) Math.min(dataBlockBytes, Math.max(0, targetBytes - sizeBytes())));
+        long room = columns == null ? Math.max(0, targetBytes - sizeBytes()) : dataBlockBytes;
+        int next = fillBlock(batch, from, from + maxEntries, (int) Math.min(dataBlockBytes, room));
         for (int i = from; columns != null && i < next; i++) {
             columns.add(batch.keys, batch.keyOffsets[i], batch.keyOffsets[i + 1], batch.values[i]);
         }
@@ -146,7 +147,10 @@ final class RunFileWriter {
     }
 
     boolean isFull(long targetBytes) {
-        return (long) sizeBytes() + data.contentBytes() >= targetBytes || root.contentBytes() >= MAX_ROOT_BYTES;
+        long pendingBytes = columns == null || dataBlockBytes <= COLUMN_BLOCK_BYTES
+                ? data.contentBytes()
+                : (long) data.contentBytes() * COLUMN_BLOCK_BYTES / dataBlockBytes;
+        return sizeBytes() + pendingBytes >= targetBytes || root.contentBytes() >= MAX_ROOT_BYTES;
     }
 
     private void endBlock() {

@@ -183,6 +183,19 @@ class ColumnBlockTest {
     }
 
     @Test
+    void cachesABlockAsRowsOnlyAfterManyLookups() {
+        Run run = write(events(0, 2000), EVENTS).get(0);
+        Block index = run.index(run.root(), 0, true);
+        assertTrue(run.dataForLookup(index, 0, true, null) instanceof ColumnBlock);
+        for (int i = 0; i < 100; i++) {
+            assertArrayEquals(event(i), run.get(key(i)));
+        }
+        assertTrue(run.dataForLookup(index, 0, true, null) instanceof Block);
+        assertTrue(run.data(index, 0, true, null) instanceof ColumnBlock);
+        assertEquals(1, directory.blockReads());
+    }
+
+    @Test
     void reportsDamageAndSalvagesTheOtherBlocks() {
         NavigableMap<byte[], byte[]> model = events(0, 1500);
         Run run = write(model, EVENTS).get(0);

@@ -67,7 +67,9 @@ class RandomQueryTest {
     void returnsCorrectResults(long seed, @TempDir Path directory) throws SQLException, IOException {
         QueryGenerator generator = seed % 4 == 0 ? new QueryGenerator(seed) : new IndexedQueryGenerator(seed);
         boolean onDisk = seed % 3 == 1;
-        try (DatabasePair databases = new DatabasePair(onDisk ? directory + ";sync=interval" : "mem:")) {
+        // A small memtable puts small tables into columnar runs, and their changes into newer layers.
+        try (DatabasePair databases =
+                new DatabasePair(onDisk ? directory + ";sync=interval;memtable_size=16KB" : "mem:")) {
             run(databases, "SET TIME ZONE 'America/New_York'");
             Random layout = new Random(seed);
             generator.schema().stream()
@@ -205,6 +207,9 @@ class RandomQueryTest {
                 writes++;
                 if (!write(databases, indexed) || !write(databases, indexed)) {
                     return;
+                }
+                if (writes > 5 && writes % 2 == 0) {
+                    runOnTarn(databases, "CHECKPOINT");
                 }
             }
         }

@@ -23,11 +23,21 @@ import org.tarndb.storage.type.TypeKind;
  * unless their values are stored in an unusual way. Not thread-safe.
  */
 final class ColumnDecoder {
+    private static final Batch NO_ROWS = Batch.of(new ColumnVector[0], 0);
+
     private final RowLayout layout;
     private final RowBatch rows;
 
-    /** The schema of each stretch, or null if the layout does not describe it. */
-    private final @Nullable StoredSchema[] schemas;
+    /** The selection that was last split into {@link #inStretches} and {@link #singles}. */
+    private @Nullable Batch split;
+
+    private Batch inStretches = NO_ROWS;
+    private Batch singles = NO_ROWS;
+
+    /** The group that was last read, and its schema, which is null if the layout does not describe it. */
+    private @Nullable ColumnGroup group;
+
+    private @Nullable StoredSchema groupSchema;
 
     /** The writer of the current vector, if that holds objects. */
     private @Nullable DictionaryDecoder objects;
@@ -35,16 +45,6 @@ final class ColumnDecoder {
     ColumnDecoder(RowLayout layout, RowBatch rows) {
         this.layout = layout;
         this.rows = rows;
-        this.schemas = new StoredSchema[rows.stretchCount()];
-        for (int i = 0; i < schemas.length; i++) {
-            ColumnGroup group = rows.stretch(i).group;
-            if (i >= 2 && rows.stretch(i - 2).group == group) {
-                schemas[i] = schemas[i - 2];
-            } else {
-                StoredSchema schema = layout.storedSchema(group.schemaId());
-                schemas[i] = schema != null && schema.describes(group) ? schema : null;
-            }
-        }
     }
 
     /** Decodes a column, numbered as in {@link TableColumns}, for the selected rows. */
@@ -86,23 +86,56 @@ final class ColumnDecoder {
     }
 
     private <V extends ColumnVector> V fill(V target, int column, Batch selected) {
-        objects = target instanceof ObjectVector vector ? new DictionaryDecoder(vector) : null;
-        int next = 0;
-        for (int i = 0; i < schemas.length && next < selected.size(); i++) {
+        objects = target instanceof ObjectVector vector ? new DictionaryDecoder(vector, selected.size()) : null;
+        split(selected);
+        for (int i = 0, from = 0; i < rows.stretchCount() && from < inStretches.size(); i++) {
             RowBatch.Stretch stretch = rows.stretch(i);
-            int from = selected.countBefore(stretch.start, next);
-            int to = selected.countBefore(stretch.end, from);
-            readRows(target, column, selected, next, from);
-            if (from < to && !readStretch(target, column, schemas[i], stretch, selected, from, to)) {
-                readRows(target, column, selected, from, to);
+            int to = inStretches.countBefore(stretch.end(), from);
+            if (from < to && !readStretch(target, column, stretch, inStretches, from, to)) {
+                readRows(target, column, inStretches, from, to);
             }
-            next = to;
+            from = to;
         }
-        readRows(target, column, selected, next, selected.size());
+        for (int n = 0; n < singles.size(); n++) {
+            RowBatch.Stretch single = rows.single(singles.position(n));
+            if (single == null || !readStretch(target, column, single, singles, n, n + 1)) {
+                readRows(target, column, singles, n, n + 1);
+            }
+        }
         if (objects != null) {
             objects.finish();
         }
         return target;
+    }
+
+    private void split(Batch selected) {
+        if (!rows.hasSingles()) {
+            inStretches = selected;
+        } else if (split != selected) {
+            int[] adjacent = new int[selected.size()];
+            int[] single = new int[selected.size()];
+            int singleCount = 0;
+            for (int n = 0; n < selected.size(); n++) {
+                int position = selected.position(n);
+                if (rows.isSingle(position)) {
+                    single[singleCount++] = position;
+                } else {
+                    adjacent[n - singleCount] = position;
+                }
+            }
+            split = selected;
+            inStretches = selected.select(adjacent, selected.size() - singleCount);
+            singles = selected.select(single, singleCount);
+        }
+    }
+
+    private @Nullable StoredSchema schemaOf(ColumnGroup next) {
+        if (next != group) {
+            StoredSchema schema = layout.storedSchema(next.schemaId());
+            group = next;
+            groupSchema = schema != null && schema.describes(next) ? schema : null;
+        }
+        return groupSchema;
     }
 
     private void readRows(ColumnVector target, int column, Batch selected, int from, int to) {
@@ -138,11 +171,11 @@ final class ColumnDecoder {
     private boolean readStretch(
             ColumnVector target,
             int column,
-            @Nullable StoredSchema schema,
             RowBatch.Stretch stretch,
             Batch selected,
             int from,
             int to) {
+        StoredSchema schema = schemaOf(stretch.group);
         if (schema == null) {
             return false;
         }

@@ -16,6 +16,9 @@ import org.tarndb.storage.type.SqlType;
 final class DictionaryDecoder {
     private static final int MAX_CODES = 100;
 
+    /** Fewer rows do not repay the search for codes. */
+    private static final int MIN_ROWS = 64;
+
     /** The entries of one block that have been decoded, and their codes. */
     private static final class Entries {
         final @Nullable Object[] values;
@@ -33,12 +36,13 @@ final class DictionaryDecoder {
     private final byte[] codes;
 
     /** Newer rows can split a block into many stretches. */
-    private final Map<PackedStrings, Entries> blocks = new IdentityHashMap<>(8);
+    private final Map<PackedStrings, Entries> blocks = new IdentityHashMap<>(2);
 
     /** Null once the values have turned out to be unsuitable for codes. */
-    private @Nullable Map<Object, Byte> known = new HashMap<>();
+    private @Nullable Map<Object, Byte> known;
 
-    DictionaryDecoder(ObjectVector target) {
+    DictionaryDecoder(ObjectVector target, int rows) {
+        this.known = rows < MIN_ROWS ? null : new HashMap<>();
         this.target = target;
         this.codes = new byte[target.values().length];
     }

@@ -57,7 +57,7 @@ final class RowDecoder implements ScanDecoder {
 
     @Override
     public Columns begin(RowBatch rows) {
-        if (rows.stretchCount() == 0) {
+        if (rows.hasOnlyArrays()) {
             return ScanDecoder.super.begin(rows);
         }
         ColumnDecoder decoder = new ColumnDecoder(layout, rows);

@@ -28,7 +28,7 @@ interface ScanDecoder {
     /** Prepares to decode a new block. */
     void begin(byte[][] keys, byte[][] rows, int count);
 
-    /** Prepares to decode a new block. Only a {@link RowDecoder} accepts one with stretches. */
+    /** Prepares to decode a new block. Only a {@link RowDecoder} accepts rows that are not arrays. */
     default Columns begin(RowBatch rows) {
         begin(rows.keys(), rows.rows(), rows.size());
         return (output, selected) -> decode(output, selected, rows.keys(), rows.rows());
