@@ -36,10 +36,12 @@ public final class Profile implements AutoCloseable {
         long spilledBytes;
         long cachedBlocks;
         long readBlocks;
+        long skippedBlocks;
         long morsels;
         int workers;
 
-        void add(long spilled, long cached, long read) {
+        void add(long spilled, long cached, long read, long skipped) {
+            skippedBlocks += skipped;
             spilledBytes += spilled;
             cachedBlocks += cached;
             readBlocks += read;
@@ -53,6 +55,7 @@ public final class Profile implements AutoCloseable {
         private final long spilledBefore;
         private final long cachedBefore = pendingCached();
         private final long readBefore = pendingRead();
+        private final long skippedBefore = pendingSkipped();
 
         Step(ExecutionContext context) {
             this.memory = context.memory();
@@ -64,8 +67,9 @@ public final class Profile implements AutoCloseable {
             long spilled = memory.spilledBytes() - attributed.spilledBytes - spilledBefore;
             long cached = pendingCached() - cachedBefore;
             long read = pendingRead() - readBefore;
-            counters.add(spilled, cached, read);
-            attributed.add(spilled, cached, read);
+            long skipped = pendingSkipped() - skippedBefore;
+            counters.add(spilled, cached, read, skipped);
+            attributed.add(spilled, cached, read, skipped);
         }
     }
 
@@ -75,6 +79,10 @@ public final class Profile implements AutoCloseable {
 
     private long pendingRead() {
         return blocks == null ? 0 : blocks.read() - attributed.readBlocks;
+    }
+
+    private long pendingSkipped() {
+        return blocks == null ? 0 : blocks.skipped() - attributed.skippedBlocks;
     }
 
     /** Takes ownership of the counter, which is null if the database has no runs. */
@@ -135,10 +143,11 @@ public final class Profile implements AutoCloseable {
             total.loops += part.loops;
             total.rows += part.rows;
             total.nanos += part.nanos;
-            total.add(0, part.cachedBlocks, part.readBlocks);
+            total.add(0, part.cachedBlocks, part.readBlocks, part.skippedBlocks);
         });
         if (worker.thread.equals(thread)) { // Both counters have seen these blocks.
-            attributed.add(0, worker.attributed.cachedBlocks, worker.attributed.readBlocks);
+            Counters seen = worker.attributed;
+attributed.add(0, seen.cachedBlocks, seen.readBlocks, seen.skippedBlocks);
         }
     }
 
@@ -194,6 +203,7 @@ public final class Profile implements AutoCloseable {
                         + (counters.cachedBlocks + counters.readBlocks > 0
                                 ? " blocks cached=" + counters.cachedBlocks + " read=" + counters.readBlocks
                                 : "")
+                        + (counters.skippedBlocks > 0 ? " skipped=" + counters.skippedBlocks : "")
                         + (counters.spilledBytes > 0
                                 ? " spilled=" + MemoryAccount.formatSize(counters.spilledBytes)
                                 : "")
@@ -221,6 +231,9 @@ public final class Profile implements AutoCloseable {
         if (counters.cachedBlocks + counters.readBlocks > 0) {
             values.put("Cached Blocks", counters.cachedBlocks);
             values.put("Read Blocks", counters.readBlocks);
+        }
+        if (counters.skippedBlocks > 0) {
+            values.put("Skipped Blocks", counters.skippedBlocks);
         }
         if (counters.spilledBytes > 0) {
             values.put("Disk Usage", counters.spilledBytes / 1024);

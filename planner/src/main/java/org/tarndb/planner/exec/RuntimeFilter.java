@@ -1,6 +1,8 @@
 package org.tarndb.planner.exec;
 
 import java.util.List;
+import org.tarndb.planner.expr.ValueRange;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
 
@@ -12,6 +14,11 @@ import org.tarndb.planner.vector.ColumnVector;
 public interface RuntimeFilter {
     /** Returns the rows that may affect the operator's result. */
     Batch apply(Batch rows, ColumnVector column);
+
+    /** Returns a range that contains the value of every such row, or null. Only a column of longs can have one. */
+    default @Nullable ValueRange range() {
+        return null;
+    }
 
     /** A filter that an operator has been offered for one of its columns. */
     record Offer(int column, RuntimeFilter filter) {

@@ -116,24 +116,29 @@ final class GroupTable implements AutoCloseable {
     }
     /** Stores the group number of each row by vector position. Returns the rows whose group is in memory. */
     private Batch assignGroups(Batch batch, int[] groupOf) {
-        Batch keyRows = batch.project(columns);
+        int[] firsts = batch.firstEqualPositions(columns);
+        Batch keyRows =
+                (firsts == null ? batch : batch.filter(position -> firsts[position] == position)).project(columns);
         ColumnVector[] key = keyRows.columns();
         int before = keys.size();
         int row = 0;
-        while (row < batch.size() && (overflow == null || isBounded)) {
-            // Partitions lose the order, which matters only in a chunk of one batch.
+        while (row < keyRows.size() && (overflow == null || isBounded)) {
+            // Partitions lose the order, which matters only in a chunk of one keyRows.
             if (!isBounded
                     && memory.isExhausted()
                     && (before > 0 || plan.presorted().isEmpty())) {
                 overflow = new HashPartitions(inputTypes, context);
             } else {
-                int end = (int) Math.min(batch.size(), row + Math.max(1, memory.stepBytes() / STATE_BYTES));
+                int end = (int) Math.min(keyRows.size(), row + Math.max(1, memory.stepBytes() / STATE_BYTES));
                 keys.addAll(keyRows, row, end, groupOf);
                 row = end;
             }
         }
-        for (; row < batch.size(); row++) {
-            groupOf[batch.position(row)] = keys.find(key, batch.position(row));
+        for (; row < keyRows.size(); row++) {
+            groupOf[keyRows.position(row)] = keys.find(key, keyRows.position(row));
+        }
+        for (row = 0; firsts != null && row < batch.size(); row++) {
+            groupOf[batch.position(row)] = groupOf[firsts[batch.position(row)]];
         }
         memory.add((keys.size() - before) * STATE_BYTES * states.size());
         if (overflow == null || isBounded) {

@@ -1,6 +1,7 @@
 package org.tarndb.planner.exec.join;
 
 import org.tarndb.planner.exec.RuntimeFilter;
+import org.tarndb.planner.expr.ValueRange;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.planner.vector.LongVector;
@@ -48,6 +49,11 @@ final class KeyBitmap implements RuntimeFilter {
                 words[(int) (bit >>> 6)] |= 1L << bit;
             }
         }
+    }
+
+    @Override
+    public ValueRange range() {
+        return new ValueRange(min, max);
     }
 
     @Override
