@@ -20,17 +20,6 @@ public record ValueRange(long min, long max) {
     /** Converting a decimal with a larger exponent would take long. */
     private static final int MAX_SCALE = 100;
 
-    /** Returns the smallest range that contains the first values of an array. */
-    public static ValueRange of(long[] values, int count) {
-        long min = EMPTY.min;
-        long max = EMPTY.max;
-        for (int i = 0; i < count; i++) {
-            min = Math.min(min, values[i]);
-            max = Math.max(max, values[i]);
-        }
-        return new ValueRange(min, max);
-    }
-
     /**
      * Returns the summaries of the values in a column that can equal a value, or null if they are unknown. The range is
      * empty if the value lies between two summaries. Larger values have at least its minimum, and smaller values at
