@@ -41,9 +41,9 @@ public interface Plan {
             }
         }
         Profile profile = context.profile();
+        Operator operator = profile == null ? createOperator(context) : profile.open(this, context);
         Parallelism parallelism = context.parallelism();
         long morselRows = parallelism == null ? 0 : parallelism.morselRows(this, context);
-        Operator operator = profile == null ? createOperator(context) : profile.open(this, context);
         return parallelism == null || morselRows == 0
                 ? operator
                 : new Gather(this, operator, morselRows, parallelism, context);

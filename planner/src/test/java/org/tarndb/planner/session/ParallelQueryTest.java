@@ -273,6 +273,41 @@ class ParallelQueryTest {
     }
 
     @Test
+    void splitsLargeTablesByDefault() {
+        Client client = open(true, 256 << 20);
+        client.run("CREATE TABLE big (id int PRIMARY KEY, g int)");
+        client.run("INSERT INTO big SELECT i, i / 3 FROM generate_series(1, 60000) i");
+        client.run("CHECKPOINT");
+        client.run("INSERT INTO big SELECT i, 70000 - i FROM generate_series(60001, 70000) i");
+        String plan = client.text("EXPLAIN ANALYZE SELECT sum(g) FROM big");
+        assertTrue(plan.matches(".*rows=70000 loops=1 morsels=(8|9|10) workers=[1-9].*"), plan);
+        // The groups ascend at first, and then recur.
+        assertEquals(
+                "[[20001, 2450035000, 70003]]",
+                client.text("SELECT count(*), sum(s), min(s) FILTER (WHERE g = 0) FROM"
+                        + " (SELECT g, sum(id) s FROM big GROUP BY g) groups"));
+    }
+
+    /** The same values as text take the general path through the hash table. */
+    @ParameterizedTest
+    @ValueSource(strings = {"g - 20", "g * 90", "g * 1000003", "(g - 23) * 401016175515425035"})
+    void joinsDenseAndSparseIntegerKeys(String key) {
+        Client client = openForced();
+        client.run("CREATE TABLE l AS SELECT id, (" + key + ")::bigint k, id % 3 m FROM t WHERE id < 600");
+        client.run("CREATE TABLE r AS SELECT * FROM l WHERE id < 60 AND id % 4 > 0");
+        for (String query : List.of(
+                "SELECT l.id, r.id FROM l JOIN r ON l.k$ = r.k$",
+                "SELECT l.id, r.id FROM l JOIN r ON l.k$ = r.k$ AND r.id < 47",
+                "SELECT l.id, r.id FROM l FULL JOIN r ON l.k$ = r.k$ AND l.m$ = r.m$",
+                "SELECT id, m FROM l WHERE k$ IN (SELECT k$ FROM r)",
+                "SELECT id, m FROM l WHERE NOT EXISTS (SELECT FROM r WHERE r.k$ = l.k$)",
+                "SELECT r.id, c FROM (SELECT k, sum(id) c FROM l GROUP BY k) x RIGHT JOIN r ON x.k$ = r.k$")) {
+            String sql = query + " ORDER BY 1, 2";
+            assertEquals(client.text(sql.replace("$", "::text")), client.text(sql.replace("$", "")), sql);
+        }
+    }
+
+    @Test
     void sortsManyRowsStably() {
         Client client = open(false, 256 << 20);
         String source = "SELECT 'key ' || chr((ARRAY[65, 127, 128, 233, 20000, 65500, 128512])[i * 31 % 97 % 7 + 1])"
