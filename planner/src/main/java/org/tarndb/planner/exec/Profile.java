@@ -147,7 +147,7 @@ public final class Profile implements AutoCloseable {
         });
         if (worker.thread.equals(thread)) { // Both counters have seen these blocks.
             Counters seen = worker.attributed;
-attributed.add(0, seen.cachedBlocks, seen.readBlocks, seen.skippedBlocks);
+            attributed.add(0, seen.cachedBlocks, seen.readBlocks, seen.skippedBlocks);
         }
     }
 

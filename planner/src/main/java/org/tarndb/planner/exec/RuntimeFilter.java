@@ -1,8 +1,8 @@
 package org.tarndb.planner.exec;
 
 import java.util.List;
-import org.tarndb.planner.expr.ValueRange;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.expr.ValueRange;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
 

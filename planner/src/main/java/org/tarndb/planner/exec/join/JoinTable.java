@@ -1,9 +1,5 @@
 package org.tarndb.planner.exec.join;
 
-import org.tarndb.planner.vector.LongVector;
-import org.tarndb.planner.exec.RuntimeFilter;
-import org.tarndb.planner.expr.ValueRange;
-import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
