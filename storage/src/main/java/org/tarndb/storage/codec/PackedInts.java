@@ -88,6 +88,11 @@ public final class PackedInts {
         return bits == 0 && step == 0;
     }
 
+    /** Returns the step if element {@code i} is certainly {@code i} times that, and otherwise -1. */
+    long uniformStep() {
+        return bits == 0 && base == 0 ? step : -1;
+    }
+
     static void writeZeros(PackedOutput out) {
         out.putVarint(0);
         out.putVarint(0);
@@ -110,7 +115,7 @@ public final class PackedInts {
         int bits = bitsFor(factor == 1 ? max - min : (max - min) / factor);
         long base = min;
         long step = 0;
-        if (bits > 1 && values[0] == min && values[count - 1] == max) {
+        if (bits > 0 && count > 2 && values[0] == min && values[count - 1] == max) {
             // The values may ascend, as offsets, serial numbers and timestamps do.
             long slope = Math.round((double) (max - min) / (count - 1));
             long low = min;

@@ -16,6 +16,7 @@ public final class PackedStrings {
     private static final LZ4SafeDecompressor DECOMPRESSOR =
             LZ4Factory.safeInstance().safeDecompressor();
 
+    private static final int MAX_LINEAR_STEPS = 24;
     private static final int HEAP_BYTES = 80;
     private static final int CHUNK_HEAP_BYTES = 64;
 
@@ -33,6 +34,9 @@ public final class PackedStrings {
     private final PackedInts offsets;
     private final int dataStart;
 
+    /** The length of every entry without the prefix, as is usual for keys, or -1 if the lengths may differ. */
+    private final int suffixLength;
+
     /** Zero if the entries are not compressed. */
     private final int entriesPerChunk;
 
@@ -46,6 +50,7 @@ public final class PackedStrings {
         prefixLength = in.getInt();
         prefixStart = in.skip(prefixLength);
         offsets = new PackedInts(in, entries + 1);
+        suffixLength = (int) offsets.uniformStep();
         entriesPerChunk = in.getInt();
         dataStart = in.position;
         in.heapBytes += HEAP_BYTES;
@@ -76,7 +81,7 @@ public final class PackedStrings {
     }
 
     private int offset(int entry) {
-        return (int) offsets.get(entry);
+        return suffixLength >= 0 ? entry * suffixLength : (int) offsets.get(entry);
     }
 
     int length(int entry) {
@@ -161,7 +166,15 @@ public final class PackedStrings {
         int threshold = orEqual ? 1 : 0;
         int low = min;
         int high = max;
-        for (int distance = 8; isNear && low + distance < high; distance *= 2) {
+        if (isNear && entriesPerChunk == 0 && suffixLength >= 0 && suffixLength <= Long.BYTES) {
+            // The branch of a short linear search is mispredicted only once.
+            for (int end = Math.min(max, min + MAX_LINEAR_STEPS); low < end; low++) {
+                if (Long.compareUnsigned(leadingWord(bytes, dataStart + low * suffixLength, suffixLength), word) >= 0) {
+                    return compareSuffix(low, key, word) >= threshold ? low : countBelow(key, orEqual, low, max, false);
+                }
+            }
+        }
+        for (int distance = MAX_LINEAR_STEPS; isNear && low + distance < high; distance *= 2) {
             if (compareSuffix(low + distance - 1, key, word) < threshold) {
                 low += distance;
             } else {

@@ -1,8 +1,8 @@
 package org.tarndb.storage.run;
 
-import org.tarndb.storage.codec.ColumnRanges;
 import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.codec.ColumnRanges;
 import org.tarndb.storage.format.BigEndian;
 import org.tarndb.storage.format.Varint;
 import org.tarndb.storage.tree.Keys;
@@ -220,6 +220,10 @@ final class Block extends DataBlock {
 
     @Override
     long heapBytes() {
-        return OVERHEAD_BYTES + (2L * size + children.length) * Integer.BYTES + keys.length + values.length + (hashTable == null ? 0 : (long) Character.BYTES * hashTable.length);
+        return OVERHEAD_BYTES
+                + (2L * size + children.length) * Integer.BYTES
+                + keys.length
+                + values.length
+                + (hashTable == null ? 0 : (long) Character.BYTES * hashTable.length);
     }
 }

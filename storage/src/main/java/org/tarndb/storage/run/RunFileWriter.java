@@ -66,12 +66,18 @@ final class RunFileWriter {
     private int writtenTo;
     private int forcedTo;
 
-    RunFileWriter(RunDirectory directory, @Nullable KeyCodec indexKey, @Nullable ColumnBlockBuilder columns, PageCompressor compressor) {
+    RunFileWriter(
+            RunDirectory directory,
+            @Nullable KeyCodec indexKey,
+            @Nullable ColumnBlockBuilder columns,
+            PageCompressor compressor) {
         this.columns = columns;
         this.directory = directory;
         this.compressor = compressor;
         this.indexKey = indexKey;
-        this.dataBlockBytes = indexKey == InvertedKeys.SKETCH_CODEC ? SKETCH_BLOCK_BYTES : columns == null ? BLOCK_BYTES : COLUMN_BLOCK_BYTES;
+        this.dataBlockBytes = indexKey == InvertedKeys.SKETCH_CODEC
+                ? SKETCH_BLOCK_BYTES
+                : columns == null ? BLOCK_BYTES : COLUMN_BLOCK_BYTES;
         this.file = directory.newFile();
         byte[] header = FileSection.encode(Run.HEADER, Run.NO_VALUE);
         append(header, header.length);
@@ -253,7 +259,14 @@ final class RunFileWriter {
                 directory,
                 file,
                 new RunSummary(
-                        firstKey, data.lastKey(), entries, tombstones, contentBytes, indexKey != null, columns != null, rootPage));
+                        firstKey,
+                        data.lastKey(),
+                        entries,
+                        tombstones,
+                        contentBytes,
+                        indexKey != null,
+                        columns != null,
+                        rootPage));
     }
 
     void abort() {

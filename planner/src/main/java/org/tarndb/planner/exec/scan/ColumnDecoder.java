@@ -169,12 +169,7 @@ final class ColumnDecoder {
 
     /** Returns false, and writes at most NULLs, if the rows must be reassembled instead. */
     private boolean readStretch(
-            ColumnVector target,
-            int column,
-            RowBatch.Stretch stretch,
-            Batch selected,
-            int from,
-            int to) {
+            ColumnVector target, int column, RowBatch.Stretch stretch, Batch selected, int from, int to) {
         StoredSchema schema = schemaOf(stretch.group);
         if (schema == null) {
             return false;
