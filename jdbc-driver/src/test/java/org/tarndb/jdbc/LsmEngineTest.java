@@ -930,7 +930,7 @@ class LsmEngineTest {
         state.setContents(damaged, bytes);
         reopen(state);
         for (int round = 0; round < 30; round++) {
-            run("UPDATE t SET v = v + 2000 WHERE id BETWEEN 500 AND 1100");
+            run("UPDATE t SET v = v + 2000 WHERE id BETWEEN 150 AND 700");
         }
         run("VACUUM");
         String expected = "file \"" + damaged + "\" is corrupted at offset 20";
@@ -938,7 +938,7 @@ class LsmEngineTest {
                 .toString()
                 .contains(expected));
         assertFails("XX001", () -> column("SELECT count(pad) FROM t"));
-        assertEquals(60_500, number("SELECT v FROM t WHERE id = 500"));
+        assertEquals(60_150, number("SELECT v FROM t WHERE id = 150"));
         assertTrue(column("CHECK TABLE t").get(0).contains(expected));
         assertEquals("1 2", status("damaged_runs || ' ' || layers"));
         assertArrayEquals(bytes, files.contents(damaged));

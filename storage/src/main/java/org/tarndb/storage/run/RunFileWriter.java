@@ -18,7 +18,7 @@ final class RunFileWriter {
     /** Each block of a scan starts with several cache misses, which would dominate a search of sketches. */
     private static final int SKETCH_BLOCK_BYTES = 32 << 10;
 
-    /** The stored size at which a columnar block should end. A lookup reads all of it, but decodes only one row. */
+    /** The stored size at which a columnar block should end. A lookup reads the whole block, but decodes one row. */
     private static final int COLUMN_BLOCK_BYTES = 8 << 10;
 
     /** The limit for the keys and values of a columnar block, however well they compress. */

@@ -106,7 +106,7 @@ public final class ChangesPreparation implements Preparation {
         this.id = transaction == null || !endsTransaction ? null : transaction.id();
 
         if (spool != null) {
-            collectSpilled(all, pipeline.tip().catalog());
+            collectSpilled(all, all.applyTo(pipeline.tip().catalog()));
         }
     }
 
