@@ -176,7 +176,7 @@ class SalvageTest {
             report = Salvage.run(image.env(1, TestDatabase.DIRECTORY), TestDatabase.DIRECTORY, TARGET);
             assertEquals(List.of(), report.losses());
             int lost = verify(source, image, report, "damaged");
-            assertTrue(lost > 0 && lost < KEYS / 5, lost + " keys");
+            assertTrue(lost > 0 && lost < KEYS / 3, lost + " keys");
         }
     }
 

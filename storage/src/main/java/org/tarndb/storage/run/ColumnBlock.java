@@ -20,6 +20,9 @@ final class ColumnBlock extends DataBlock {
 
     private static final int MIN_LOOKUPS = 4;
 
+    /** A short scan gains less from whole rows than a lookup does, because it decodes only some columns. */
+    private static final int SCANS_PER_LOOKUP = 8;
+
     /** The total length of the keys and values. */
     final int contentBytes;
 
@@ -34,7 +37,7 @@ final class ColumnBlock extends DataBlock {
     private final long heapBytes;
 
     /** Updated without synchronization, because it is only a hint. */
-    private int lookups;
+    private int visits;
 
     /** Decodes the start of an array, which the block keeps. The checksum must have been verified. */
     static ColumnBlock read(byte[] bytes) {
@@ -65,11 +68,12 @@ final class ColumnBlock extends DataBlock {
         heapBytes = OVERHEAD_BYTES + length + in.heapBytes() + (positions == null ? 0 : 2L * size);
     }
 
-    /** Counts a lookup. Returns true each time that the lookups have cost about as much as {@link #toRows} does. */
-    boolean onLookup() {
-        boolean isDue = ++lookups >= MIN_LOOKUPS + size / ROWS_PER_LOOKUP;
+    /** Counts a search for a key. Returns true each time that the searches have cost about as much as {@link #toRows} does. */
+    boolean onSearch(boolean readsRow) {
+        visits += readsRow ? SCANS_PER_LOOKUP : 1;
+        boolean isDue = visits >= SCANS_PER_LOOKUP * (MIN_LOOKUPS + size / ROWS_PER_LOOKUP);
         if (isDue) {
-            lookups = 0;
+            visits = 0;
         }
         return isDue;
     }

@@ -167,7 +167,7 @@ public final class Run {
                 || summary.prefixFilter()
                 || filter(root, partition).mayContain(key, 0, key.length)) {
             Block index = index(root, partition, true);
-            DataBlock data = dataForLookup(index, index.childFor(key), true, null);
+            DataBlock data = dataForSearch(index, index.childFor(key), true, true, null);
             int entry = data.find(key);
             value = entry < 0 ? null : data.value(entry);
         }
@@ -196,7 +196,7 @@ public final class Run {
         Block index = index(root, root.childFor(key), true);
         int block = index.childFor(key);
         return (long) index.entriesBefore(block)
-                + dataForLookup(index, block, true, null).countBelow(key, orEqual);
+                + dataForSearch(index, block, false, true, null).countBelow(key, orEqual);
     }
 
     /**
@@ -237,15 +237,15 @@ public final class Run {
         return cache(readData(index, block, ahead, !fillCache), index.children, block, fillCache);
     }
 
-    /** Behaves like {@link #data}, but also caches a columnar block as whole rows once it has had many lookups. */
-    DataBlock dataForLookup(Block index, int block, boolean fillCache, @Nullable ReadAhead ahead) {
+    /** Behaves like {@link #data}, but also caches a columnar block as whole rows once it has had many searches. */
+    DataBlock dataForSearch(Block index, int block, boolean readsRow, boolean fillCache, @Nullable ReadAhead ahead) {
         int slot = index.size + block;
         if (slot < index.children.length && cached(index.children, slot) instanceof Block rows) {
             countHit();
             return rows;
         }
         DataBlock data = data(index, block, fillCache, ahead);
-        return fillCache && data instanceof ColumnBlock columns && columns.onLookup()
+        return fillCache && data instanceof ColumnBlock columns && columns.onSearch(readsRow)
                 ? cache(columns.toRows(), index.children, slot, true)
                 : data;
     }

@@ -330,7 +330,7 @@ public final class RunCursor implements BlockCursor {
         if (!useCache) {
             entered = run.readData(parent, number, readAhead, true);
         } else if (target != null) {
-            entered = run.dataForLookup(parent, number, fillsCache(run), readAhead);
+            entered = run.dataForSearch(parent, number, false, fillsCache(run), readAhead);
         } else {
             entered = run.data(parent, number, fillsCache(run), readAhead);
         }

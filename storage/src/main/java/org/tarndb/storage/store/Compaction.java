@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.run.Run;
@@ -40,6 +41,7 @@ public final class Compaction implements AutoCloseable {
     private final List<Run> output = new ArrayList<>();
     private List<RunLayer> inputs;
     private @Nullable UnaryOperator<byte[]> trim;
+    private Predicate<Run> isOutdated = run -> false;
     private @Nullable RunWriter writer;
 
     /** The key up to which the inputs have been processed, excluding the current slice. */
@@ -68,6 +70,20 @@ public final class Compaction implements AutoCloseable {
      */
     public static @Nullable Compaction plan(
             SortedStore store, StoreSpace space, Collection<Compaction> running, boolean all) {
+        return plan(store, space, running, all, space::converts);
+    }
+
+    /** Returns a compaction for a thread that a statement waits for. It rewrites no run merely to convert it. */
+    static @Nullable Compaction planInForeground(SortedStore store, StoreSpace space, boolean all) {
+        return plan(store, space, List.of(), all, run -> false);
+    }
+
+    private static @Nullable Compaction plan(
+            SortedStore store,
+            StoreSpace space,
+            Collection<Compaction> running,
+            boolean all,
+            Predicate<Run> isOutdated) {
         List<Layer> layers = store.representation.stack().layers();
         List<RunLayer> busy = new ArrayList<>();
         for (Compaction other : running) {
@@ -77,9 +93,14 @@ public final class Compaction implements AutoCloseable {
         }
         CompactionPolicy policy = new CompactionPolicy(store, busy::contains);
         boolean converts =
-                all && SortedStore.runsOf(policy.candidates()).stream().anyMatch(space::converts);
+                all && SortedStore.runsOf(policy.candidates()).stream().anyMatch(isOutdated);
         List<RunLayer> inputs = converts ? policy.candidates() : policy.choose(all);
-        return inputs.isEmpty() ? null : new Compaction(store, space, inputs);
+        if (inputs.isEmpty()) {
+            return null;
+        }
+        Compaction compaction = new Compaction(store, space, inputs);
+        compaction.isOutdated = isOutdated;
+        return compaction;
     }
 
     /** Returns the compaction that is due, or null. It leaves the layers of a base alone unless there are too many. */
@@ -87,7 +108,7 @@ public final class Compaction implements AutoCloseable {
         List<Layer> kept = base.representation.stack().layers();
         List<RunLayer> inputs = new CompactionPolicy(store, kept::contains).choose(false);
         if (inputs.isEmpty() && store.representation.stack().layers().size() > MAX_DEFERRED_LAYERS) {
-            return plan(store, space, List.of(), false);
+            return planInForeground(store, space, false);
         }
         return inputs.isEmpty() ? null : new Compaction(store, space, inputs);
     }
@@ -170,7 +191,7 @@ public final class Compaction implements AutoCloseable {
     private boolean isReusable(Run run) {
         KeyRange range = new KeyRange(run.firstKey(), true, run.lastKey(), true);
         return trim == null
-                && !space.converts(run)
+                && !isOutdated.test(run)
                 && run.contentBytes() >= space.smallRunBytes()
                 && !(atBottom && oldest().hidesKeys(run))
                 && Arrays.compareUnsigned(position, run.firstKey()) < 0

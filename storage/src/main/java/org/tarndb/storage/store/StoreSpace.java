@@ -128,7 +128,7 @@ public final class StoreSpace {
 
     /** Spills a store into one layer, whose {@link SortedStore#runs} are in key order. Only overlaps are rewritten. */
     public void flatten(SortedStore store, Runnable cancellationCheck) {
-        spill(store, spilled -> Compaction.plan(spilled, this, List.of(), true), cancellationCheck);
+        spill(store, spilled -> Compaction.planInForeground(spilled, this, true), cancellationCheck);
         if (store.representation.layers().size() > 1) {
             // Compactions skip a damaged run, whereas a copy reports the damage.
             store.representation = copy(store, cancellationCheck).representation;

@@ -192,11 +192,11 @@ class ColumnBlockTest {
     void cachesABlockAsRowsOnlyAfterManyLookups() {
         Run run = write(events(0, 2000), EVENTS).get(0);
         Block index = run.index(run.root(), 0, true);
-        assertTrue(run.dataForLookup(index, 0, true, null) instanceof ColumnBlock);
+        assertTrue(run.dataForSearch(index, 0, true, true, null) instanceof ColumnBlock);
         for (int i = 0; i < 100; i++) {
             assertArrayEquals(event(i), run.get(key(i)));
         }
-        assertTrue(run.dataForLookup(index, 0, true, null) instanceof Block);
+        assertTrue(run.dataForSearch(index, 0, true, true, null) instanceof Block);
         assertTrue(run.data(index, 0, true, null) instanceof ColumnBlock);
         assertEquals(1, directory.blockReads());
     }

@@ -86,7 +86,7 @@ class RandomQueryTest {
             if (seed % 5 == 2) {
                 enablePolicies(databases, new Random(seed));
             }
-            compareWithPostgres(databases, generator);
+            compareWithPostgres(databases, generator, onDisk && seed % 5 != 2); // CHECKPOINT needs the administrator.
             for (int i = 0; i < FILTERS; i++) {
                 checkConsistency(databases, generator.filter());
             }
@@ -182,7 +182,8 @@ class RandomQueryTest {
     }
 
     /** Runs a third of the queries on the loaded data, a third among uncommitted writes, and a third among commits. */
-    private void compareWithPostgres(DatabasePair databases, QueryGenerator generator) throws SQLException {
+    private void compareWithPostgres(DatabasePair databases, QueryGenerator generator, boolean checkpoints)
+            throws SQLException {
         int compared = 0;
         int rejected = 0;
         int writes = 0;
@@ -208,7 +209,7 @@ class RandomQueryTest {
                 if (!write(databases, indexed) || !write(databases, indexed)) {
                     return;
                 }
-                if (writes > 5 && writes % 2 == 0) {
+                if (checkpoints && writes > 5 && writes % 2 == 0) {
                     runOnTarn(databases, "CHECKPOINT");
                 }
             }
