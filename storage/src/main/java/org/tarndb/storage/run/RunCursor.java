@@ -1,11 +1,10 @@
 package org.tarndb.storage.run;
 
-import org.tarndb.storage.codec.ColumnRanges;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.storage.tree.Cursor;
+import org.tarndb.storage.codec.ColumnRanges;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.tree.Keys;
 
@@ -331,7 +330,7 @@ public final class RunCursor implements BlockCursor {
         if (!useCache) {
             entered = run.readData(parent, number, readAhead, true);
         } else if (target != null) {
-            entered = run.dataForLookup(parent, number, fillsCache(run), readAhead);
+            entered = run.dataForSearch(parent, number, false, fillsCache(run), readAhead);
         } else {
             entered = run.data(parent, number, fillsCache(run), readAhead);
         }

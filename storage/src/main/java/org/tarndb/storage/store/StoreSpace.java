@@ -1,6 +1,5 @@
 package org.tarndb.storage.store;
 
-import org.tarndb.storage.codec.RowLayout;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -11,6 +10,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.codec.KeyCodec;
+import org.tarndb.storage.codec.RowLayout;
 import org.tarndb.storage.run.Run;
 import org.tarndb.storage.run.RunDirectory;
 import org.tarndb.storage.run.RunWriter;
@@ -128,7 +128,7 @@ public final class StoreSpace {
 
     /** Spills a store into one layer, whose {@link SortedStore#runs} are in key order. Only overlaps are rewritten. */
     public void flatten(SortedStore store, Runnable cancellationCheck) {
-        spill(store, spilled -> Compaction.plan(spilled, this, List.of(), true), cancellationCheck);
+        spill(store, spilled -> Compaction.planInForeground(spilled, this, true), cancellationCheck);
         if (store.representation.layers().size() > 1) {
             // Compactions skip a damaged run, whereas a copy reports the damage.
             store.representation = copy(store, cancellationCheck).representation;
