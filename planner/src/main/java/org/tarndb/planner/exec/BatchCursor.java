@@ -1,5 +1,6 @@
 package org.tarndb.planner.exec;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
@@ -45,6 +46,11 @@ public final class BatchCursor implements Operator {
         row++;
     }
 
+    /** Consumes at least the current row, and copies rows of the current batch until they have reached a size. */
+    public void copyTo(BatchBuilder target, long maxBytes) {
+        row += target.addAll(batch, row, maxBytes);
+    }
+
     @Override
     public @Nullable Batch next() {
         return next(Integer.MAX_VALUE);
@@ -83,6 +89,11 @@ public final class BatchCursor implements Operator {
     @Override
     public void offerFilter(int column, RuntimeFilter filter) {
         input.offerFilter(column, filter);
+    }
+
+    @Override
+    public @Nullable List<Morsel> split(long rows) {
+        return input.split(rows);
     }
 
     @Override

@@ -13,6 +13,7 @@ import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableEngine;
 import org.tarndb.storage.catalog.TableOption;
+import org.tarndb.storage.codec.RowLayout;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.run.BlockCache;
@@ -21,6 +22,7 @@ import org.tarndb.storage.run.RunDirectory;
 import org.tarndb.storage.sort.SortFiles;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.store.StoreSpace;
+import org.tarndb.storage.version.NamedStore;
 
 /** The storage of one database, as its readers and writers use it. Thread-safe. */
 public final class StoreManager {
@@ -122,7 +124,7 @@ public final class StoreManager {
 
     /** Returns the space for stores that are keyed by the table's row keys. */
     public StoreSpace space(TableDef table) {
-        return engineOf(table) == TableEngine.LSM ? diskSpace(null) : StoreSpace.HEAP;
+        return engineOf(table) == TableEngine.LSM ? diskSpace(null).forRows(table.layout()) : StoreSpace.HEAP;
     }
 
     /** Returns the space for the entries of an index. */
@@ -135,8 +137,24 @@ public final class StoreManager {
         return diskSpace(null).forChanges();
     }
 
+    /** Behaves like {@link #changeSpace()} for rows that the table, if it is known, may adopt with their runs. */
+    public StoreSpace changeSpace(@Nullable TableDef table) {
+        return table == null || engineOf(table) != TableEngine.LSM
+                ? changeSpace()
+                : space(table).forChanges();
+    }
+
+    /** Returns the space in the run directory for a store of either engine. */
+    public StoreSpace diskSpaceOf(NamedStore named) {
+        boolean isRows = named.index() == null && named.columnId() == null;
+        return isRows && engineOf(named.table()) == TableEngine.LSM ? space(named.table()) : diskSpace(named.index());
+    }
+
     /** Returns the space in the run directory, regardless of the engine, for an index or, if it is null, for rows. */
     public StoreSpace diskSpace(@Nullable IndexEntries index) {
-        return new StoreSpace(directory, () -> index == null ? null : index.codecIfAvailable(), memtableBytes());
+        StoreSpace space =
+                new StoreSpace(directory, () -> index == null ? null : index.codecIfAvailable(), memtableBytes());
+        RowLayout copy = index == null ? null : index.copyLayout();
+        return copy == null ? space : space.forRows(copy);
     }
 }

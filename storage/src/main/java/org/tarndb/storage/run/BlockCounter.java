@@ -6,11 +6,17 @@ public final class BlockCounter implements AutoCloseable {
     private final Thread reader = Thread.currentThread();
     private long cached;
     private long read;
+    private long skipped;
 
     /** Starts counting for the current thread. */
     public BlockCounter(RunDirectory directory) {
         this.directory = directory;
         directory.counters.add(this);
+    }
+
+    /** Starts another counter of the same directory. Any thread may call this method. */
+    public BlockCounter forCurrentThread() {
+        return new BlockCounter(directory);
     }
 
     static void count(RunDirectory directory, boolean isCached) {
@@ -23,6 +29,19 @@ public final class BlockCounter implements AutoCloseable {
                 counter.read += isCached ? 0 : 1;
             }
         }
+    }
+
+    static void countSkipped(RunDirectory directory) {
+        for (BlockCounter counter : directory.counters) {
+            if (counter.reader.equals(Thread.currentThread())) {
+                counter.skipped++;
+            }
+        }
+    }
+
+    /** Returns the number of blocks that scans did not need, because of the ranges of their columns. */
+    public long skipped() {
+        return skipped;
     }
 
     /** Returns the number of blocks that were found in the cache. */

@@ -10,6 +10,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.codec.KeyCodec;
+import org.tarndb.storage.codec.RowLayout;
 import org.tarndb.storage.run.Run;
 import org.tarndb.storage.run.RunDirectory;
 import org.tarndb.storage.run.RunWriter;
@@ -42,6 +43,7 @@ public final class StoreSpace {
     private final @Nullable RunDirectory directory;
     private final Supplier<@Nullable KeyCodec> indexKey;
     private final long memtableBytes;
+    private final @Nullable RowLayout layout;
 
     /** The value that runs store as a tombstone. */
     final byte[] deletion;
@@ -54,14 +56,16 @@ public final class StoreSpace {
      * @param memtableBytes the database's dump threshold, from which the other sizes are derived
      */
     public StoreSpace(@Nullable RunDirectory directory, Supplier<@Nullable KeyCodec> indexKey, long memtableBytes) {
-        this(directory, indexKey, memtableBytes, Run.TOMBSTONE);
+        this(directory, indexKey, memtableBytes, null, Run.TOMBSTONE);
     }
 
     private StoreSpace(
             @Nullable RunDirectory directory,
             Supplier<@Nullable KeyCodec> indexKey,
             long memtableBytes,
+            @Nullable RowLayout layout,
             byte[] deletion) {
+        this.layout = layout;
         this.deletion = deletion;
         this.directory = directory;
         this.indexKey = indexKey;
@@ -73,7 +77,17 @@ public final class StoreSpace {
      * no key is removed. Their runs have a tombstone for each such value, so {@link SortedStore#asLayer} can share them.
      */
     public StoreSpace forChanges() {
-        return new StoreSpace(directory, indexKey, memtableBytes, SortedStore.NO_VALUE);
+        return new StoreSpace(directory, indexKey, memtableBytes, layout, SortedStore.NO_VALUE);
+    }
+
+    /** Returns this space for rows of a layout, which its runs store by column. They also preserve any other values. */
+    public StoreSpace forRows(RowLayout rows) {
+        return new StoreSpace(directory, indexKey, memtableBytes, rows, deletion);
+    }
+
+    /** Returns whether rewriting a run in this space would give it columnar blocks that it lacks. */
+    boolean converts(Run run) {
+        return layout != null && !run.isColumnar();
     }
 
     public boolean isOnDisk() {
@@ -114,7 +128,7 @@ public final class StoreSpace {
 
     /** Spills a store into one layer, whose {@link SortedStore#runs} are in key order. Only overlaps are rewritten. */
     public void flatten(SortedStore store, Runnable cancellationCheck) {
-        spill(store, spilled -> Compaction.plan(spilled, this, List.of(), true), cancellationCheck);
+        spill(store, spilled -> Compaction.planInForeground(spilled, this, true), cancellationCheck);
         if (store.representation.layers().size() > 1) {
             // Compactions skip a damaged run, whereas a copy reports the damage.
             store.representation = copy(store, cancellationCheck).representation;
@@ -232,6 +246,7 @@ public final class StoreSpace {
         return new RunWriter(
                 Objects.requireNonNull(directory),
                 indexKey.get(),
+                layout,
                 deletion,
                 () -> targetRunBytes(storeBytes.getAsLong()));
     }

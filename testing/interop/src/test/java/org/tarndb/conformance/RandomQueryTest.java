@@ -31,7 +31,8 @@ import org.tarndb.conformance.Query.Value;
  * <p>Each seed creates one database and compares 500 queries. Tarn runs each query with literals and with parameters,
  * and each statement with several sets of values, so that it reuses plans. Select seeds with {@code -DfirstSeed} and
  * {@code -Dseeds}. The directory {@code target/random-queries} receives a script for each seed that fails, and the
- * counts of the queries and of the operators in a sample of their plans.
+ * counts of the queries and of the operators in a sample of their plans. Odd seeds, or all with
+ * {@code -Dparallel=true}, force parallel execution.
  */
 @Tag("interop")
 class RandomQueryTest {
@@ -67,7 +68,9 @@ class RandomQueryTest {
     void returnsCorrectResults(long seed, @TempDir Path directory) throws SQLException, IOException {
         QueryGenerator generator = seed % 4 == 0 ? new QueryGenerator(seed) : new IndexedQueryGenerator(seed);
         boolean onDisk = seed % 3 == 1;
-        try (DatabasePair databases = new DatabasePair(onDisk ? directory + ";sync=interval" : "mem:")) {
+        // A small memtable puts small tables into columnar runs, and their changes into newer layers.
+        try (DatabasePair databases =
+                new DatabasePair(onDisk ? directory + ";sync=interval;memtable_size=16KB" : "mem:")) {
             run(databases, "SET TIME ZONE 'America/New_York'");
             Random layout = new Random(seed);
             generator.schema().stream()
@@ -81,10 +84,13 @@ class RandomQueryTest {
                 // Makes the operators spill.
                 runOnTarn(databases, "SET work_mem = '" + (seed % 4 == 0 ? "300B" : "16kB") + "'");
             }
+            if (seed % 2 == 1 || Boolean.getBoolean("parallel")) {
+                runOnTarn(databases, "SET debug_parallel_query = on");
+            }
             if (seed % 5 == 2) {
                 enablePolicies(databases, new Random(seed));
             }
-            compareWithPostgres(databases, generator);
+            compareWithPostgres(databases, generator, onDisk && seed % 5 != 2); // CHECKPOINT needs the administrator.
             for (int i = 0; i < FILTERS; i++) {
                 checkConsistency(databases, generator.filter());
             }
@@ -180,7 +186,8 @@ class RandomQueryTest {
     }
 
     /** Runs a third of the queries on the loaded data, a third among uncommitted writes, and a third among commits. */
-    private void compareWithPostgres(DatabasePair databases, QueryGenerator generator) throws SQLException {
+    private void compareWithPostgres(DatabasePair databases, QueryGenerator generator, boolean checkpoints)
+            throws SQLException {
         int compared = 0;
         int rejected = 0;
         int writes = 0;
@@ -205,6 +212,9 @@ class RandomQueryTest {
                 writes++;
                 if (!write(databases, indexed) || !write(databases, indexed)) {
                     return;
+                }
+                if (checkpoints && writes > 5 && writes % 2 == 0) {
+                    runOnTarn(databases, "CHECKPOINT");
                 }
             }
         }

@@ -49,7 +49,10 @@ public final class CommitRecord {
     // Commit flags.
     private static final int HAS_ID = 1;
     private static final int HAS_FIELDS = 2;
-    private static final int HAS_OPERATIONS = 4;
+    private static final int HAS_OPERATIONS = 8;
+
+    /** Makes a release that lacks columnar blocks reject the record instead of reporting damage. */
+    private static final int MAY_HAVE_COLUMNS = 4;
 
     // Table flags.
     private static final int TRUNCATED = 1;
@@ -113,6 +116,7 @@ public final class CommitRecord {
         byte[] operations = entry.changes().operations();
         int flags = (id == null ? 0 : HAS_ID)
                 | (catalogChanges.isEmpty() ? 0 : HAS_FIELDS)
+                | (sink != null && entry.changes().writeSet().isSpilled() ? MAY_HAVE_COLUMNS : 0)
                 | (operations == null ? 0 : HAS_OPERATIONS);
         writer.putByte(VERSION).putByte(COMMIT).putByte(flags).putLong(0);
         if (id != null) {
@@ -221,7 +225,7 @@ public final class CommitRecord {
             throw reader.unsupportedError("record kind " + kind);
         }
         int flags = reader.getByte();
-        if ((flags & ~(HAS_ID | HAS_FIELDS | HAS_OPERATIONS)) != 0) {
+        if ((flags & ~(HAS_ID | HAS_FIELDS | MAY_HAVE_COLUMNS | HAS_OPERATIONS)) != 0) {
             throw reader.unsupportedError("commit flags " + flags);
         }
         reader.getLong(); // See commitMicros.

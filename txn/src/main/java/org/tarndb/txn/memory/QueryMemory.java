@@ -14,11 +14,47 @@ public final class QueryMemory implements AutoCloseable {
     private final long operatorLimitBytes;
     private SessionMemory.@Nullable Usage usage;
 
+    /** The statement's memory if this is a part of it. The reference keeps it from counting as abandoned. */
+    private @Nullable QueryMemory whole;
+
+    private long partBytes;
+
+    /** The limit of a part while a worker uses it, and otherwise 0. */
+    private long workerLimitBytes;
+
     QueryMemory(SessionMemory session, MemoryAccount account, long operatorLimitBytes) {
         this.session = session;
         this.account = account;
         this.operatorLimitBytes = operatorLimitBytes;
     }
+    /** Creates a part of this memory for another thread. Closing it releases only its own reservations. */
+    public QueryMemory newPart() {
+        QueryMemory part = new QueryMemory(session, account, operatorLimitBytes);
+        part.usage = usage();
+        part.whole = this;
+        return part;
+    }
+
+    /**
+     * Restricts a part while a worker uses it, so that the worker cannot make any statement run out of memory. Spilling,
+     * exceeding the limit, or using memory that the pool cannot spare then throws {@link IllegalStateException}.
+     *
+     * @param bytes the limit, or 0 to lift the restrictions
+     */
+    public void setWorkerLimit(long bytes) {
+        workerLimitBytes = bytes;
+    }
+
+    void add(long change) {
+        if (workerLimitBytes > 0
+                && change > 0
+                && change > Math.min(workerLimitBytes - partBytes, account.freeQueryBytes())) {
+            throw new IllegalStateException("a worker needs too much memory");
+        }
+        usage().add(change);
+        partBytes += change;
+    }
+
     /** Creates an empty reservation for one data structure. */
     public Reservation newReservation() {
         return new Reservation(this, account);
@@ -34,6 +70,9 @@ public final class QueryMemory implements AutoCloseable {
 
     /** Returns the location for the statement's temporary files. */
     public SortFiles files() {
+        if (workerLimitBytes > 0) {
+            throw new IllegalStateException("a worker cannot spill");
+        }
         return usage().group;
     }
 
@@ -58,12 +97,14 @@ public final class QueryMemory implements AutoCloseable {
     }
     /** Returns the total size of the temporary files written so far. */
     public long spilledBytes() {
-        return usage == null ? 0 : usage.spilledBytes;
+        return usage == null || whole != null ? 0 : usage.spilledBytes;
     }
     /** Releases all reservations and deletes all files, including those of operators that failed to open. Idempotent. */
     @Override
     public void close() {
-        if (usage != null) {
+        if (whole != null) {
+            add(-partBytes);
+        } else if (usage != null) {
             usage.release();
         }
     }

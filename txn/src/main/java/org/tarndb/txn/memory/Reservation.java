@@ -32,12 +32,17 @@ public final class Reservation {
     public void resize(long newBytes) {
         long change = newBytes - reportedBytes;
         if (Math.abs(change) >= STEP_BYTES || (newBytes == 0 && change != 0)) {
-            query.usage().add(change);
+            query.add(change);
             reportedBytes = newBytes;
             exceedsShare = newBytes > account.operatorShareBytes();
         }
         bytes = newBytes;
     }
+    /** Returns the amount that the owner may add before it must check {@link #isExhausted} again. */
+    public long stepBytes() {
+        return Math.min(STEP_BYTES, query.operatorLimitBytes() - bytes);
+    }
+
     /** Returns whether the owner must stop growing and spill. */
     public boolean isExhausted() {
         return exceedsShare || bytes > query.operatorLimitBytes();

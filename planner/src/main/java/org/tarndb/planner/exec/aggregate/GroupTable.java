@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.collect.Lists;
 import org.tarndb.planner.exec.BatchBuilder;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.KeyTable;
@@ -35,7 +36,10 @@ final class GroupTable implements AutoCloseable {
     private final KeyTable keys;
     private final List<CallState> states = new ArrayList<>();
     private @Nullable HashPartitions overflow;
-    private boolean emitting;
+
+    /** Whether all groups stay in memory, as in a partition or in the summary of a morsel. */
+    private boolean isBounded;
+
     private int nextGroup;
     /** Creates the table for a grouping set, specified as indexes into the plan's grouping columns. */
     GroupTable(Aggregate plan, List<Integer> set, ExecutionContext context) {
@@ -62,8 +66,45 @@ final class GroupTable implements AutoCloseable {
         }
     }
 
-    private int groups() {
+    int groups() {
         return columns.length == 0 ? 1 : keys.size();
+    }
+
+    long bytes() {
+        return memory.bytes();
+    }
+
+    /** Creates an empty table for the same groups, which a worker fills for {@link #merge}. It never spills. */
+    GroupTable newPart(ExecutionContext worker) {
+        GroupTable part = new GroupTable(plan, set, worker);
+        part.isBounded = true;
+        return part;
+    }
+
+    /** Returns whether {@link #merge} has the same result as adding the rows, and there is memory for it. */
+    boolean canMerge() {
+        return overflow == null
+                && !memory.isExhausted()
+                && Lists.allMatch(states, state -> state.distinct == null && state.accumulator.mergesExactly());
+    }
+
+    /** Adds the groups of a part, whose rows follow all earlier ones. */
+    void merge(GroupTable part) {
+        int[] groupOf = new int[part.groups()];
+        int before = keys.size();
+        if (columns.length > 0) {
+            keys.addAll(Batch.of(part.keys.keys(), groupOf.length), 0, groupOf.length, groupOf);
+        }
+        memory.add((keys.size() - before) * STATE_BYTES * states.size());
+        for (int i = 0; i < states.size(); i++) {
+            Accumulator target = states.get(i).accumulator;
+            Accumulator source = part.states.get(i).accumulator;
+            target.ensureCapacity(groups());
+            source.ensureCapacity(groupOf.length);
+            for (int group = 0; group < groupOf.length; group++) {
+                target.merge(groupOf[group], source, group);
+            }
+        }
     }
 
     void add(Batch batch) {
@@ -75,37 +116,84 @@ final class GroupTable implements AutoCloseable {
     }
     /** Stores the group number of each row by vector position. Returns the rows whose group is in memory. */
     private Batch assignGroups(Batch batch, int[] groupOf) {
-        ColumnVector[] key = batch.project(columns).columns();
+        int[] firsts = batch.firstEqualPositions(columns);
+        Batch keyRows =
+                (firsts == null ? batch : batch.filter(position -> firsts[position] == position)).project(columns);
+        ColumnVector[] key = keyRows.columns();
         int before = keys.size();
-        for (int row = 0; row < batch.size(); row++) {
-            // Partitions lose the order, which matters only in a chunk of one batch.
-            if (overflow == null
+        int row = 0;
+        while (row < keyRows.size() && (overflow == null || isBounded)) {
+            // Partitions lose the order, which matters only in a chunk of one keyRows.
+            if (!isBounded
                     && memory.isExhausted()
                     && (before > 0 || plan.presorted().isEmpty())) {
                 overflow = new HashPartitions(inputTypes, context);
+            } else {
+                int end = (int) Math.min(keyRows.size(), row + Math.max(1, memory.stepBytes() / STATE_BYTES));
+                keys.addAll(keyRows, row, end, groupOf);
+                row = end;
             }
-            int position = batch.position(row);
-            groupOf[position] = overflow == null || emitting ? keys.add(key, position) : keys.find(key, position);
+        }
+        for (; row < keyRows.size(); row++) {
+            groupOf[keyRows.position(row)] = keys.find(key, keyRows.position(row));
+        }
+        for (row = 0; firsts != null && row < batch.size(); row++) {
+            groupOf[batch.position(row)] = groupOf[firsts[batch.position(row)]];
         }
         memory.add((keys.size() - before) * STATE_BYTES * states.size());
-        if (overflow == null || emitting) {
+        if (overflow == null || isBounded) {
             return batch;
         }
         overflow.addAll(
                 batch.filter(position -> groupOf[position] == KeyTable.ABSENT), position -> keys.hash(key, position));
         return batch.filter(position -> groupOf[position] != KeyTable.ABSENT);
     }
-    /** Adds the next group to the output, or returns false if there is none. No rows can be added afterward. */
-    boolean emit(BatchBuilder output) {
-        emitting = true;
-        if (nextGroup == groups() && !loadPartition()) {
-            return false;
+    /**
+     * Returns the next groups if there are enough in memory to fill a batch and their results can be computed column by
+     * column, and otherwise null. No rows can be added afterward.
+     */
+    @Nullable
+    Batch emitBatch() {
+        if (groups() - nextGroup < Batch.CAPACITY
+                || memory.bytes() / groups() > Batch.MAX_BYTES / Batch.CAPACITY
+                || set.size() < plan.groupColumns().size()
+                || states.size() < plan.calls().size()
+                || !Lists.allMatch(states, state -> state.accumulator.mergesExactly())) {
+            return null;
         }
+        startEmitting();
+        int[] groups = new int[Batch.CAPACITY];
+        Arrays.setAll(groups, i -> nextGroup + i);
+        ColumnVector[] output = new ColumnVector[set.size() + states.size()];
+        Batch batch = Batch.of(output, groups.length);
+        for (int i = 0; i < set.size(); i++) {
+            output[set.get(i)] = keys.keys()[i].gather(groups, batch);
+        }
+        for (int i = 0; i < states.size(); i++) {
+            output[set.size() + i] = states.get(i)
+                    .accumulator
+                    .results(nextGroup, groups.length, plan.calls().get(i).type());
+        }
+        nextGroup += groups.length;
+        return batch;
+    }
+
+    private void startEmitting() {
+        isBounded = true;
         if (nextGroup == 0) {
             for (CallState state : states) {
                 state.finish();
             }
         }
+    }
+
+    /** Adds the next group to the output, or returns false if there is none. No rows can be added afterward. */
+    boolean emit(BatchBuilder output) {
+        isBounded = true;
+        if (nextGroup == groups() && !loadPartition()) {
+            return false;
+        }
+        startEmitting();
         int column = 0;
         for (; column < plan.groupColumns().size(); column++) {
             int key = set.indexOf(column);

@@ -57,21 +57,13 @@ abstract class SumAccumulator extends Accumulator {
     }
 
     @Override
-    final void addAll(Batch rows, ColumnVector[] arguments, int[] groups) {
-        for (int row = 0; row < rows.size(); row++) {
-            int position = rows.position(row);
-            add(arguments, position, groups[position]);
-        }
-    }
-
-    @Override
     public void clear(int group) {
         counts[group] = 0;
     }
 
     @Override
-    public void merge(int target, int source) {
-        counts[target] += counts[source];
+    void merge(int target, Accumulator other, int source) {
+        counts[target] += ((SumAccumulator) other).counts[source];
     }
 
     @Override
@@ -102,6 +94,8 @@ abstract class SumAccumulator extends Accumulator {
      * change its scale.
      */
     private static final class ExactSum extends SumAccumulator {
+        private static final long UNSCALED_LIMIT = 1_000_000_000_000_000_000L;
+
         private long[] sums = new long[0];
         private byte[] scales = new byte[0];
         private @Nullable Object[] carried = new @Nullable Object[0];
@@ -129,14 +123,65 @@ abstract class SumAccumulator extends Accumulator {
             }
         }
 
+        @Override
+        void addAll(Batch rows, ColumnVector[] arguments, int[] groups) {
+            ColumnVector vector = arguments[0];
+            if (vector instanceof LongVector longs) {
+                addAll(rows, longs.values(), vector.nulls(), 0, groups);
+            } else if (vector instanceof DecimalVector decimals) {
+                addAll(rows, decimals.values(), vector.nulls(), decimals.scale(), groups);
+            } else {
+                super.addAll(rows, arguments, groups);
+            }
+        }
+
+        private void addAll(Batch rows, long[] values, boolean @Nullable [] nulls, int scale, int[] groups) {
+            for (int row = 0; row < rows.size(); row++) {
+                int position = rows.position(row);
+                if (nulls == null || !nulls[position]) {
+                    addUnscaled(groups[position], values[position], scale);
+                    counts[groups[position]]++;
+                }
+            }
+        }
+
         private void addUnscaled(int group, long value, int scale) {
             long sum = sums[group] + value;
             if (scale != scales[group] || ((sums[group] ^ sum) & (value ^ sum)) < 0) {
-                carry(group, BigDecimal.valueOf(sums[group], scales[group]));
-                scales[group] = (byte) scale;
+                restart(group, scale);
                 sum = value;
             }
             sums[group] = sum;
+        }
+
+        private void restart(int group, int scale) {
+            if (sums[group] != 0 || scales[group] > scale) {
+                carry(group, BigDecimal.valueOf(sums[group], scales[group]));
+            }
+            scales[group] = (byte) scale;
+        }
+
+        /** Leaves the sums unboxed if all of them are small and have the same scale. */
+        @Override
+        ColumnVector results(int firstGroup, int count, SqlType type) {
+            boolean isDecimal = type.equals(SqlType.NUMERIC);
+            int scale = isDecimal ? scales[firstGroup] : 0;
+            boolean fits = call.function() == AggregateFunction.SUM && (isDecimal || type.equals(SqlType.BIGINT));
+            for (int group = firstGroup; fits && group < firstGroup + count; group++) {
+                fits = counts[group] > 0
+                        && carried[group] == null
+                        && scales[group] == scale
+                        && sums[group] > -UNSCALED_LIMIT
+                        && sums[group] < UNSCALED_LIMIT;
+            }
+            if (!fits) {
+                return super.results(firstGroup, count, type);
+            }
+            ColumnVector results = isDecimal ? new DecimalVector(count, scale) : new LongVector(count);
+            long[] values =
+                    results instanceof DecimalVector decimals ? decimals.values() : ((LongVector) results).values();
+            System.arraycopy(sums, firstGroup, values, 0, count);
+            return results;
         }
 
         private void carry(int group, @Nullable Object value) {
@@ -155,10 +200,18 @@ abstract class SumAccumulator extends Accumulator {
         }
 
         @Override
-        public void merge(int target, int source) {
-            super.merge(target, source);
-            addUnscaled(target, sums[source], scales[source]);
-            carry(target, carried[source]);
+        void merge(int target, Accumulator other, int source) {
+            super.merge(target, other, source);
+            ExactSum from = (ExactSum) other;
+            if (from.counts[source] > 0) {
+                addUnscaled(target, from.sums[source], from.scales[source]);
+            }
+            carry(target, from.carried[source]);
+        }
+
+        @Override
+        boolean mergesExactly() {
+            return true;
         }
 
         @Override
@@ -200,6 +253,17 @@ abstract class SumAccumulator extends Accumulator {
             }
         }
 
+        @Override
+        void addAll(Batch rows, ColumnVector[] arguments, int[] groups) {
+            for (int row = 0; row < rows.size(); row++) {
+                int position = rows.position(row);
+                if (!arguments[0].isNull(position)) {
+                    addValue(arguments[0], position, groups[position]);
+                    counts[groups[position]]++;
+                }
+            }
+        }
+
         private void addDouble(int group, double value) {
             double sum = call.type().kind() == TypeKind.REAL ? (float) (sums[group] + value) : sums[group] + value;
             if (Double.isInfinite(sum) && Double.isFinite(value) && Double.isFinite(sums[group])) {
@@ -215,9 +279,9 @@ abstract class SumAccumulator extends Accumulator {
         }
 
         @Override
-        public void merge(int target, int source) {
-            super.merge(target, source);
-            addDouble(target, sums[source]);
+        void merge(int target, Accumulator other, int source) {
+            super.merge(target, other, source);
+            addDouble(target, ((FloatSum) other).sums[source]);
         }
 
         @Override
@@ -251,9 +315,9 @@ abstract class SumAccumulator extends Accumulator {
         }
 
         @Override
-        public void merge(int target, int source) {
-            super.merge(target, source);
-            sums.set(target, sum(target).plus(sum(source)));
+        void merge(int target, Accumulator other, int source) {
+            super.merge(target, other, source);
+            sums.set(target, sum(target).plus(((IntervalSum) other).sum(source)));
         }
 
         @Override

@@ -26,6 +26,7 @@ import org.tarndb.storage.type.SqlType;
  */
 final class JoinProbe implements Operator {
     private static final int INITIAL_PAIRS = 32;
+    private static final Operator NO_ROWS = Operator.of(() -> null, () -> {});
 
     /** Marks the null-extended pair that is returned if the left row has no match. */
     private static final int NULL_ROW = JoinTable.NONE - 1;
@@ -37,7 +38,9 @@ final class JoinProbe implements Operator {
     private final ExecutionContext context;
     private final ExpressionMemory expressions;
     private final BitSet conditionColumns = new BitSet();
-    private final BitSet rightMatched = new BitSet();
+
+    /** The flags of the right rows, if the join preserves them. Concurrent probes only ever set them. */
+    private boolean[] rightMatched;
 
     private int[] pairLeft = new int[INITIAL_PAIRS];
     private int[] pairRight = new int[INITIAL_PAIRS];
@@ -52,7 +55,10 @@ final class JoinProbe implements Operator {
     private @Nullable RowSpool currentPass;
 
     private @Nullable Batch leftBatch;
-    private ColumnVector[] leftKeys = {};
+
+    /** The first candidate for each position of {@link #leftBatch}. */
+    private int[] firstRows = {};
+
     private BooleanVector leftMatched = new BooleanVector(0);
     private int leftRow;
     /** The right row at which to resume the current left row, or NONE. */
@@ -61,6 +67,34 @@ final class JoinProbe implements Operator {
     private int unmatchedRight;
     /** Creates the probe of a loaded table. {@code right} has the rows that did not fit. */
     JoinProbe(JoinSpec join, Operator left, BatchCursor right, JoinTable table, ExecutionContext context) {
+        this(join, left, right, table, newFlags(join, table), context);
+    }
+
+    /** Creates the probe of a complete table for some of the left rows. It omits the unmatched right rows. */
+    static JoinProbe ofPart(
+            JoinSpec join, Operator left, JoinTable table, boolean[] rightMatched, ExecutionContext context) {
+        JoinProbe probe = new JoinProbe(join, left, new BatchCursor(NO_ROWS), table, rightMatched, context);
+        probe.unmatchedRight = table.size();
+        return probe;
+    }
+
+    /** Returns the right rows that the probes of all parts have left unmatched. */
+    static JoinProbe ofUnmatched(JoinSpec join, JoinTable table, boolean[] rightMatched, ExecutionContext context) {
+        return new JoinProbe(join, NO_ROWS, new BatchCursor(NO_ROWS), table, rightMatched, context);
+    }
+
+    private static boolean[] newFlags(JoinSpec join, JoinTable table) {
+        return new boolean[join.kind().preservesRight() ? table.size() : 0];
+    }
+
+    private JoinProbe(
+            JoinSpec join,
+            Operator left,
+            BatchCursor right,
+            JoinTable table,
+            boolean[] rightMatched,
+            ExecutionContext context) {
+        this.rightMatched = rightMatched;
         this.join = join;
         this.kind = join.kind();
         this.left = new BatchCursor(left);
@@ -88,14 +122,16 @@ final class JoinProbe implements Operator {
 
     @Override
     public @Nullable Batch next() {
-        if (table.rows().size() == 0 && !kind.emitsUnmatchedLeft()) {
+        if (table.size() == 0 && !kind.emitsUnmatchedLeft()) {
             return null;
         }
         while (true) {
             context.cancellation().throwIfCancelled();
             Batch current = leftBatch == null ? nextLeft() : leftBatch;
             Batch result;
-            if (current != null) {
+            if (current != null && leftRow == 0 && (result = joinInPlace(current)) != null) {
+                leftBatch = null;
+            } else if (current != null) {
                 collectPairs(current);
                 result = pairs > 0 ? matchPairs(current) : finish(current);
             } else {
@@ -110,6 +146,40 @@ final class JoinProbe implements Operator {
         }
     }
 
+    /**
+     * Joins a whole batch without copying its columns, if each row needs only its first candidate. Returns null
+     * otherwise, or if the result would waste most of its positions.
+     */
+    private @Nullable Batch joinInPlace(Batch batch) {
+        if (join.condition() != null
+                || nextPass != null
+                || currentPass != null
+                || (kind.outputsRight() && (kind != JoinKind.INNER || !table.isUnique()))) {
+            return null;
+        }
+        int[] selection = new int[batch.size()];
+        int count = 0;
+        int keepsMatches = kind.emitsUnmatchedLeft() ? 0 : 1;
+        for (int row = 0; row < selection.length; row++) {
+            int position = batch.position(row);
+            selection[count] = position;
+            count += (firstRows[position] >>> (Integer.SIZE - 1)) ^ keepsMatches; // NONE is negative.
+        }
+        Batch kept = batch.select(selection, count);
+        if (!kind.outputsRight() || count == 0) {
+            return kept;
+        } else if (count < batch.positions() / 2) {
+            return null;
+        }
+        int width = join.leftTypes().size();
+        ColumnVector[] stored = table.rows().columns();
+        ColumnVector[] columns = Arrays.copyOf(batch.columns(), width + stored.length);
+        for (int c = 0; c < stored.length; c++) {
+            columns[width + c] = stored[c].gather(firstRows, kept);
+        }
+        return kept.withColumns(columns);
+    }
+
     private boolean startNextPass() {
         if (nextPass == null) {
             return false;
@@ -121,7 +191,7 @@ final class JoinProbe implements Operator {
         left = new BatchCursor(currentPass.scan(context.cancellation()));
         table.load(right);
         nextPass = planNextPass();
-        rightMatched.clear();
+        rightMatched = newFlags(join, table);
         unmatchedRight = 0;
         return true;
     }
@@ -134,7 +204,7 @@ final class JoinProbe implements Operator {
         int flag = join.leftTypes().size();
         leftMatched = currentPass == null ? new BooleanVector(batch.positions()) : (BooleanVector) batch.column(flag);
         leftBatch = currentPass == null ? batch : batch.withoutColumn(flag);
-        leftKeys = table.leftKeys(batch);
+        firstRows = table.firstRows(batch, context);
         leftRow = 0;
         return leftBatch;
     }
@@ -147,7 +217,7 @@ final class JoinProbe implements Operator {
         pairs = 0;
         while (leftRow < batch.size() && pairs < maxPairs) {
             int position = batch.position(leftRow);
-            int row = candidate == JoinTable.NONE ? table.first(leftKeys, position) : candidate;
+            int row = candidate == JoinTable.NONE ? firstRows[position] : candidate;
             if (needsOneMatch && row != JoinTable.NONE && (matched[position] || join.condition() == null)) {
                 matched[position] = true;
                 row = JoinTable.NONE;
@@ -201,7 +271,7 @@ final class JoinProbe implements Operator {
             int pair = matched.position(row);
             leftMatched.values()[pairLeft[pair]] = true;
             if (kind.preservesRight()) {
-                rightMatched.set(pairRight[pair]);
+                rightMatched[pairRight[pair]] = true;
             }
         }
         if (!kind.outputsRight()) {
@@ -274,7 +344,7 @@ final class JoinProbe implements Operator {
         Batch rows = table.rows();
         int count = 0;
         for (; kind.preservesRight() && count < Batch.CAPACITY && unmatchedRight < rows.size(); unmatchedRight++) {
-            if (!rightMatched.get(unmatchedRight)) {
+            if (!rightMatched[unmatchedRight]) {
                 makeRoom(count);
                 pairRight[count++] = unmatchedRight;
             }

@@ -35,8 +35,8 @@ public final class ExternalSort implements Operator {
     private final ExecutionContext context;
     private final Reservation memory;
     private final BatchBuilder rows;
-    /** The last of the best {@code limit} rows so far. */
-    private ColumnVector @Nullable [] threshold;
+    /** The last of the best {@code limit} rows so far. Workers read it through the filter. */
+    private volatile ColumnVector @Nullable [] threshold;
 
     private @Nullable EncodedRows encoded;
     private int @Nullable [] sorted;
@@ -58,9 +58,10 @@ public final class ExternalSort implements Operator {
     /** Returns an operator that sorts an input when it is first read. It owns the input and this sort. */
     public Operator sort(Operator input) {
         if (limit < Long.MAX_VALUE && !keys.isEmpty()) {
-            input.offerFilter(
-                    keys.get(0).column(),
-                    (batch, column) -> threshold == null ? batch : order.selectUpTo(batch, column, threshold));
+            input.offerFilter(keys.get(0).column(), (batch, column) -> {
+                ColumnVector[] last = threshold;
+                return last == null ? batch : order.selectUpTo(batch, column, last);
+            });
         }
         BatchCursor remaining = new BatchCursor(input);
         return Operator.of(
@@ -80,7 +81,13 @@ public final class ExternalSort implements Operator {
     }
 
     public void addAll(Batch batch) {
-        for (int row = 0; row < batch.size(); row++) {
+        int row = 0;
+        while (row < batch.size() && limit == Long.MAX_VALUE && encoded == null) {
+            context.cancellation().throwIfCancelled();
+            row += rows.addAll(batch, row, memory.stepBytes());
+            afterAdding();
+        }
+        for (; row < batch.size(); row++) {
             if (row % Batch.CAPACITY == 0) {
                 context.cancellation().throwIfCancelled();
             }
@@ -89,7 +96,8 @@ public final class ExternalSort implements Operator {
     }
 
     public void add(ColumnVector[] columns, int position) {
-        if (threshold != null && order.compare(columns, position, threshold, 0) >= 0) {
+        ColumnVector[] last = threshold;
+        if (last != null && order.compare(columns, position, last, 0) >= 0) {
             return;
         }
         if (encoded != null) {
@@ -97,6 +105,10 @@ public final class ExternalSort implements Operator {
             return;
         }
         rows.add(columns, position);
+        afterAdding();
+    }
+
+    private void afterAdding() {
         updateMemory();
         long surplus = rows.size() - limit;
         if (surplus >= Math.max(limit, MIN_DISCARDED_ROWS) || (memory.isExhausted() && surplus > limit / 4)) {

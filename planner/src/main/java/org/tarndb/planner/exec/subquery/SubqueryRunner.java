@@ -109,6 +109,12 @@ public record SubqueryRunner(
     @Override
     public @Nullable Object evaluate(Subquery call, @Nullable Object[] values, EvaluationContext evaluation) {
         ExecutionContext context = ((ExecutionContext) evaluation).current();
+        return outerValues == 0 && !hasHiddenInputs && kind != Kind.ANY
+                ? context.constant(plan, own -> compute(call, values, own))
+                : compute(call, values, context);
+    }
+
+    private @Nullable Object compute(Subquery call, @Nullable Object[] values, ExecutionContext context) {
         List<Expr> children = call.children();
         // Running a correlated ANY again can stop at the first match, but a volatile one must keep its rows.
         boolean runsForEachRow =
@@ -146,7 +152,9 @@ public record SubqueryRunner(
     }
 
     private @Nullable Object run(@Nullable Object[] values, ExecutionContext context) {
-        try (Operator rows = plan.open(context)) {
+        // Any finite goal tells the scans that the reader may stop early.
+        long goal = kind == Kind.EXISTS || kind == Kind.ANY ? Long.MAX_VALUE - 1 : Long.MAX_VALUE;
+        try (Operator rows = plan.openFor(Math.min(goal, context.rowGoal()), context)) {
             return switch (kind) {
                 case SCALAR -> singleValue(rows);
                 case EXISTS -> rows.next() != null;
