@@ -138,7 +138,9 @@ public final class Rexes {
             return TypeMapping.position(input.getIndex(), node.getType()).column();
         }
         if (node instanceof RexLiteral literal) {
-            return new Literal(SqlType.BOOLEAN, literal.getValueAs(Boolean.class));
+            return literal.isNull()
+                    ? Literal.ofNull(TypeMapping.fromCalcite(literal.getType()))
+                    : new Literal(SqlType.BOOLEAN, literal.getValueAs(Boolean.class));
         }
         return node instanceof ExprCall call ? call.expr() : convert((RexCall) node);
     }

@@ -92,6 +92,13 @@ final class JoinPlanner {
             this.rows = rows;
         }
 
+        /** Returns a request in which an input lacks rows without a match. The join's estimate stays the same. */
+        Request withInput(boolean right, RelNode input) {
+            Request reduced = new Request(join, required, rows);
+            reduced.sides[right ? 1 : 0] = input;
+            return reduced;
+        }
+
         /** Keeps a candidate if it is the cheapest so far. {@code swap} says that the right input's columns come first. */
         void offer(@Nullable Candidate candidate, boolean swap) {
             if (candidate == null) {
@@ -156,7 +163,27 @@ final class JoinPlanner {
                 && (swapped == null || !offerSingleLookup(request, true, swapped))) {
             offerAll(request, kind, swapped);
         }
-        return request.result();
+        SecondStage stage = planner.secondStage(join);
+        if (stage == null) {
+            return request.result();
+        }
+        Candidate best = withReducedInput(request, request.result(), true, swapped, stage);
+        best = withReducedInput(request, best, false, swapped, stage);
+        RelNode union = keepsLeftOrder(join) ? null : stage.expandOr(join);
+        return union == null ? best : stage.choose(best, planner.plan(union, required), required);
+    }
+
+    /** Compares a plan with the hash joins in which one input first drops rows that have no match. */
+    private Candidate withReducedInput(
+            Request request, Candidate plain, boolean right, @Nullable JoinKind swapped, SecondStage stage) {
+        return stage.reduceInput(request.join, right, side(request, right), request.required, plain, input -> {
+            Request reduced = request.withInput(right, input);
+            reduced.offer(hash(reduced, false, reduced.condition.kind()), false);
+            if (swapped != null) {
+                reduced.offer(hash(reduced, true, swapped), true);
+            }
+            return reduced.result();
+        });
     }
 
     private void offerAll(Request request, JoinKind kind, @Nullable JoinKind swapped) {
@@ -263,6 +290,16 @@ final class JoinPlanner {
     private Candidate groupJoin(Request request, Fallback fallback) {
         List<HashJoin.Key> keys = request.condition.keys();
         Candidate plain = keys.isEmpty() ? nestedLoop(request) : hash(request, false, JoinKind.LEFT);
+        SecondStage stage = planner.secondStage(request.join);
+        if (stage != null) {
+            plain = stage.reduceInput(
+                    request.join,
+                    true,
+                    side(request, true),
+                    request.required,
+                    plain,
+                    input -> hash(request.withInput(true, input), false, JoinKind.LEFT));
+        }
         List<Plan> inputs = plain.plan().inputs();
         HashJoin join = HashJoin.of(
                         inputs.get(0), inputs.get(1), JoinKind.LEFT, keys, residual(request, false), request.rows)

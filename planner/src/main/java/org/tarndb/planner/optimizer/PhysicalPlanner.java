@@ -41,7 +41,7 @@ import org.tarndb.storage.error.Cancellation;
  * This is the "interesting orders" technique of Selinger et al., "Access Path Selection in a Relational Database
  * Management System", SIGMOD 1979. Each instance plans one statement and is not thread-safe.
  */
-public final class PhysicalPlanner {
+final class PhysicalPlanner {
     /** A result up to this size gains nothing from a plan that starts quickly. */
     private static final double FEW_ROWS = 1000;
 
@@ -57,6 +57,7 @@ public final class PhysicalPlanner {
     private final LookupPlanner lookups;
     private final JoinPlanner joins;
     private final SortPlanner sorts;
+    private final @Nullable SecondStage secondStage;
 
     /** False if the statement has no reference to an outer row. */
     private final boolean isCorrelated;
@@ -70,13 +71,15 @@ public final class PhysicalPlanner {
             Candidate candidate,
             @Nullable Winner earlier) {}
 
-    public PhysicalPlanner(
+    PhysicalPlanner(
             TableStatistics statistics,
             RowEstimator estimator,
             LogicalRules rules,
             AccessPaths allowedPaths,
             boolean isCorrelated,
-            Cancellation cancellation) {
+            Cancellation cancellation,
+            @Nullable SecondStage secondStage) {
+        this.secondStage = secondStage;
         this.estimator = estimator;
         this.scans = new ScanPlanner(statistics, estimator, allowedPaths);
         this.projections = new ProjectFilterPlanner(this);
@@ -87,17 +90,23 @@ public final class PhysicalPlanner {
         this.cancellation = cancellation;
     }
 
-    /** Returns the cheapest plan for a complete query. */
-    public Plan plan(RelNode rel) {
+    /** Returns the cheapest plan for all rows of a relation. */
+    Plan plan(RelNode rel) {
         return plan(rel, RequiredProperties.NONE).plan();
     }
 
     /** Returns the cheapest plan for the rows that the caller reads, such as the first for SELECT INTO. */
-    public Plan planResult(RelNode rel, PlanGuards guards, boolean isCursor) {
+    Candidate planResult(RelNode rel, PlanGuards guards, boolean isCursor) {
         Candidate all = plan(rel, RequiredProperties.NONE);
         double read =
                 all.rows() > FEW_ROWS ? guards.rowsRead(all.rows() * (isCursor ? CURSOR_FRACTION : 1)) : all.rows();
-        return (read < all.rows() ? plan(rel, new RequiredProperties(List.of(), read)) : all).plan();
+        return read < all.rows() ? plan(rel, new RequiredProperties(List.of(), read)) : all;
+    }
+
+    /** Returns the source of further alternatives for a node, or null. A lookup reads too few rows to need any. */
+    @Nullable
+    SecondStage secondStage(RelNode rel) {
+        return secondStage == null || lookups.isSearched(rel) ? null : secondStage;
     }
 
     RowEstimator estimator() {
@@ -148,7 +157,10 @@ public final class PhysicalPlanner {
             return plan(rel, new RequiredProperties(required.order(), required.rows()));
         }
         if (rel instanceof Aggregate aggregate) {
-            return new AggregatePlanner(this).plan(aggregate, required);
+            Candidate plain = new AggregatePlanner(this).plan(aggregate, required);
+            SecondStage stage = secondStage(rel);
+            RelNode eager = stage == null ? null : stage.groupInputs(aggregate);
+            return stage == null || eager == null ? plain : stage.choose(plain, plan(eager, required), required);
         }
         return rel instanceof SetOp setOp ? setOperation(setOp, required) : operator((OperatorRel) rel, required);
     }

@@ -81,6 +81,10 @@ class RandomQueryTest {
                 // Makes the operators spill.
                 runOnTarn(databases, "SET work_mem = '" + (seed % 4 == 0 ? "300B" : "16kB") + "'");
             }
+            if (seed % 11 % 2 == 1 || Boolean.getBoolean("secondStage")) {
+                // Applies every rewrite of the optimizer's second stage, whatever it costs.
+                runOnTarn(databases, "SET optimize_above_cost = 0");
+            }
             if (seed % 5 == 2) {
                 enablePolicies(databases, new Random(seed));
             }

@@ -55,7 +55,7 @@ import org.tarndb.planner.exec.subquery.WithSubPlans;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
-import org.tarndb.planner.optimizer.PhysicalPlanner;
+import org.tarndb.planner.optimizer.Optimizer;
 import org.tarndb.planner.optimizer.predicate.TableTerms;
 import org.tarndb.planner.optimizer.rewrite.ColumnFacts;
 import org.tarndb.planner.optimizer.rewrite.ColumnPruner;
@@ -376,9 +376,8 @@ public final class QueryCompilation implements QueryPlanner {
         rel = joins ? new JoinOrder(estimator, cancellation).apply(rel) : rel;
         rel = rules.apply(ColumnPruner.prune(rel));
         subqueries.planAll(rel);
-        PhysicalPlanner planner =
-                new PhysicalPlanner(statistics, estimator, rules, sources.access(), isCorrelated, cancellation);
-        return isResult ? planner.planResult(rel, sources.guards(), context.isCursor()) : planner.plan(rel);
+        return new Optimizer(statistics, rules, sources.access(), isCorrelated, cancellation)
+                .plan(rel, estimator, isResult, context.isCursor());
     }
 
     /** Returns whether a test holds for a query, or for that of a common table expression that it reads. */

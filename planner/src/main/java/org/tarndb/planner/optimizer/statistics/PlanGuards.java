@@ -257,6 +257,15 @@ public final class PlanGuards {
                 values -> Boolean.TRUE.equals(compiled.value(values)));
     }
 
+    /** Returns a setting of the session, or null if there is no session. No guard records this observation. */
+    public @Nullable String setting(String name) {
+        try {
+            return execution.session().services().setting(name);
+        } catch (TarnException e) {
+            return null;
+        }
+    }
+
     /** Returns whether the session is known to pass a test. Tests with equal keys are recorded once. */
     public boolean decideBySession(Object key, Predicate<SessionInfo> test) {
         return Boolean.TRUE.equals(decide(key, values -> test.test(values.session())));

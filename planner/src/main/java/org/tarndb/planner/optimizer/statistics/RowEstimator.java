@@ -1,8 +1,10 @@
 package org.tarndb.planner.optimizer.statistics;
 
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -24,6 +26,7 @@ import org.apache.calcite.rel.core.Union;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.algebra.CatalogTable;
 import org.tarndb.planner.algebra.OperatorRel;
@@ -53,6 +56,9 @@ public final class RowEstimator {
     private final TableStatistics statistics;
     private final KeyRangeEstimator keys;
     private final Selectivity selectivity;
+    /** Null unless the query is costly. */
+    private final @Nullable SampledStatistics samples;
+
     private final Map<ReadView, RowEstimator> partitionEstimators = new HashMap<>(0);
     private final RelMap<Double> cache = new RelMap<>();
 
@@ -66,6 +72,21 @@ public final class RowEstimator {
      * @param joins whether the query has a join. Only the choice of a join order justifies sampling a condition.
      */
     public RowEstimator(TableStatistics statistics, boolean joins) {
+        this(statistics, joins, null);
+    }
+
+    /** Returns an estimator that samples each table with a condition or a column that no key describes. */
+    public static RowEstimator sampling(TableStatistics statistics) {
+        return new RowEstimator(statistics, false, new SampledStatistics(statistics));
+    }
+
+    @Nullable
+    SampledStatistics samples() {
+        return samples;
+    }
+
+    private RowEstimator(TableStatistics statistics, boolean joins, @Nullable SampledStatistics samples) {
+        this.samples = samples;
         this.statistics = statistics;
         this.keys = new KeyRangeEstimator(statistics);
         this.selectivity = new Selectivity(this, statistics, joins);
@@ -188,10 +209,33 @@ public final class RowEstimator {
     /** Estimates the number of distinct combinations of some columns. */
     public double groups(RelNode rel, List<Integer> columns) {
         double groups = 1;
-        for (int column : columns) {
-            groups *= distinct(rel, column);
+        for (double values :
+                samples == null ? Lists.map(columns, column -> distinct(rel, column)) : groupsByTable(rel, columns)) {
+            groups *= values;
         }
         return columns.isEmpty() ? 1 : Math.max(1, Math.min(rows(rel), groups));
+    }
+
+    /** Estimates the combinations of the columns of each table, which has no more of them than rows. */
+    private Collection<Double> groupsByTable(RelNode rel, List<Integer> columns) {
+        Map<Object, Double> groups = new LinkedHashMap<>();
+        for (int column : columns) {
+            RelNode source = rel;
+            int field = column;
+            if (rel instanceof Project project) { // A function of one column has at most as many values.
+                ImmutableBitSet read =
+                        Rexes.inputFields(List.of(project.getProjects().get(column)));
+                if (read.cardinality() == 1) {
+                    source = project.getInput();
+                    field = read.nth(0);
+                }
+            }
+            Origin origin = origin(source, field);
+            double limit = origin == null ? MAX_ROWS : Math.max(1, rows(origin.rel));
+            groups.merge(
+                    origin == null ? column : origin.rel, distinct(source, field), (a, b) -> Math.min(limit, a * b));
+        }
+        return groups.values();
     }
 
     double distinct(RelNode rel, int field) {
@@ -202,6 +246,7 @@ public final class RowEstimator {
     double distinct(RelNode rel, int field, double fallback) {
         Origin origin = origin(rel, field);
         OptionalDouble base = origin == null ? OptionalDouble.empty() : indexedValues(origin);
+        base = origin == null || base.isPresent() ? base : sampledValues(origin);
         return base.isPresent() ? Math.min(base.getAsDouble(), Math.max(1, rows(rel))) : fallback;
     }
 
@@ -217,7 +262,11 @@ public final class RowEstimator {
     /** Returns the number of distinct values according to an index, or to the declaration of a system view. */
     OptionalDouble indexedValues(Origin origin) {
         if (origin.table != null) {
-            return statistics.distinctValues(origin.table, origin.term);
+            // The sample has more groups of a composite primary key than the first stage looks at.
+            List<Integer> key = origin.table.primaryKey();
+            OptionalDouble sampled =
+                    key.size() > 1 && key.get(0) == origin.term ? sampledValues(origin) : OptionalDouble.empty();
+            return sampled.isPresent() ? sampled : statistics.distinctValues(origin.table, origin.term);
         }
         return OptionalDouble.of(origin.view().distinctValues(origin.term));
     }
@@ -225,9 +274,18 @@ public final class RowEstimator {
     /** Estimates the number of distinct values of a field from a sample of its table, or returns {@code fallback}. */
     public double sampledDistinct(RelNode rel, int field, double fallback) {
         Origin origin = origin(rel, field);
-        return origin == null || origin.table == null
-                ? fallback
-                : statistics.sampleDistinctValues(origin.table, origin.term).orElse(fallback);
+        if (origin == null || origin.table == null) {
+            return fallback;
+        }
+        OptionalDouble sampled = sampledValues(origin);
+        return (sampled.isPresent() ? sampled : statistics.sampleDistinctValues(origin.table, origin.term))
+                .orElse(fallback);
+    }
+
+    private OptionalDouble sampledValues(Origin origin) {
+        return samples == null || origin.table == null
+                ? OptionalDouble.empty()
+                : samples.distinctValues(origin.table, origin.term);
     }
 
     /** Returns whether a field comes from a column or expression that is part of a key or an index. */

@@ -21,6 +21,7 @@ import org.tarndb.planner.expr.CorrelationRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.InSet;
+import org.tarndb.planner.expr.Logical;
 import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.planner.optimizer.predicate.InvertedAccess;
 import org.tarndb.planner.optimizer.predicate.KeyAccess;
@@ -80,6 +81,19 @@ final class Selectivity {
                     ? found
                     : found * withoutSamples().ofScan(scan, table, inverted.unused());
         }
+        SampledStatistics sample = estimator.samples();
+        List<Expr> testable = sample == null || !sample.supports(table)
+                ? List.of()
+                : Lists.filter(conjuncts, PlanGuards::isObservableForRow);
+        if (sample == null || testable.isEmpty()) {
+            return guess(scan, table, conjuncts);
+        }
+        // One test of all conjuncts accounts for their correlation, as between the two ends of a range.
+        return sample.selectivity(table, Logical.and(testable), guess(scan, table, testable))
+                * guess(scan, table, Lists.filter(conjuncts, conjunct -> !testable.contains(conjunct)));
+    }
+
+    private double guess(RelNode scan, TableDef table, List<Expr> conjuncts) {
         double product = 1;
         double measured = 1;
         TableDef scanned = Objects.requireNonNull(CatalogTable.of(scan)).table();

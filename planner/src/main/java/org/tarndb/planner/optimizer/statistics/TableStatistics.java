@@ -83,7 +83,7 @@ public final class TableStatistics {
     private static final double RARE_FRACTION = 0.002;
 
     /** The relative change of a count at which a sample is taken again. */
-    private static final double MAX_DRIFT = 0.125;
+    static final double MAX_DRIFT = 0.125;
 
     private final ReadView current;
     private final PlanGuards guards;
@@ -377,7 +377,7 @@ public final class TableStatistics {
             Object key,
             ToDoubleBiFunction<TableView, EvaluationContext> count,
             DoubleSupplier fallback) {
-        if (current.catalog().table(table.id()) != table) {
+        if (!isCurrent(table)) {
             return guards.estimate(
                     key,
                     PlanGuards.Kind.ROWS,
@@ -393,7 +393,12 @@ public final class TableStatistics {
                 fallback);
     }
 
-    private TableView view(TableDef table) {
+    /** Returns false for the definition of a table in an earlier version. */
+    boolean isCurrent(TableDef table) {
+        return current.catalog().table(table.id()) == table;
+    }
+
+    TableView view(TableDef table) {
         TableFacts known = facts(table);
         if (known.view == null) {
             ReadView view = viewOf(table);
@@ -759,7 +764,7 @@ public final class TableStatistics {
     }
 
     /** Returns evenly spaced keys, interpolating on the eight bytes that follow the common prefix. */
-    private static List<byte[]> sampleKeys(byte[] first, byte[] last, int count) {
+    static List<byte[]> sampleKeys(byte[] first, byte[] last, int count) {
         int common = 0;
         while (common < Math.min(first.length, last.length) && first[common] == last[common]) {
             common++;
