@@ -8,6 +8,7 @@ import java.io.File;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
+import java.sql.Statement;
 import java.util.List;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
@@ -30,6 +31,22 @@ class ShadedJarIT {
                             .map(ZipEntry::getName)
                             .filter(name -> name.endsWith(".class") && !name.startsWith("org/tarndb/"))
                             .toList());
+        }
+    }
+
+    @Test
+    void keepsClassesOfCalciteRules() throws Exception {
+        try (Connection connection = DriverManager.getConnection("jdbc:tarn:mem:");
+                Statement statement = connection.createStatement()) {
+            statement.execute("CREATE TABLE t (a int, b int); INSERT INTO t VALUES (1, 2), (1, 1)");
+            statement.execute("SET optimize_above_cost = 0");
+            ResultSet rows = statement.executeQuery(
+                    "SELECT sum(x.b) FROM t x JOIN t y ON x.a = y.a JOIN t z ON z.a = y.b OR z.b = y.a");
+            assertTrue(rows.next());
+            assertEquals(9, rows.getInt(1));
+            rows = statement.executeQuery("SELECT sum(x.b) FROM t x JOIN t y ON x.a = y.a");
+            assertTrue(rows.next());
+            assertEquals(6, rows.getInt(1));
         }
     }
 

@@ -1,7 +1,6 @@
 package org.tarndb.planner.optimizer;
 
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import org.apache.calcite.rel.RelNode;
@@ -35,6 +34,9 @@ final class SecondStage {
     /** The factor by which a rewrite must be expected to shrink an input before it is planned. */
     private static final double MIN_REDUCTION = 2;
 
+    /** The factor by which an alternative must be cheaper. Smaller differences are within the error of the estimates. */
+    private static final double MIN_GAIN = 1.05;
+
     private final RowEstimator estimator;
     private final LogicalRules rules;
     private final Cancellation cancellation;
@@ -63,7 +65,11 @@ final class SecondStage {
 
     /** Returns the better of the best plan so far and an alternative. */
     Candidate choose(Candidate best, Candidate alternative, RequiredProperties required) {
-        return isForced ? alternative : JoinPlanner.cheapest(List.of(best, alternative), required);
+        return isForced
+                        || ProjectFilterPlanner.costWithSort(alternative, required) * MIN_GAIN
+                                < ProjectFilterPlanner.costWithSort(best, required)
+                ? alternative
+                : best;
     }
 
     /** Returns a query with the best order of joins. */

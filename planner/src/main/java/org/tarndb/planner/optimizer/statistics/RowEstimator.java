@@ -1,10 +1,8 @@
 package org.tarndb.planner.optimizer.statistics;
 
-import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -26,7 +24,6 @@ import org.apache.calcite.rel.core.Union;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
-import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.algebra.CatalogTable;
 import org.tarndb.planner.algebra.OperatorRel;
@@ -208,34 +205,33 @@ public final class RowEstimator {
 
     /** Estimates the number of distinct combinations of some columns. */
     public double groups(RelNode rel, List<Integer> columns) {
-        double groups = 1;
-        for (double values :
-                samples == null ? Lists.map(columns, column -> distinct(rel, column)) : groupsByTable(rel, columns)) {
-            groups *= values;
-        }
-        return columns.isEmpty() ? 1 : Math.max(1, Math.min(rows(rel), groups));
+        return columns.isEmpty()
+                ? 1
+                : Math.max(1, Math.min(rows(rel), samples == null ? product(rel, columns) : groupsBelow(rel, columns)));
     }
 
-    /** Estimates the combinations of the columns of each table, which has no more of them than rows. */
-    private Collection<Double> groupsByTable(RelNode rel, List<Integer> columns) {
-        Map<Object, Double> groups = new LinkedHashMap<>();
+    private double product(RelNode rel, List<Integer> columns) {
+        double groups = 1;
         for (int column : columns) {
-            RelNode source = rel;
-            int field = column;
-            if (rel instanceof Project project) { // A function of one column has at most as many values.
-                ImmutableBitSet read =
-                        Rexes.inputFields(List.of(project.getProjects().get(column)));
-                if (read.cardinality() == 1) {
-                    source = project.getInput();
-                    field = read.nth(0);
-                }
-            }
-            Origin origin = origin(source, field);
-            double limit = origin == null ? MAX_ROWS : Math.max(1, rows(origin.rel));
-            groups.merge(
-                    origin == null ? column : origin.rel, distinct(source, field), (a, b) -> Math.min(limit, a * b));
+            groups *= distinct(rel, column);
         }
-        return groups.values();
+        return groups;
+    }
+
+    /** Estimates from the inputs of a node. The columns of one input have no more combinations than it has rows. */
+    private double groupsBelow(RelNode rel, List<Integer> columns) {
+        if (rel instanceof Project project) {
+            return groups(
+                    project.getInput(),
+                    Rexes.inputFields(Lists.map(columns, project.getProjects()::get))
+                            .asList());
+        }
+        if (!(rel instanceof Join join)) {
+            return product(rel, columns);
+        }
+        int width = join.getLeft().getRowType().getFieldCount();
+        List<Integer> right = Lists.map(Lists.filter(columns, column -> column >= width), column -> column - width);
+        return groups(join.getLeft(), Lists.filter(columns, column -> column < width)) * groups(join.getRight(), right);
     }
 
     double distinct(RelNode rel, int field) {

@@ -1,6 +1,8 @@
 package org.tarndb.planner.analyzer.query;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
@@ -20,6 +22,22 @@ class ExcludedLibrariesTest {
             "SELECT id FROM dept d WHERE NOT EXISTS (SELECT 1 FROM emp e WHERE e.dept_id = d.id AND 1 + 1 = 2)",
             "SELECT CAST('1' AS INT) + 1, upper('a' || 'b'), CASE WHEN 1 = 1 THEN DATE '2024-01-01' END",
             "SELECT id FROM dept UNION SELECT dept_id FROM emp WHERE id IN (1, 2, 3) ORDER BY 1 LIMIT 3");
+
+    /** Queries that reach each of Calcite's rules. */
+    private static final List<String> REWRITTEN_QUERIES = List.of(
+            "SELECT d.name, sum(e.salary) FROM emp e JOIN dept d ON e.dept_id = d.id JOIN emp m ON m.id = e.id GROUP BY 1",
+            "SELECT e.id, d.id FROM emp e LEFT JOIN dept d ON e.dept_id = d.id OR e.name = d.name");
+
+    private static final String SECOND_STAGE_STARTS = "The second stage starts.";
+
+    private static final List<String> SECOND_STAGE_CLASSES = List.of(
+            "org.tarndb.planner.optimizer.SecondStage ",
+            "org.tarndb.planner.optimizer.rules.",
+            "org.tarndb.planner.optimizer.statistics.SampledStatistics ",
+            "org.apache.calcite.plan.hep.HepPlanner ",
+            "org.apache.calcite.rel.rules.DpHyp ",
+            "org.apache.calcite.rel.rules.AggregateJoinTransposeRule ",
+            "org.apache.calcite.rel.rules.JoinExpandOrToUnionRule ");
 
     /** Janino, the users of Commons Math and Jackson Databind, and CoreRules, which loads every Calcite rule. */
     private static final List<String> FORBIDDEN_CLASSES = List.of(
@@ -43,11 +61,15 @@ class ExcludedLibrariesTest {
             SampleData.schema().forEach(tarn::run);
             SampleData.rows(1).forEach(tarn::run);
             QUERIES.forEach(tarn::rows);
+            REWRITTEN_QUERIES.forEach(tarn::rows);
+            System.out.println(SECOND_STAGE_STARTS);
+            tarn.run("SET optimize_above_cost = 0");
+            REWRITTEN_QUERIES.forEach(tarn::run);
         }
     }
 
     @Test
-    void queriesLoadNoExcludedLibrary() throws Exception {
+    void queriesLoadNoExcludedLibraryAndOnlyCostlyOnesLoadSecondStage() throws Exception {
         Process process = ChildJvm.of("-Xlog:class+load", ExcludedLibrariesTest.class.getName())
                 .redirectErrorStream(true)
                 .start();
@@ -65,5 +87,10 @@ class ExcludedLibrariesTest {
                 lines.stream()
                         .filter(line -> FORBIDDEN_CLASSES.stream().anyMatch(line::contains))
                         .toList());
+        int start = lines.indexOf(SECOND_STAGE_STARTS);
+        for (String name : SECOND_STAGE_CLASSES) {
+            assertFalse(lines.subList(0, start).stream().anyMatch(line -> line.contains(name)), name);
+            assertTrue(lines.subList(start, lines.size()).stream().anyMatch(line -> line.contains(name)), name);
+        }
     }
 }
