@@ -20,7 +20,7 @@ public final class Optimizer {
     private static final String THRESHOLD = "optimize_above_cost";
 
     /** The default of {@link #THRESHOLD}. */
-    private static final double COSTLY = 250_000;
+    private static final double COSTLY = 500_000;
 
     private final TableStatistics statistics;
     private final LogicalRules rules;
