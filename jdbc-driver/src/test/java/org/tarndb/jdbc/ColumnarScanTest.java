@@ -70,8 +70,8 @@ class ColumnarScanTest {
     private Connection connection;
 
     private void open(String properties) throws SQLException {
-        connection = DriverManager.getConnection(
-                "jdbc:tarn:" + directory + ";sync=off;keep_open=false;memtable_size=512KB;cache_size=512KB" + properties);
+        connection = DriverManager.getConnection("jdbc:tarn:" + directory
+                + ";sync=off;keep_open=false;memtable_size=512KB;cache_size=512KB" + properties);
     }
 
     @AfterEach
@@ -91,7 +91,8 @@ class ColumnarScanTest {
         StringJoiner definitions = new StringJoiner(", ");
         COLUMNS.forEach(column -> definitions.add(column.name + " " + column.type));
         run("CREATE TABLE disk (id int PRIMARY KEY, dropped text DEFAULT 'x', " + definitions + ")");
-        run("CREATE TABLE heap (id int PRIMARY KEY, dropped text DEFAULT 'x', " + definitions + ") WITH (engine = memory)");
+        run("CREATE TABLE heap (id int PRIMARY KEY, dropped text DEFAULT 'x', " + definitions
+                + ") WITH (engine = memory)");
         onBoth(insert("0, " + 2 * ROWS + ", 2"));
         run("CHECKPOINT");
         List<String> changes = new ArrayList<>(CHANGES);
@@ -143,10 +144,12 @@ class ColumnarScanTest {
         int from = random.nextInt(2 * ROWS);
         return switch (random.nextInt(6)) {
             case 0 -> "SELECT id, " + columns + " FROM $ WHERE " + filter + " ORDER BY id DESC";
-            case 1 -> "SELECT id, " + columns + " FROM $ WHERE id > " + from + " AND id <= " + (from + 2000) + " AND "
-                    + filter + " ORDER BY id LIMIT 700";
+            case 1 ->
+                "SELECT id, " + columns + " FROM $ WHERE id > " + from + " AND id <= " + (from + 2000) + " AND "
+                        + filter + " ORDER BY id LIMIT 700";
             case 2 -> "SELECT id FROM $ JOIN generate_series(" + from + ", " + (from + 90) + ") v ON i = v ORDER BY id";
-            case 3 -> "SELECT " + columns + ", count(*), sum(n) FROM $ WHERE " + filter + " GROUP BY 1, 2 ORDER BY 1, 2";
+            case 3 ->
+                "SELECT " + columns + ", count(*), sum(n) FROM $ WHERE " + filter + " GROUP BY 1, 2 ORDER BY 1, 2";
             default -> "SELECT id, " + columns + " FROM $ WHERE " + filter + " ORDER BY id";
         };
     }
@@ -170,7 +173,8 @@ class ColumnarScanTest {
 
     private void onBoth(String sql) throws SQLException {
         // The memory table has neither blocks nor a fast path for comparisons inside CASE.
-        String plain = sql.replaceAll("^(SELECT .* FROM \\$ WHERE )(.*?)( (GROUP|ORDER) BY)", "$1CASE WHEN $2 THEN true END$3");
+        String plain = sql.replaceAll(
+                "^(SELECT .* FROM \\$ WHERE )(.*?)( (GROUP|ORDER) BY)", "$1CASE WHEN $2 THEN true END$3");
         assertEquals(run(plain.replace("$", "heap")), run(sql.replace("$", "disk")), sql);
     }
 
@@ -219,7 +223,9 @@ class ColumnarScanTest {
         run("CREATE TABLE copy WITH (engine = memory) AS TABLE events");
         assertEquals(outcome(query.replace("events", "copy")), outcome(query));
         assertEquals(List.of("|0|"), run("SELECT count(*) FROM events WHERE amount < 0 AND id > 1 / 0 + amount"));
-        assertThrows(SQLException.class, () -> run("SELECT count(*) FROM events WHERE amount > 1400 AND at > current_date + 1 / 0"));
+        assertThrows(
+                SQLException.class,
+                () -> run("SELECT count(*) FROM events WHERE amount > 1400 AND at > current_date + 1 / 0"));
     }
 
     private String outcome(String query) {
@@ -241,7 +247,8 @@ class ColumnarScanTest {
             statement.execute("UPDATE events SET amount = -1 WHERE id = 7000");
         }
         run("INSERT INTO events VALUES (0)");
-        assertEquals("40001", assertThrows(SQLException.class, connection::commit).getSQLState());
+        assertEquals(
+                "40001", assertThrows(SQLException.class, connection::commit).getSQLState());
     }
 
     /** Returns the rows of a statement, or its update count. */

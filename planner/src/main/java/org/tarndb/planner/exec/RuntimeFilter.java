@@ -1,7 +1,7 @@
 package org.tarndb.planner.exec;
 
-import org.tarndb.planner.expr.ValueRange;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.expr.ValueRange;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
 

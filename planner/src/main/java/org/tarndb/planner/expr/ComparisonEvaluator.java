@@ -93,13 +93,17 @@ final class ComparisonEvaluator extends CompiledExpr {
             return null;
         }
         Object value = constant.value(context);
-        ValueRange equal = value == null ? null : ValueRange.summariesOf(value, column.source().type(), commonType.target());
+        ValueRange equal = value == null
+                ? null
+                : ValueRange.summariesOf(value, column.source().type(), commonType.target());
         return equal == null ? null : accepted(equal, constant, !(value instanceof String));
     }
 
     /** Returns the operand that is the same for all rows, or null if there is none or the operator is {@code <>}. */
     private @Nullable CompiledExpr constantOperand() {
-        return accepted == (LESS | GREATER) ? null : right.isRowIndependent() ? right : left.isRowIndependent() ? left : null;
+        return accepted == (LESS | GREATER)
+                ? null
+                : right.isRowIndependent() ? right : left.isRowIndependent() ? left : null;
     }
 
     private CompiledExpr otherThan(CompiledExpr operand) {

@@ -108,7 +108,8 @@ public record InSet(Expr operand, List<Expr> items) implements Expr {
                 Object item = compiledItems.get(i).value(context);
                 if (item != null) {
                     Object value = commonType.convert(item, items.get(i).type(), ZoneOffset.UTC);
-                    ValueRange equal = ValueRange.summariesOf(value, operand.source().type(), commonType.target());
+                    ValueRange equal =
+                            ValueRange.summariesOf(value, operand.source().type(), commonType.target());
                     if (equal == null) {
                         return null;
                     }

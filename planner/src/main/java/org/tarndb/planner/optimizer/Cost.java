@@ -26,7 +26,26 @@ final class Cost {
     private static final double CACHED_ROWS = 16_000;
     private static final double MAX_RANDOM_ACCESS = 5;
 
+    /** The number of rows after which an operator has reached its speed for full batches. */
+    static final double WARM_UP_ROWS = 2 * CACHED_ROWS;
+
+    /** The relative cost of each further row in a scan of columnar blocks. */
+    private static final double COLUMNAR = 0.25;
+
+    /** The relative cost of each further row that is projected or probes a hash table. */
+    private static final double BATCHED = 0.4;
+
     private Cost() {}
+
+    /** Returns the cost of scanning rows in columnar blocks. */
+    static double columnar(double rows) {
+        return Math.min(rows, WARM_UP_ROWS + (rows - WARM_UP_ROWS) * COLUMNAR);
+    }
+
+    /** Returns the number of rows to charge for in a projection or in the probe of a hash table. */
+    static double batched(double rows) {
+        return Math.min(rows, WARM_UP_ROWS + (rows - WARM_UP_ROWS) * BATCHED);
+    }
 
     static double sort(double rows) {
         return COMPARE * rows * log2(rows) + rows;

@@ -371,9 +371,11 @@ final class JoinPlanner {
     /** Returns a lower bound for the cost of a hash join. Each row of the build input reads one row of each table. */
     private double minHashCost(Request request, boolean swap) {
         RelNode build = side(request, !swap);
+        double built = planner.estimator().rows(build);
         return Cost.REOPEN
-                + planner.estimator().rows(build) * (Rels.countLeaves(build) + Cost.HASH_INSERT)
-                + rowsRead(request, swap) * (1 + Cost.HASH_PROBE);
+                + Cost.columnar(built) * Rels.countLeaves(build)
+                + built * Cost.HASH_INSERT
+                + Cost.columnar(rowsRead(request, swap)) * (1 + Cost.HASH_PROBE);
     }
 
     /** Estimates the rows read from the streamed input, which is assumed to be sorted if it has the first sort key. */
@@ -396,8 +398,8 @@ final class JoinPlanner {
                 + outer.cost()
                 + inner.cost()
                 + inner.rows() * Cost.HASH_INSERT
-                + probes * Cost.HASH_PROBE
-                + plan.estimatedRows() * request.fractionRead(outer) * Cost.EVALUATE;
+                + Cost.batched(probes) * Cost.HASH_PROBE
+                + Cost.batched(plan.estimatedRows() * request.fractionRead(outer)) * Cost.EVALUATE;
         return new Candidate(plan, cost, outer.ordered());
     }
 

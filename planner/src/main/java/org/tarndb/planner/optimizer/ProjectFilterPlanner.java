@@ -253,6 +253,7 @@ final class ProjectFilterPlanner {
         Plan plan = input.plan() instanceof ValuesScan values && values.rows().equals(List.of(List.of()))
                 ? ValuesScan.of(List.of(expressions), Rels.types(project))
                 : org.tarndb.planner.exec.Project.of(input.plan(), expressions);
-        return new Candidate(plan, input.cost() + input.rowsRead(required.rows()) * Cost.EVALUATE, ordered);
+        return new Candidate(
+                plan, input.cost() + Cost.batched(input.rowsRead(required.rows())) * Cost.EVALUATE, ordered);
     }
 }

@@ -300,7 +300,14 @@ final class ScanPlanner {
                         || (index != null && !index.coversAllRows())
                         || request.required.rows() < Double.POSITIVE_INFINITY
                 ? 0
-                : Cost.SEEK + statistics.rows(request.table()) * entryCost(request, access);
+                : Cost.SEEK + charged(access, statistics.rows(request.table())) * entryCost(request, access);
+    }
+
+    /** Returns the number of rows to charge for. Only long ranges of a table profit from its columnar blocks. */
+    private double charged(KeyAccess access, double rows) {
+        return rows > Cost.WARM_UP_ROWS && access.index() == null && statistics.hasBlocks(access.table())
+                ? Cost.columnar(rows)
+                : rows;
     }
 
     private static Path cheapest(List<Path> paths, Request request) {
@@ -382,10 +389,10 @@ final class ScanPlanner {
         double seek = access.isSkipScan() ? SKIP_COST : Cost.SEEK;
         double startup = keys.seeks(access) * seek * random;
         return new Path(
-                startup + read * perRow,
+                startup + charged(access, read) * perRow,
                 result,
                 order != null,
-                startup + scanned * perRow,
+                startup + charged(access, scanned) * perRow,
                 perRow,
                 () -> operators(request, access, index != null && !fetches, direction, result));
     }

@@ -1,8 +1,8 @@
 package org.tarndb.planner.vector;
 
-import java.util.Objects;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.type.SqlType;

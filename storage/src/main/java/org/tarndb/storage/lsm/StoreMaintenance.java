@@ -306,9 +306,8 @@ public final class StoreMaintenance implements AutoCloseable {
             SortedStore unchanged = isWasteful(named) ? null : savedCopies.get(named.store());
             UnaryOperator<byte[]> trim =
                     hasDroppedColumns(named) ? named.table().layout()::trim : UnaryOperator.identity();
-            SortedStore copy = unchanged != null
-                    ? unchanged
-                    : stores.diskSpaceOf(named).copy(named.store(), trim, pacer);
+            SortedStore copy =
+                    unchanged != null ? unchanged : stores.diskSpaceOf(named).copy(named.store(), trim, pacer);
             copies.put(named.store(), copy);
             return copy;
         };

@@ -1,7 +1,5 @@
 package org.tarndb.storage.lsm;
 
-import org.tarndb.storage.codec.RowLayout;
-import org.tarndb.storage.version.NamedStore;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
@@ -15,6 +13,7 @@ import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableEngine;
 import org.tarndb.storage.catalog.TableOption;
+import org.tarndb.storage.codec.RowLayout;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.run.BlockCache;
@@ -23,6 +22,7 @@ import org.tarndb.storage.run.RunDirectory;
 import org.tarndb.storage.sort.SortFiles;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.store.StoreSpace;
+import org.tarndb.storage.version.NamedStore;
 
 /** The storage of one database, as its readers and writers use it. Thread-safe. */
 public final class StoreManager {
@@ -139,7 +139,9 @@ public final class StoreManager {
 
     /** Behaves like {@link #changeSpace()} for rows that the table, if it is known, may adopt with their runs. */
     public StoreSpace changeSpace(@Nullable TableDef table) {
-        return table == null || engineOf(table) != TableEngine.LSM ? changeSpace() : space(table).forChanges();
+        return table == null || engineOf(table) != TableEngine.LSM
+                ? changeSpace()
+                : space(table).forChanges();
     }
 
     /** Returns the space in the run directory for a store of either engine. */

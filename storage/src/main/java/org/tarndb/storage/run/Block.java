@@ -1,8 +1,8 @@
 package org.tarndb.storage.run;
 
-import org.tarndb.storage.codec.ColumnRanges;
 import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.codec.ColumnRanges;
 import org.tarndb.storage.format.BigEndian;
 import org.tarndb.storage.format.Varint;
 import org.tarndb.storage.tree.Keys;

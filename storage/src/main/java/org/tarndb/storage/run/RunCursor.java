@@ -1,11 +1,10 @@
 package org.tarndb.storage.run;
 
-import org.tarndb.storage.codec.ColumnRanges;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.storage.tree.Cursor;
+import org.tarndb.storage.codec.ColumnRanges;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.tree.Keys;
 

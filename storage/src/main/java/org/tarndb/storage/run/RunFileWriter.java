@@ -66,12 +66,18 @@ final class RunFileWriter {
     private int writtenTo;
     private int forcedTo;
 
-    RunFileWriter(RunDirectory directory, @Nullable KeyCodec indexKey, @Nullable ColumnBlockBuilder columns, PageCompressor compressor) {
+    RunFileWriter(
+            RunDirectory directory,
+            @Nullable KeyCodec indexKey,
+            @Nullable ColumnBlockBuilder columns,
+            PageCompressor compressor) {
         this.columns = columns;
         this.directory = directory;
         this.compressor = compressor;
         this.indexKey = indexKey;
-        this.dataBlockBytes = indexKey == InvertedKeys.SKETCH_CODEC ? SKETCH_BLOCK_BYTES : columns == null ? BLOCK_BYTES : COLUMN_BLOCK_BYTES;
+        this.dataBlockBytes = indexKey == InvertedKeys.SKETCH_CODEC
+                ? SKETCH_BLOCK_BYTES
+                : columns == null ? BLOCK_BYTES : COLUMN_BLOCK_BYTES;
         this.file = directory.newFile();
         byte[] header = FileSection.encode(Run.HEADER, Run.NO_VALUE);
         append(header, header.length);
@@ -99,7 +105,8 @@ final class RunFileWriter {
         if (sharedLengths.length < maxEntries) {
             sharedLengths = new int[Math.min(2 * maxEntries, BLOCK_BYTES)];
         }
-        int next = fillBlock(batch, from, from + maxEntries, (int) Math.min(dataBlockBytes, Math.max(0, targetBytes - sizeBytes())));
+        int next = fillBlock(
+                batch, from, from + maxEntries, (int) Math.min(dataBlockBytes, Math.max(0, targetBytes - sizeBytes())));
         for (int i = from; columns != null && i < next; i++) {
             columns.add(batch.keys, batch.keyOffsets[i], batch.keyOffsets[i + 1], batch.values[i]);
         }
@@ -249,7 +256,14 @@ final class RunFileWriter {
                 directory,
                 file,
                 new RunSummary(
-                        firstKey, data.lastKey(), entries, tombstones, contentBytes, indexKey != null, columns != null, rootPage));
+                        firstKey,
+                        data.lastKey(),
+                        entries,
+                        tombstones,
+                        contentBytes,
+                        indexKey != null,
+                        columns != null,
+                        rootPage));
     }
 
     void abort() {

@@ -1,11 +1,11 @@
 package org.tarndb.storage.run;
 
-import org.tarndb.storage.codec.RowLayout;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.codec.KeyCodec;
+import org.tarndb.storage.codec.RowLayout;
 import org.tarndb.storage.env.HelperThread;
 
 /**

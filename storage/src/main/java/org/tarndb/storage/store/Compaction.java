@@ -76,7 +76,8 @@ public final class Compaction implements AutoCloseable {
             }
         }
         CompactionPolicy policy = new CompactionPolicy(store, busy::contains);
-        boolean converts = all && SortedStore.runsOf(policy.candidates()).stream().anyMatch(space::converts);
+        boolean converts =
+                all && SortedStore.runsOf(policy.candidates()).stream().anyMatch(space::converts);
         List<RunLayer> inputs = converts ? policy.candidates() : policy.choose(all);
         return inputs.isEmpty() ? null : new Compaction(store, space, inputs);
     }

@@ -1,17 +1,17 @@
 package org.tarndb.storage.store;
 
-import org.tarndb.storage.tree.Keys;
-import org.tarndb.storage.run.RowBatch;
-import org.tarndb.storage.run.BlockCursor;
-import org.tarndb.storage.codec.ColumnRanges;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.codec.ColumnRanges;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.run.BlockCursor;
+import org.tarndb.storage.run.RowBatch;
 import org.tarndb.storage.run.Run;
 import org.tarndb.storage.run.RunCursor;
 import org.tarndb.storage.tree.Cursor;
+import org.tarndb.storage.tree.Keys;
 
 /** A cursor that merges layers. For each key, it returns the entry of the newest layer. */
 final class MergeCursor implements BlockCursor, DeadRanges.Scan<Representation> {

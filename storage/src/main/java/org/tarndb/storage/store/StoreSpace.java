@@ -1,6 +1,5 @@
 package org.tarndb.storage.store;
 
-import org.tarndb.storage.codec.RowLayout;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -11,6 +10,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.codec.KeyCodec;
+import org.tarndb.storage.codec.RowLayout;
 import org.tarndb.storage.run.Run;
 import org.tarndb.storage.run.RunDirectory;
 import org.tarndb.storage.run.RunWriter;

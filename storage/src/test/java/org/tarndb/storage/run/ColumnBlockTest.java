@@ -73,7 +73,8 @@ class ColumnBlockTest {
             PackedOutput out = new PackedOutput();
             PackedInts.write(values.clone(), values.length, out);
             out.pad();
-            PackedInts packed = new PackedInts(new PackedInput(Arrays.copyOf(out.bytes(), out.length()), 0), values.length);
+            PackedInts packed =
+                    new PackedInts(new PackedInput(Arrays.copyOf(out.bytes(), out.length()), 0), values.length);
             long[] read = new long[values.length];
             packed.get(0, null, 0, read.length, read);
             assertArrayEquals(values, read);
@@ -120,7 +121,10 @@ class ColumnBlockTest {
                     model,
                     (range, descending) -> new RunCursor(runs, range, descending, true, Run.TOMBSTONE),
                     random,
-                    () -> randomKey(random, Arrays.copyOf(prefix, random.nextInt(prefix.length + 1) | prefix.length / 2), keyLength));
+                    () -> randomKey(
+                            random,
+                            Arrays.copyOf(prefix, random.nextInt(prefix.length + 1) | prefix.length / 2),
+                            keyLength));
         }
     }
 
@@ -141,7 +145,9 @@ class ColumnBlockTest {
     }
 
     private static SqlType randomType(Random random) {
-        return random.nextInt(4) == 0 ? SqlType.TEXT : RandomValues.TYPES.get(random.nextInt(RandomValues.TYPES.size()));
+        return random.nextInt(4) == 0
+                ? SqlType.TEXT
+                : RandomValues.TYPES.get(random.nextInt(RandomValues.TYPES.size()));
     }
 
     /** Returns rows in which each column has its own share of NULLs and of repeated values. */
@@ -197,7 +203,9 @@ class ColumnBlockTest {
             missing.putAll(model);
             run.salvage(
                     (key, value) -> assertArrayEquals(missing.remove(key), value),
-                    lost -> StoreFixture.slice(missing, lost).keySet().forEach(key -> assertNotNull(missing.remove(key))));
+                    lost -> StoreFixture.slice(missing, lost)
+                            .keySet()
+                            .forEach(key -> assertNotNull(missing.remove(key))));
             assertEquals(Map.of(), missing);
         }
     }

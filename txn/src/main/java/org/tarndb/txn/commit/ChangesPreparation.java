@@ -113,7 +113,9 @@ public final class ChangesPreparation implements Preparation {
     private void collectSpilled(Changes all, Catalog catalog) {
         for (int i = 0; i < allRows.tableCount(); i++) {
             if (allRows.writes(i).hasRuns()) {
-                sorts.stores().changeSpace(catalog.table(allRows.tableId(i))).flatten(allRows.changes(i), cancellation::throwIfCancelled);
+                sorts.stores()
+                        .changeSpace(catalog.table(allRows.tableId(i)))
+                        .flatten(allRows.changes(i), cancellation::throwIfCancelled);
                 if (!ChangeApplier.isDropped(all, allRows.tableId(i))) {
                     spilled.add(new SpilledRows(
                             allRows.tableId(i),

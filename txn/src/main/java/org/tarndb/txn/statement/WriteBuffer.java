@@ -64,7 +64,10 @@ public final class WriteBuffer {
                 && statement.changes().writeSet().changesOf(full.tableId()).heapBytes() == 0) {
             transaction
                     .batch(full.tableId())
-                    .streamTo(transaction.sorts().stores().changeSpace(statement.catalog().table(full.tableId())));
+                    .streamTo(transaction
+                            .sorts()
+                            .stores()
+                            .changeSpace(statement.catalog().table(full.tableId())));
         }
     }
 

@@ -1,7 +1,5 @@
 package org.tarndb.txn.view;
 
-import org.tarndb.storage.run.RowBatch;
-import org.tarndb.storage.codec.ColumnRanges;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.LongFunction;
@@ -9,6 +7,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.codec.ColumnRanges;
+import org.tarndb.storage.run.RowBatch;
 import org.tarndb.storage.sort.EntrySorter;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;

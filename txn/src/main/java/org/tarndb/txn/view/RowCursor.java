@@ -1,8 +1,8 @@
 package org.tarndb.txn.view;
 
-import org.tarndb.storage.run.RowBatch;
-import org.tarndb.storage.codec.ColumnRanges;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.codec.ColumnRanges;
+import org.tarndb.storage.run.RowBatch;
 
 /** An ordered cursor over the rows of a {@link TableView}. Not thread-safe. */
 public interface RowCursor {

@@ -1,8 +1,5 @@
 package org.tarndb.txn.view;
 
-import org.tarndb.storage.run.BlockCursor;
-import org.tarndb.storage.run.RowBatch;
-import org.tarndb.storage.codec.ColumnRanges;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -11,7 +8,10 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.codec.ColumnRanges;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.run.BlockCursor;
+import org.tarndb.storage.run.RowBatch;
 import org.tarndb.storage.sort.EntrySorter;
 import org.tarndb.storage.store.DeadRanges;
 import org.tarndb.storage.store.SortedStore;

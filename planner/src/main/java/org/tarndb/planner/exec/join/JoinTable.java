@@ -1,23 +1,23 @@
 package org.tarndb.planner.exec.join;
 
-import org.tarndb.planner.vector.LongVector;
-import org.tarndb.planner.exec.RuntimeFilter;
-import org.tarndb.planner.expr.ValueRange;
-import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.collect.Lists;
 import org.tarndb.planner.exec.BatchBuilder;
 import org.tarndb.planner.exec.BatchCursor;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.KeyTable;
+import org.tarndb.planner.exec.RuntimeFilter;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.CompiledExpr;
 import org.tarndb.planner.expr.ExprCompiler;
+import org.tarndb.planner.expr.ValueRange;
 import org.tarndb.planner.function.ComparisonType;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
+import org.tarndb.planner.vector.LongVector;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.memory.Reservation;
 

@@ -1,10 +1,8 @@
 package org.tarndb.planner.exec.scan;
 
-import org.tarndb.storage.run.RowBatch;
-import org.tarndb.storage.codec.ColumnRanges;
 import java.util.ArrayList;
-import org.jspecify.annotations.Nullable;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.BooleanVector;
 import org.tarndb.planner.vector.ColumnVector;
@@ -13,9 +11,11 @@ import org.tarndb.planner.vector.DoubleVector;
 import org.tarndb.planner.vector.LongVector;
 import org.tarndb.planner.vector.ObjectVector;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.codec.ColumnRanges;
 import org.tarndb.storage.codec.LargeValue;
 import org.tarndb.storage.codec.RowLayout;
 import org.tarndb.storage.codec.RowReader;
+import org.tarndb.storage.run.RowBatch;
 import org.tarndb.storage.type.Numbers;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;

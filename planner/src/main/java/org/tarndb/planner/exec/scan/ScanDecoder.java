@@ -1,8 +1,8 @@
 package org.tarndb.planner.exec.scan;
 
-import org.tarndb.storage.run.RowBatch;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
+import org.tarndb.storage.run.RowBatch;
 
 /** A decoder that converts blocks of encoded rows or index entries to column vectors. Not thread-safe. */
 interface ScanDecoder {

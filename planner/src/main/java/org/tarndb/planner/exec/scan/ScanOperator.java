@@ -1,9 +1,5 @@
 package org.tarndb.planner.exec.scan;
 
-import org.tarndb.planner.expr.ValueRange;
-import org.tarndb.planner.expr.Exprs;
-import org.tarndb.storage.run.RowBatch;
-import org.tarndb.storage.codec.ColumnRanges;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -14,8 +10,12 @@ import org.tarndb.planner.exec.ExpressionMemory;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.RuntimeFilter;
 import org.tarndb.planner.expr.CompiledExpr;
+import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.ValueRange;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
+import org.tarndb.storage.codec.ColumnRanges;
+import org.tarndb.storage.run.RowBatch;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.txn.statement.ScanGate;
 import org.tarndb.txn.view.RowCursor;

@@ -106,6 +106,7 @@ public final class TableStatistics {
 
         double rows = -1;
         double rowBytes = -1;
+        double blocks = -1;
     }
 
     /**
@@ -417,6 +418,16 @@ public final class TableStatistics {
                     : view(table).estimate();
         }
         return known.rows;
+    }
+
+    /** Returns whether the rows of a table lie in columnar blocks. */
+    public boolean hasBlocks(TableDef table) {
+        TableFacts known = facts(table);
+        if (known.blocks < 0) {
+            known.blocks = unlessCorrupted(
+                    () -> view(table).scan(KeyRange.all(), false).hasBlocks() ? 1 : 0);
+        }
+        return known.blocks > 0;
     }
 
     /** Returns false if no column has values that are stored outside their rows. */
