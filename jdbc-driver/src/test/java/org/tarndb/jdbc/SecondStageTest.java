@@ -3,6 +3,7 @@ package org.tarndb.jdbc;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.sql.Connection;
@@ -160,6 +161,27 @@ class SecondStageTest {
         } finally {
             run("ROLLBACK");
         }
+    }
+
+    @Test
+    void validatesThreshold() throws SQLException {
+        for (String value : List.of("'x'", "-2")) {
+            SQLException error = assertThrows(SQLException.class, () -> run("SET optimize_above_cost = " + value));
+            assertEquals("22023", error.getSQLState());
+        }
+        run("RESET optimize_above_cost");
+        assertEquals(List.of("500000"), query("SHOW optimize_above_cost"));
+    }
+
+    /** A key that all inputs share connects each with all others, which exhausts the budget of the search. */
+    @ParameterizedTest
+    @ValueSource(strings = {"JOIN t1 x$ ON x$.id = x.id", "LEFT JOIN t1 x$ ON x$.id = x.a"})
+    void boundsSearchForManyInputs(String join) throws SQLException {
+        StringBuilder sql = new StringBuilder("SELECT * FROM t0 x");
+        for (int i = 0; i < 15; i++) {
+            sql.append(' ').append(join.replace("$", String.valueOf(i)));
+        }
+        assertSameResult(sql.toString());
     }
 
     @Test

@@ -86,6 +86,8 @@ public final class SessionSettings {
             Map.entry("statement_timeout", "0"),
             Map.entry(LOG_MIN_DURATION, "-1"),
             Map.entry("work_mem", "0"),
+            // Each join reads it, which must not load the definitions of all parameters.
+            Map.entry("optimize_above_cost", "500000"),
             Map.entry("online_ddl", "off"),
             Map.entry("online_dml", "off"),
             Map.entry("session_replication_role", "origin"),
