@@ -21,8 +21,8 @@ import org.tarndb.storage.error.Cancellation;
 
 /**
  * The optimization of a query whose first plan is costly. It estimates from samples of the tables, searches the join
- * orders again, and offers the physical planner further alternatives for each node, which compete by cost. Each instance
- * plans one query and is not thread-safe.
+ * orders again, and offers the physical planner further alternatives for each node, which compete by cost. Each
+ * instance plans one query and is not thread-safe.
  */
 final class SecondStage {
     /** The estimated cost of the query that justifies planning one join in the search for an order. */
@@ -34,7 +34,9 @@ final class SecondStage {
     /** The factor by which a rewrite must be expected to shrink an input before it is planned. */
     private static final double MIN_REDUCTION = 2;
 
-    /** The factor by which an alternative must be cheaper. Smaller differences are within the error of the estimates. */
+    /**
+     * The factor by which an alternative must be cheaper. Smaller differences are within the error of the estimates.
+     */
     private static final double MIN_GAIN = 1.05;
 
     private final RowEstimator estimator;

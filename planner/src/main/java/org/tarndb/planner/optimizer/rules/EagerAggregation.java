@@ -33,8 +33,8 @@ import org.tarndb.storage.type.TypeKind;
  * The rewrite that groups the inputs of a join before it joins them, by {@link AggregateJoinTransposeRule} (Yan and
  * Larson, "Eager Aggregation and Lazy Aggregation", VLDB 1995).
  *
- * <p>The rule needs plain columns, so the inputs first compute the expressions. It supports only inner joins, and sees a
- * left join as one. That is correct because {@link SplittableFunction} allows for the NULLs of a row without a match.
+ * <p>The rule needs plain columns, so the inputs first compute the expressions. It supports only inner joins, and sees
+ * a left join as one. That is correct because {@link SplittableFunction} allows for the NULLs of a row without a match.
  */
 public final class EagerAggregation implements RuleRunner.Conversion {
     private final Aggregate aggregate;

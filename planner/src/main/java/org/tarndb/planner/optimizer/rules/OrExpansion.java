@@ -12,7 +12,9 @@ import org.tarndb.planner.optimizer.rewrite.ColumnFacts;
 import org.tarndb.planner.optimizer.rewrite.Rels;
 import org.tarndb.planner.optimizer.statistics.RowEstimator;
 
-/** The rewrite of a join on {@code a = b OR c = d} to one equijoin for each operand, by {@link JoinExpandOrToUnionRule}. */
+/**
+ * The rewrite of a join on {@code a = b OR c = d} to one equijoin for each operand, by {@link JoinExpandOrToUnionRule}.
+ */
 public final class OrExpansion implements RuleRunner.Conversion {
     /** Each operand reads both inputs again. */
     private static final int MAX_OPERANDS = 8;

@@ -65,7 +65,9 @@ final class RuleRunner {
                     (input, hints, nodes, names, variables) -> Rels.project(input, Lists.map(nodes, Rexes::toExpr)));
 
     static final RelBuilderFactory BUILDERS = (cluster, schema) -> new RelBuilder(CONTEXT, cluster, schema) {
-        /** JoinExpandOrToUnionRule negates the earlier operands of an OR, which would lose the rows where one is NULL. */
+        /**
+         * JoinExpandOrToUnionRule negates the earlier operands of an OR, which would lose the rows where one is NULL.
+         */
         @Override
         public RexNode not(RexNode operand) {
             return Rexes.toRex(Call.of(Intrinsic.IS_NOT_TRUE, SqlType.BOOLEAN, Rexes.toExpr(operand)));

@@ -23,9 +23,9 @@ import org.tarndb.planner.optimizer.statistics.RowEstimator;
 import org.tarndb.storage.type.SqlType;
 
 /**
- * The rewrite that removes rows without a match from a join input before it groups or hashes them, by a semi join with a
- * selective part of the other input (Seshadri et al., "Cost-Based Optimization for Magic", SIGMOD 1996). Calcite can add
- * a redundant semi join, but only with the whole other input, and cannot move it below an aggregation.
+ * The rewrite that removes rows without a match from a join input before it groups or hashes them, by a semi join with
+ * a selective part of the other input (Seshadri et al., "Cost-Based Optimization for Magic", SIGMOD 1996). Calcite can
+ * add a redundant semi join, but only with the whole other input, and cannot move it below an aggregation.
  */
 public final class SemiJoinReduction {
     /** The number of parts of the other input that are tried for each key. */

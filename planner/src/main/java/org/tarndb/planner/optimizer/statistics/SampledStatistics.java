@@ -29,8 +29,8 @@ import org.tarndb.txn.view.RowCursor;
 import org.tarndb.txn.view.TableView;
 
 /**
- * Estimates from a sample of each table, for queries that are costly enough to justify reading one. Each instance serves
- * one statement and is not thread-safe. Table definitions retain the samples softly.
+ * Estimates from a sample of each table, for queries that are costly enough to justify reading one. Each instance
+ * serves one statement and is not thread-safe. Table definitions retain the samples softly.
  */
 final class SampledStatistics {
     /** A sample consists of runs of consecutive rows, which cost one seek each. */
@@ -132,8 +132,8 @@ final class SampledStatistics {
     }
 
     /**
-     * Applies the Duj1 estimator, counting a value once in each run, because neighbors often share it (Chaudhuri et al.,
-     * "Effective Use of Block-Level Sampling in Statistics Estimation", SIGMOD 2004).
+     * Applies the Duj1 estimator, counting a value once in each run, because neighbors often share it (Chaudhuri et
+     * al., "Effective Use of Block-Level Sampling in Statistics Estimation", SIGMOD 2004).
      */
     private OptionalDouble countDistinct(TableDef table, int column) {
         SqlType type = table.columns().get(column).type();
