@@ -87,6 +87,10 @@ class RandomQueryTest {
             if (seed % 2 == 1 || Boolean.getBoolean("parallel")) {
                 runOnTarn(databases, "SET debug_parallel_query = on");
             }
+            if (seed % 11 % 2 == 1 || Boolean.getBoolean("secondStage")) {
+                // Applies every rewrite of the optimizer's second stage, whatever it costs.
+                runOnTarn(databases, "SET optimize_above_cost = 0");
+            }
             if (seed % 5 == 2) {
                 enablePolicies(databases, new Random(seed));
             }

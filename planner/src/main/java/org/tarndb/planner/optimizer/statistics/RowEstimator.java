@@ -53,6 +53,9 @@ public final class RowEstimator {
     private final TableStatistics statistics;
     private final KeyRangeEstimator keys;
     private final Selectivity selectivity;
+    /** Null unless the query is costly. */
+    private final @Nullable SampledStatistics samples;
+
     private final Map<ReadView, RowEstimator> partitionEstimators = new HashMap<>(0);
     private final RelMap<Double> cache = new RelMap<>();
 
@@ -66,6 +69,21 @@ public final class RowEstimator {
      * @param joins whether the query has a join. Only the choice of a join order justifies sampling a condition.
      */
     public RowEstimator(TableStatistics statistics, boolean joins) {
+        this(statistics, joins, null);
+    }
+
+    /** Returns an estimator that samples each table with a condition or a column that no key describes. */
+    public static RowEstimator sampling(TableStatistics statistics) {
+        return new RowEstimator(statistics, false, new SampledStatistics(statistics));
+    }
+
+    @Nullable
+    SampledStatistics samples() {
+        return samples;
+    }
+
+    private RowEstimator(TableStatistics statistics, boolean joins, @Nullable SampledStatistics samples) {
+        this.samples = samples;
         this.statistics = statistics;
         this.keys = new KeyRangeEstimator(statistics);
         this.selectivity = new Selectivity(this, statistics, joins);
@@ -187,11 +205,33 @@ public final class RowEstimator {
 
     /** Estimates the number of distinct combinations of some columns. */
     public double groups(RelNode rel, List<Integer> columns) {
+        return columns.isEmpty()
+                ? 1
+                : Math.max(1, Math.min(rows(rel), samples == null ? product(rel, columns) : groupsBelow(rel, columns)));
+    }
+
+    private double product(RelNode rel, List<Integer> columns) {
         double groups = 1;
         for (int column : columns) {
             groups *= distinct(rel, column);
         }
-        return columns.isEmpty() ? 1 : Math.max(1, Math.min(rows(rel), groups));
+        return groups;
+    }
+
+    /** Estimates from the inputs of a node. The columns of one input have no more combinations than it has rows. */
+    private double groupsBelow(RelNode rel, List<Integer> columns) {
+        if (rel instanceof Project project) {
+            return groups(
+                    project.getInput(),
+                    Rexes.inputFields(Lists.map(columns, project.getProjects()::get))
+                            .asList());
+        }
+        if (!(rel instanceof Join join)) {
+            return product(rel, columns);
+        }
+        int width = join.getLeft().getRowType().getFieldCount();
+        List<Integer> right = Lists.map(Lists.filter(columns, column -> column >= width), column -> column - width);
+        return groups(join.getLeft(), Lists.filter(columns, column -> column < width)) * groups(join.getRight(), right);
     }
 
     double distinct(RelNode rel, int field) {
@@ -202,6 +242,7 @@ public final class RowEstimator {
     double distinct(RelNode rel, int field, double fallback) {
         Origin origin = origin(rel, field);
         OptionalDouble base = origin == null ? OptionalDouble.empty() : indexedValues(origin);
+        base = origin == null || base.isPresent() ? base : sampledValues(origin);
         return base.isPresent() ? Math.min(base.getAsDouble(), Math.max(1, rows(rel))) : fallback;
     }
 
@@ -217,7 +258,11 @@ public final class RowEstimator {
     /** Returns the number of distinct values according to an index, or to the declaration of a system view. */
     OptionalDouble indexedValues(Origin origin) {
         if (origin.table != null) {
-            return statistics.distinctValues(origin.table, origin.term);
+            // The sample has more groups of a composite primary key than the first stage looks at.
+            List<Integer> key = origin.table.primaryKey();
+            OptionalDouble sampled =
+                    key.size() > 1 && key.get(0) == origin.term ? sampledValues(origin) : OptionalDouble.empty();
+            return sampled.isPresent() ? sampled : statistics.distinctValues(origin.table, origin.term);
         }
         return OptionalDouble.of(origin.view().distinctValues(origin.term));
     }
@@ -225,9 +270,18 @@ public final class RowEstimator {
     /** Estimates the number of distinct values of a field from a sample of its table, or returns {@code fallback}. */
     public double sampledDistinct(RelNode rel, int field, double fallback) {
         Origin origin = origin(rel, field);
-        return origin == null || origin.table == null
-                ? fallback
-                : statistics.sampleDistinctValues(origin.table, origin.term).orElse(fallback);
+        if (origin == null || origin.table == null) {
+            return fallback;
+        }
+        OptionalDouble sampled = sampledValues(origin);
+        return (sampled.isPresent() ? sampled : statistics.sampleDistinctValues(origin.table, origin.term))
+                .orElse(fallback);
+    }
+
+    private OptionalDouble sampledValues(Origin origin) {
+        return samples == null || origin.table == null
+                ? OptionalDouble.empty()
+                : samples.distinctValues(origin.table, origin.term);
     }
 
     /** Returns whether a field comes from a column or expression that is part of a key or an index. */

@@ -83,7 +83,7 @@ public final class TableStatistics {
     private static final double RARE_FRACTION = 0.002;
 
     /** The relative change of a count at which a sample is taken again. */
-    private static final double MAX_DRIFT = 0.125;
+    static final double MAX_DRIFT = 0.125;
 
     private final ReadView current;
     private final PlanGuards guards;
@@ -106,6 +106,7 @@ public final class TableStatistics {
 
         double rows = -1;
         double rowBytes = -1;
+        double blocks = -1;
     }
 
     /**
@@ -377,7 +378,7 @@ public final class TableStatistics {
             Object key,
             ToDoubleBiFunction<TableView, EvaluationContext> count,
             DoubleSupplier fallback) {
-        if (current.catalog().table(table.id()) != table) {
+        if (!isCurrent(table)) {
             return guards.estimate(
                     key,
                     PlanGuards.Kind.ROWS,
@@ -393,7 +394,12 @@ public final class TableStatistics {
                 fallback);
     }
 
-    private TableView view(TableDef table) {
+    /** Returns false for the definition of a table in an earlier version. */
+    boolean isCurrent(TableDef table) {
+        return current.catalog().table(table.id()) == table;
+    }
+
+    TableView view(TableDef table) {
         TableFacts known = facts(table);
         if (known.view == null) {
             ReadView view = viewOf(table);
@@ -412,6 +418,16 @@ public final class TableStatistics {
                     : view(table).estimate();
         }
         return known.rows;
+    }
+
+    /** Returns whether the rows of a table lie in columnar blocks. */
+    public boolean hasBlocks(TableDef table) {
+        TableFacts known = facts(table);
+        if (known.blocks < 0) {
+            known.blocks = unlessCorrupted(
+                    () -> view(table).scan(KeyRange.all(), false).hasBlocks() ? 1 : 0);
+        }
+        return known.blocks > 0;
     }
 
     /** Returns false if no column has values that are stored outside their rows. */
@@ -759,7 +775,7 @@ public final class TableStatistics {
     }
 
     /** Returns evenly spaced keys, interpolating on the eight bytes that follow the common prefix. */
-    private static List<byte[]> sampleKeys(byte[] first, byte[] last, int count) {
+    static List<byte[]> sampleKeys(byte[] first, byte[] last, int count) {
         int common = 0;
         while (common < Math.min(first.length, last.length) && first[common] == last[common]) {
             common++;
