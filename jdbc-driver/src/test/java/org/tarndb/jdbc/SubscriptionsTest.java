@@ -49,8 +49,9 @@ class SubscriptionsTest {
     }
 
     private void receive(CommittedTransaction transaction) {
-        transaction.forEach(change -> received.add(
-                change.kind() + " " + change.before().values() + change.after().values()));
+        transaction.forEach(
+                change -> received.add(change.kind() + " " + change.before().values()
+                        + change.after().values() + (change.previousNames().isEmpty() ? "" : change.previousNames())));
         position = transaction.position();
     }
 
@@ -81,11 +82,11 @@ class SubscriptionsTest {
             run(connection, "ALTER TABLE t RENAME TO old");
             run(connection, "ALTER TABLE u RENAME TO t");
             run(connection, "ALTER TABLE t ADD note text");
-            assertEquals("TRUNCATE [][]; INSERT [][5]; DEFINITION [n, null][]", catchUp(connection, 0));
+            assertEquals("TRUNCATE [][]; INSERT [][5]; DEFINITION [][]{n=n}", catchUp(connection, 0));
             run(connection, "ALTER TABLE t RENAME n TO m");
             run(connection, "ALTER TABLE t ALTER m TYPE text USING 'x' || m");
             assertEquals(
-                    "DEFINITION [n, note][]; DEFINITION [m, note][]; UPDATE [5, null][x5, null]",
+                    "DEFINITION [][]{m=n, note=note}; DEFINITION [][]{m=m, note=note}; UPDATE [5, null][x5, null]",
                     catchUp(connection, 0));
             run(connection, "BEGIN; ALTER TABLE t RENAME TO z; CREATE VIEW t AS TABLE z; COMMIT");
             run(connection, "DROP VIEW t; ALTER TABLE z RENAME TO t");

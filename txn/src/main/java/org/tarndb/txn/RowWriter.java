@@ -110,7 +110,7 @@ public final class RowWriter {
     // The latest changes of one kind to one table, which the activity counters lack so far.
     private long countedTableId;
     private Counter countedKind = Counter.ROWS_INSERTED;
-    private long countedRows;
+    private int countedRows;
 
     RowWriter(RunningStatement statement, VersionReadView view) {
         this.transaction = statement.transaction();
@@ -224,7 +224,8 @@ public final class RowWriter {
     }
 
     private void count(TableDef table, Counter kind) {
-        if (countedRows > 0 && (table.id() != countedTableId || kind != countedKind)) {
+        if (countedRows > 0
+                && (table.id() != countedTableId || kind != countedKind || countedRows == Integer.MAX_VALUE)) {
             flushCount();
         }
         countedTableId = table.id();

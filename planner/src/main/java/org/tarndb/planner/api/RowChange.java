@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
  * ResultSet.getObject} would return.
  *
  * @param columns the names of the table's columns
- * @param before the old row of an update or deletion, whose values keep their old types; for a definition, the previous
- *     name of each column, or null for a new one; otherwise an empty map
+ * @param before the old row of an update or deletion, whose values keep their old types, and otherwise an empty map
  * @param after the new row of an insertion or update, and otherwise an empty map
+ * @param previousNames for a definition, the previous name of each column that is not new, and otherwise an empty map
  */
 public record RowChange(
         Kind kind,
@@ -19,7 +19,8 @@ public record RowChange(
         String table,
         List<String> columns,
         Map<String, @Nullable Object> before,
-        Map<String, @Nullable Object> after) {
+        Map<String, @Nullable Object> after,
+        Map<String, String> previousNames) {
     /** The kinds of changes. An update may change the primary key. */
     public enum Kind {
         INSERT,

@@ -256,21 +256,28 @@ final class SlotSubscription implements Subscription {
         List<SqlType> types = Lists.map(table.columns(), ColumnDef::type);
         List<SqlType> oldTypes = Objects.requireNonNullElse(event.beforeTypes(), types);
         boolean isDefinition = event.kind() == StreamEvent.Kind.DEFINITION;
+        Map<String, String> previousNames = isDefinition ? new LinkedHashMap<>() : Map.of();
+        for (int i = 0; isDefinition && i < columns.size(); i++) {
+            if (Objects.requireNonNull(event.before())[i] instanceof String previous) {
+                previousNames.put(columns.get(i), previous);
+            }
+        }
         return new RowChange(
                 RowChange.Kind.valueOf(event.kind().name()),
                 table.name().schema(),
                 table.name().name(),
                 columns,
-                convert(columns, isDefinition ? null : oldTypes, event.before()),
-                convert(columns, types, event.after()));
+                convert(columns, oldTypes, isDefinition ? null : event.before()),
+                convert(columns, types, event.after()),
+                Collections.unmodifiableMap(previousNames));
     }
 
     private Map<String, @Nullable Object> convert(
-            List<String> columns, @Nullable List<SqlType> types, @Nullable Object @Nullable [] values) {
+            List<String> columns, List<SqlType> types, @Nullable Object @Nullable [] values) {
         Map<String, @Nullable Object> row = new LinkedHashMap<>();
         for (int i = 0; values != null && i < values.length; i++) {
             Object value = values[i];
-            row.put(columns.get(i), value == null || types == null ? value : converter.apply(types.get(i), value));
+            row.put(columns.get(i), value == null ? null : converter.apply(types.get(i), value));
         }
         return Collections.unmodifiableMap(row);
     }

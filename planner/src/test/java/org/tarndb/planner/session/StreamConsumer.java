@@ -43,9 +43,9 @@ public final class StreamConsumer implements ChangeListener {
                 case DEFINITION ->
                     rows.replaceAll(row -> {
                         Map<String, String> renamed = new TreeMap<>();
-                        change.before()
-                                .forEach((column, earlier) -> renamed.compute(
-                                        column, (same, none) -> earlier == null ? null : row.get(earlier)));
+                        change.previousNames()
+                                .forEach(
+                                        (column, earlier) -> renamed.compute(column, (same, none) -> row.get(earlier)));
                         return renamed;
                     });
                 case INSERT -> rows.add(withoutNulls(change.after()));
