@@ -13,7 +13,6 @@ import org.tarndb.planner.exec.RuntimeFilter;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.CompiledExpr;
 import org.tarndb.planner.expr.ExprCompiler;
-import org.tarndb.planner.expr.ValueRange;
 import org.tarndb.planner.function.ComparisonType;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;

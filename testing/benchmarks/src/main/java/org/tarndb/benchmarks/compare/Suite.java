@@ -67,7 +67,7 @@ enum Suite {
                 || this == ONLINE_DDL
                 || this == STAT_STATEMENTS
                 || this == STREAMS
- || this == REPORTS) {
+                || this == REPORTS) {
             return 0;
         }
         return Math.max(

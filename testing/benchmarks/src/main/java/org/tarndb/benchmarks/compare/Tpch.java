@@ -1,26 +1,26 @@
 package org.tarndb.benchmarks.compare;
 
-import java.io.BufferedWriter;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Set;
-import java.util.StringJoiner;
 import io.trino.tpch.TpchColumn;
 import io.trino.tpch.TpchEntity;
 import io.trino.tpch.TpchTable;
+import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.InputStream;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.StringJoiner;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -113,7 +113,8 @@ final class Tpch {
                 trial.measureQuery("TPC-H Q" + number + suffix, connection, query(number), 0.5);
             }
         }
-        double logarithms = queries.stream().mapToDouble(query -> Math.log(query.value())).sum();
+        double logarithms =
+                queries.stream().mapToDouble(query -> Math.log(query.value())).sum();
         trial.report(new Measurement(
                 "Geometric mean of the queries" + suffix,
                 "ms",
@@ -141,7 +142,8 @@ final class Tpch {
                 .map(column -> column.getColumnName() + " " + type(column) + " NOT NULL")
                 .collect(Collectors.joining(", "));
         String key = COMPOSITE_KEYS.getOrDefault(name, columns.get(0).getColumnName());
-        trial.target.execute("CREATE TABLE " + name + " (" + definitions + (hasKey ? ", PRIMARY KEY (" + key + "))" : ")"));
+        trial.target.execute(
+                "CREATE TABLE " + name + " (" + definitions + (hasKey ? ", PRIMARY KEY (" + key + "))" : ")"));
     }
 
     private <E extends TpchEntity> void load(TpchTable<E> table) throws SQLException {

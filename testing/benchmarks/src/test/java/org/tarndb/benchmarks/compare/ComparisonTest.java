@@ -102,9 +102,15 @@ class ComparisonTest {
         StringWriter console = new StringWriter();
         int exitCode = Commands.create(new CompareCommand())
                 .setOut(new PrintWriter(console))
-                .execute("--suite=reports", "--engine=tarn,duckdb", "--rows=1000", "--seconds=0.001", "--output=" + output);
+                .execute(
+                        "--suite=reports",
+                        "--engine=tarn,duckdb",
+                        "--rows=1000",
+                        "--seconds=0.001",
+                        "--output=" + output);
         assertEquals(0, exitCode, console::toString);
-        assertTrue(Files.readString(output.resolve("comparison.md")).contains("| Geometric mean of the queries | ms |"));
+        assertTrue(
+                Files.readString(output.resolve("comparison.md")).contains("| Geometric mean of the queries | ms |"));
     }
 
     @Test
