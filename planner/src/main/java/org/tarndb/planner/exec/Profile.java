@@ -23,9 +23,14 @@ public final class Profile implements AutoCloseable {
     private final LongSupplier nanoTime;
     private final Thread thread = Thread.currentThread();
     private final Map<Plan, Counters> nodes = new IdentityHashMap<>();
-    private final @Nullable BlockCounter blocks;
-    /** The sums of the spilled bytes and the blocks of all nodes. */
-    private final Counters attributed = new Counters();
+    /** The statement's profile, if this one belongs to a task. */
+    private @Nullable Profile leader;
+
+    private @Nullable BlockCounter blocks;
+    /** The part of {@link #blocks} that nodes have been charged with. */
+    private Counters attributed = new Counters();
+
+    private long attributedSpill;
 
     private long writeNanos;
 
@@ -59,17 +64,18 @@ public final class Profile implements AutoCloseable {
 
         Step(ExecutionContext context) {
             this.memory = context.memory();
-            this.spilledBefore = memory.spilledBytes() - attributed.spilledBytes;
+            this.spilledBefore = memory.spilledBytes() - attributedSpill;
         }
 
         void end(Counters counters) {
             counters.nanos += nanoTime.getAsLong() - startNanos;
-            long spilled = memory.spilledBytes() - attributed.spilledBytes - spilledBefore;
+            long spilled = memory.spilledBytes() - attributedSpill - spilledBefore;
             long cached = pendingCached() - cachedBefore;
             long read = pendingRead() - readBefore;
             long skipped = pendingSkipped() - skippedBefore;
             counters.add(spilled, cached, read, skipped);
-            attributed.add(spilled, cached, read, skipped);
+            attributed.add(0, cached, read, skipped);
+            attributedSpill += spilled;
         }
     }
 
@@ -91,11 +97,21 @@ public final class Profile implements AutoCloseable {
         this.nanoTime = nanoTime;
     }
 
-    /** Stops counting blocks. The totals remain available. */
+    /**
+     * Closes the block counter. The totals remain available. A task's profile continues with the statement's counter,
+     * because the statement's thread computes the rows that the task has left.
+     */
     @Override
     public void close() {
         if (blocks != null) {
             blocks.close();
+            if (leader != null) {
+                if (thread.equals(leader.thread)) { // Both counters have seen these blocks.
+                    leader.attributed.add(0, blocks.cached(), blocks.read(), blocks.skipped());
+                }
+                blocks = leader.blocks;
+                attributed = leader.attributed;
+            }
         }
     }
 
@@ -133,7 +149,9 @@ public final class Profile implements AutoCloseable {
 
     /** Creates the profile for a task that the current thread runs. The caller must close it in the same thread. */
     Profile forWorker() {
-        return new Profile(nanoTime, blocks == null ? null : blocks.forCurrentThread());
+        Profile worker = new Profile(nanoTime, blocks == null ? null : blocks.forCurrentThread());
+        worker.leader = this;
+        return worker;
     }
 
     /** Adds the totals of a worker's profile. */
@@ -145,10 +163,6 @@ public final class Profile implements AutoCloseable {
             total.nanos += part.nanos;
             total.add(0, part.cachedBlocks, part.readBlocks, part.skippedBlocks);
         });
-        if (worker.thread.equals(thread)) { // Both counters have seen these blocks.
-            Counters seen = worker.attributed;
-            attributed.add(0, seen.cachedBlocks, seen.readBlocks, seen.skippedBlocks);
-        }
     }
 
     void onGather(Plan plan, int morsels, int workers) {

@@ -150,6 +150,20 @@ class ParallelQueryTest {
     }
 
     @Test
+    void chargesTheScanWithTheBlocksOfUnfinishedTasks() {
+        Client client = open(true, 8 << 20);
+        client.run("CREATE TABLE w AS SELECT i, repeat(md5(i::text), 30) s FROM generate_series(1, 4000) i");
+        client.run("CHECKPOINT");
+        client.run("SET debug_parallel_query = on");
+        String sql = "EXPLAIN ANALYZE SELECT count(DISTINCT s) FROM w";
+        client.run(sql);
+        assertTrue(usesWorkers(client, "SELECT count(DISTINCT s) FROM w"));
+        String plan = client.text(sql);
+        assertFalse(plan.substring(0, plan.indexOf("TableScan")).contains("blocks"), plan);
+        assertTrue(plan.contains("blocks"), plan);
+    }
+
+    @Test
     void raisesTheErrorOfTheFirstFailingRow() {
         Client client = openForced();
         String failing =
