@@ -156,7 +156,7 @@ final class ProjectFilterPlanner {
         List<SortKey> order = required.hasOrder() ? orderBelow(project, source, required.order()) : List.of();
         Candidate input = planner.plan(project.getInput(), below(required, order));
         boolean ordered = !required.hasOrder() || (input.ordered() && !order.isEmpty());
-        List<Integer> plainColumns = projectedColumns(input.plan());
+        List<Integer> plainColumns = projectedColumns(input.plan(), project);
         if (plainColumns == null) {
             return addProjection(project, input, null, ordered, required);
         }
@@ -169,17 +169,24 @@ final class ProjectFilterPlanner {
         return required.hasOrder() && order.isEmpty() ? RequiredProperties.NONE : required.withOrder(order);
     }
 
-    /** Returns the input columns if the plan is a projection of plain column references, otherwise null. */
-    private static @Nullable List<Integer> projectedColumns(Plan plan) {
+    /**
+     * Returns the input columns if the plan is a projection of plain column references, otherwise null. The projection
+     * may also have literals that its parent does not read, such as the placeholders of unused columns. They map to -1.
+     */
+    private static @Nullable List<Integer> projectedColumns(Plan plan, Project parent) {
         if (!(plan instanceof org.tarndb.planner.exec.Project project)) {
             return null;
         }
+        BitSet used = Rexes.fieldsOf(parent.getProjects());
         List<Integer> columns = new ArrayList<>(project.expressions().size());
         for (CompiledExpr expression : project.expressions()) {
-            if (!(expression.source() instanceof ColumnRef column)) {
+            if (expression.source() instanceof ColumnRef column) {
+                columns.add(column.index());
+            } else if (expression.source() instanceof Literal && !used.get(columns.size())) {
+                columns.add(-1);
+            } else {
                 return null;
             }
-            columns.add(column.index());
         }
         return columns;
     }

@@ -38,6 +38,20 @@ class ExplainTest {
     }
 
     @Test
+    void omitsTheUnusedColumnsOfBarriers() {
+        try (InMemoryDatabase db = new InMemoryDatabase()) {
+            Client client = db.connect();
+            client.run("CREATE TABLE t (a int, b int, c int)");
+            client.run("INSERT INTO t VALUES (1, 2, 3), (0, 5, 6)");
+            client.run("CREATE VIEW v WITH (security_barrier) AS SELECT *, 7 AS d FROM t WHERE a > 0");
+            String plan = client.text("EXPLAIN SELECT sum(c) FROM v");
+            assertFalse(plan.contains("NULL"), plan);
+            assertEquals("[[3]]", client.text("SELECT sum(c) FROM v"));
+            assertEquals("[[10]]", client.text("SELECT sum(c + d) FROM v"));
+        }
+    }
+
+    @Test
     void reportsTotalsOfRepeatedSteps() {
         try (InMemoryDatabase db = new InMemoryDatabase()) {
             String plan = db.connect()
