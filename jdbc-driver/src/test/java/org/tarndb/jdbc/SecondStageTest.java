@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.sun.management.ThreadMXBean;
+import java.lang.management.ManagementFactory;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
@@ -17,6 +19,8 @@ import java.util.List;
 import java.util.Random;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -106,7 +110,8 @@ class SecondStageTest {
     @Test
     void hashesOnlyRowsThatCanMatchInAntiJoin() throws SQLException {
         assertWins(
-                "SELECT id FROM customer c WHERE region = 18 AND NOT EXISTS (SELECT FROM sale s WHERE s.customer = c.id)",
+                "SELECT id FROM customer c WHERE region = 18 AND substr(email, 1, 1) = 'e'"
+ + " AND NOT EXISTS (SELECT FROM sale s WHERE s.customer = c.id)",
                 "(?s)HashJoin ANTI.*HashJoin SEMI on \\[sale.customer");
     }
 
@@ -182,6 +187,45 @@ class SecondStageTest {
             sql.append(' ').append(join.replace("$", String.valueOf(i)));
         }
         assertSameResult(sql.toString());
+    }
+
+    @Test
+    void startsNoSearchThatExceedsBudget() throws SQLException {
+        String sql = "SELECT x0.day FROM sale x0" + chain(11, " JOIN sale x%1$d ON x%1$d.shop = x0.shop");
+        plan(BY_COST, sql + " LIMIT 5"); // Loads the classes.
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        long before = threads.getCurrentThreadAllocatedBytes();
+        plan(BY_COST, sql);
+        long bytes = threads.getCurrentThreadAllocatedBytes() - before;
+        assertTrue(bytes < 50 << 20, bytes + " bytes");
+    }
+
+    @Test
+    void expandsNoOrAboveAnother() throws SQLException {
+        String sql = "SELECT x0.day FROM sale x0"
+                + chain(5, " LEFT JOIN sale x%1$d ON x%1$d.shop = x%2$d.id OR x%1$d.day = x%2$d.units");
+        for (int threshold : List.of(FORCED, BY_COST)) {
+            assertTrue(plan(threshold, sql).lines().count() < 50);
+        }
+    }
+
+    /** Repeats a join, with its own number and the previous one as arguments. */
+    private static String chain(int count, String join) {
+        return IntStream.range(0, count).mapToObj(i -> join.formatted(i + 1, i)).collect(Collectors.joining());
+    }
+
+    @Test
+    void readsNoOtherRowsOfInputThatCanFail() throws SQLException {
+        assertSameResult("SELECT c.region, count(*) FROM sale s JOIN customer c ON c.id = s.customer"
+                + " WHERE s.id < 3 AND 1000 / (c.id - 999) < 0 GROUP BY 1");
+    }
+
+    @Test
+    void keepsOrderOfSubquery() throws SQLException {
+        String from = " FROM (SELECT * FROM sale WHERE id < 50 ORDER BY id DESC) s JOIN customer c ON c.id = s.id"
+                + " JOIN shop ON shop.region = c.region JOIN region r ON r.id = shop.region WHERE r.name = 'r3'";
+        assertEquals(plan(OFF, "SELECT array_agg(s.id)" + from), plan(FORCED, "SELECT array_agg(s.id)" + from));
+        assertNotEquals(plan(OFF, "SELECT count(*)" + from), plan(FORCED, "SELECT count(*)" + from));
     }
 
     @Test

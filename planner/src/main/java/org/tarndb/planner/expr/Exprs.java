@@ -30,6 +30,8 @@ public final class Exprs {
     /** The built-in functions that commonly normalize a key, and accept every value. */
     private static final Set<String> TOTAL_FUNCTIONS = Set.of("lower", "upper", "btrim");
 
+    private static final Set<String> SUBSTRING_FUNCTIONS = Set.of("substr", "substring");
+
     private Exprs() {}
 
     public static List<Expr> children(Expr expr) {
@@ -220,7 +222,7 @@ public final class Exprs {
         }
         if (call.function() instanceof FunctionDefinition function
                 && function.routine() == null
-                && TOTAL_FUNCTIONS.contains(function.sqlName())) {
+                && (TOTAL_FUNCTIONS.contains(function.sqlName()) || isFixedSubstring(call))) {
             return false;
         }
         if (!(call.function() instanceof Intrinsic operator)) {
@@ -231,6 +233,14 @@ public final class Exprs {
         return call.type().kind() == TypeKind.DECIMAL
                 ? operator == Intrinsic.DIVIDE || operator == Intrinsic.MODULO
                 : call.type().kind() != TypeKind.BOOLEAN;
+    }
+
+    /** A substring fails only for a negative length or a bad pattern. */
+    private static boolean isFixedSubstring(Call call) {
+        return SUBSTRING_FUNCTIONS.contains(call.function().sqlName())
+                && Lists.allMatch(
+                        call.arguments().subList(1, call.arguments().size()),
+                        bound -> bound instanceof Literal literal && literal.value() instanceof Long n && n >= 0);
     }
 
     public static boolean isVolatile(Expr expr) {

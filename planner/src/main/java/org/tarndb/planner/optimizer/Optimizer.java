@@ -10,6 +10,7 @@ import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.function.SessionInfo;
 import org.tarndb.planner.optimizer.rewrite.LogicalRules;
 import org.tarndb.planner.optimizer.rewrite.Rels;
+import org.tarndb.planner.optimizer.rules.RuleGuards;
 import org.tarndb.planner.optimizer.statistics.RowEstimator;
 import org.tarndb.planner.optimizer.statistics.TableStatistics;
 import org.tarndb.storage.error.Cancellation;
@@ -62,7 +63,7 @@ public final class Optimizer {
             // Sessions share plans. Cheap ones are not worth this check in each execution.
             statistics.guards().decideBySession(THRESHOLD, hasThreshold(setting));
         }
-        if (!runs) {
+        if (!runs || !RuleGuards.canReplan(query)) {
             return first.plan();
         }
         SecondStage stage = new SecondStage(statistics, rules, cancellation, threshold == 0);

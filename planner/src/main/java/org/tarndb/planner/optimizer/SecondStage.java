@@ -25,11 +25,11 @@ import org.tarndb.storage.error.Cancellation;
  * instance plans one query and is not thread-safe.
  */
 final class SecondStage {
-    /** The estimated cost of the query that justifies planning one join in the search for an order. */
-    private static final double COST_PER_JOIN = 2000;
+    /** The cost of the query that justifies planning one join in the search: about 20 times the time that it takes. */
+    private static final double COST_PER_JOIN = 50_000;
 
     private static final int MIN_JOINS = 500;
-    private static final int MAX_JOINS = 20_000;
+    private static final int MAX_JOINS = 2000;
 
     /** The factor by which a rewrite must be expected to shrink an input before it is planned. */
     private static final double MIN_REDUCTION = 2;
@@ -123,7 +123,7 @@ final class SecondStage {
         }
         isReducing = true;
         Candidate best = plain;
-        for (RelNode reduced : reduction.apply(join, isRight, input, required.rows() == Double.POSITIVE_INFINITY)) {
+        for (RelNode reduced : reduction.apply(join, isRight, input)) {
             best = choose(best, planner.apply(reduced), required);
         }
         isReducing = false;

@@ -14,6 +14,7 @@ import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.rules.DpHyp;
+import org.apache.calcite.rel.rules.HyperEdge;
 import org.apache.calcite.rel.rules.HyperGraph;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.tools.RelBuilder;
@@ -49,15 +50,6 @@ public final class JoinEnumeration implements Rels.Rewrite, RuleRunner.Conversio
 
     private int budget;
 
-    /** Ends a search. Calcite's own limit would log an error. */
-    private static final class BudgetExhausted extends RuntimeException {
-        private static final long serialVersionUID = 1;
-
-        BudgetExhausted() {
-            super(null, null, false, false);
-        }
-    }
-
     /** A tree for Calcite, and its column for each column of the original relation. */
     private record Tree(RelNode rel, List<Integer> columns) {}
 
@@ -85,18 +77,42 @@ public final class JoinEnumeration implements Rels.Rewrite, RuleRunner.Conversio
         return Rels.select(runner.convert(best == null ? tree.rel : best), tree.columns);
     }
 
-    private static @Nullable RelNode search(RelNode joins, RuleRunner runner) {
-        try {
-            if (!(runner.run(RuleRunner.TO_HYPERGRAPH, joins, MAX_INPUTS) instanceof HyperGraph graph)) {
-                return null;
-            }
-            RelBuilder builder = RuleRunner.BUILDERS.create(joins.getCluster(), null);
-            DpHyp search = new DpHyp(graph, builder, runner.metadata(), Integer.MAX_VALUE);
-            search.startEnumerateJoin();
-            return search.getBestPlan();
-        } catch (BudgetExhausted e) {
+    private @Nullable RelNode search(RelNode joins, RuleRunner runner) {
+        if (!(runner.run(RuleRunner.TO_HYPERGRAPH, joins, MAX_INPUTS) instanceof HyperGraph graph)) {
             return null;
         }
+        int pairs = countPairs(graph);
+        if (pairs > budget) {
+            return null;
+        }
+        budget -= pairs;
+        RelBuilder builder = RuleRunner.BUILDERS.create(joins.getCluster(), null);
+        DpHyp search = new DpHyp(graph, builder, runner.metadata(), Integer.MAX_VALUE);
+        search.startEnumerateJoin();
+        return search.getBestPlan();
+    }
+
+    /** Returns an upper bound for the number of joins that a search plans. It stops counting beyond the budget. */
+    private int countPairs(HyperGraph graph) {
+        int[] neighbors = new int[graph.getInputs().size()];
+        for (HyperEdge edge : graph.getEdges()) {
+            int ends = (int) edge.getEndpoint();
+            for (int input = 0; input < neighbors.length; input++) {
+                neighbors[input] |= (ends >> input & 1) * ends;
+            }
+        }
+        boolean[] isConnected = new boolean[1 << neighbors.length];
+        int pairs = 0;
+        for (int set = 1; set < isConnected.length && pairs <= budget; set++) {
+            for (int input = 0; input < neighbors.length; input++) {
+                int rest = set & ~(1 << input);
+                isConnected[set] |= rest == 0 || (isConnected[rest] && (neighbors[input] & rest) != 0);
+            }
+            for (int part = (set - 1) & set; isConnected[set] && part > (set ^ part); part = (part - 1) & set) {
+                pairs += isConnected[part] && isConnected[set ^ part] ? 1 : 0;
+            }
+        }
+        return pairs;
     }
 
     private static boolean isReorderable(RelNode rel) {
@@ -253,9 +269,6 @@ public final class JoinEnumeration implements Rels.Rewrite, RuleRunner.Conversio
         boolean isInner = join.getJoinType() == JoinRelType.INNER;
         Double cost = isInner ? innerJoins.get(inputs) : null;
         if (cost == null) {
-            if (--budget < 0) {
-                throw new BudgetExhausted();
-            }
             cost = costs.applyAsDouble(join);
             if (isInner) {
                 innerJoins.put(inputs, cost);

@@ -1,14 +1,19 @@
 package org.tarndb.planner.optimizer.rules;
 
 import java.util.List;
+import org.apache.calcite.rel.BiRel;
 import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.Correlate;
 import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.JoinRelType;
+import org.apache.calcite.rel.core.Sort;
+import org.tarndb.planner.algebra.AggregateRel;
 import org.tarndb.planner.algebra.Rexes;
 import org.tarndb.planner.collect.Lists;
 import org.tarndb.planner.exec.aggregate.AggregateCall;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Logical;
 import org.tarndb.planner.optimizer.rewrite.ColumnFacts;
 import org.tarndb.planner.optimizer.rewrite.Rels;
 import org.tarndb.storage.type.Casts;
@@ -22,8 +27,30 @@ import org.tarndb.storage.type.TypeKind;
  *
  * <p>No rewrite looks into an {@code OperatorRel}, so nothing crosses a row-security barrier, a row lock or a window.
  */
-final class RuleGuards {
+public final class RuleGuards {
     private RuleGuards() {}
+
+    /**
+     * Returns whether a query may get another plan at all. Its joins would read other rows of their inputs, in another
+     * order, so no input may fail for some rows or have an order that the query uses.
+     */
+    public static boolean canReplan(RelNode query) {
+        return !failsInJoin(query) && !joinsOrderedRows(query, true);
+    }
+
+    private static boolean failsInJoin(RelNode rel) {
+        return rel instanceof BiRel
+                ? Rels.canFailForSomeRows(rel)
+                : Lists.anyMatch(rel.getInputs(), RuleGuards::failsInJoin);
+    }
+
+    private static boolean joinsOrderedRows(RelNode rel, boolean isOrderUsed) {
+        boolean usesInputOrder = rel instanceof AggregateRel aggregate
+                ? !Lists.allMatch(AggregateRel.calls(aggregate), call -> canSplit(call, aggregate.getInput()))
+                : rel instanceof Sort sort ? Rels.sortKeys(sort).isEmpty() : isOrderUsed;
+        return (isOrderUsed && rel instanceof Join && Rels.mayBeOrdered(rel))
+                || Lists.anyMatch(rel.getInputs(), input -> joinsOrderedRows(input, usesInputOrder));
+    }
 
     /** Returns whether an expression may be evaluated for other rows, and any number of times. */
     static boolean canMove(Expr expr) {
@@ -37,28 +64,24 @@ final class RuleGuards {
                 && Rels.isRepeatable(join);
     }
 
-    /** Returns whether a relation may lose rows that its consumer ignores, before it has computed them. */
-    static boolean canReduce(RelNode rel) {
-        return Rels.isRepeatable(rel);
-    }
-
     /** Returns whether two plans for a relation certainly return the same rows. */
     static boolean canDuplicate(RelNode rel) {
         return Rels.isRepeatable(rel) && !Rels.dependsOnInputOrder(rel);
     }
 
-    /**
-     * Returns whether a relation may run once more, to its end.
-     *
-     * @param isReadInFull whether the query reads all of its rows anyway, and so raises the same errors
-     */
-    static boolean canReadInFull(RelNode rel, boolean isReadInFull) {
-        return canDuplicate(rel) && (isReadInFull || !Rels.canFailForSomeRows(rel));
-    }
-
     /** Returns whether a join may become several joins of the same inputs, which lose the order of the left one. */
     static boolean canSplit(Join join) {
-        return canReorder(join) && canDuplicate(join) && !Rels.mayBeOrdered(join);
+        return canReorder(join)
+                && canDuplicate(join)
+                && !Rels.mayBeOrdered(join)
+                && Lists.noneMatch(join.getInputs(), RuleGuards::mayBeSplit);
+    }
+
+    /** Copies of a relation that is split itself would make the plan grow exponentially. */
+    private static boolean mayBeSplit(RelNode rel) {
+        return (rel instanceof Join join && ColumnFacts.equalities(join).isEmpty())
+                || (rel instanceof Correlate && Rels.contains(rel.getInput(1), Logical.class::isInstance))
+                || Lists.anyMatch(rel.getInputs(), RuleGuards::mayBeSplit);
     }
 
     /** Returns the equalities of a join under which equal values of either column have the same matches. */

@@ -49,9 +49,8 @@ public final class SemiJoinReduction {
      * Returns replacements for one input of a join.
      *
      * @param target the input, possibly with further conditions
-     * @param readsAll whether the join will read all rows of the other input
      */
-    public List<RelNode> apply(Join join, boolean isRight, RelNode target, boolean readsAll) {
+    public List<RelNode> apply(Join join, boolean isRight, RelNode target) {
         JoinRelType type = join.getJoinType();
         boolean keepsUnmatched =
                 isRight ? type.generatesNullsOnLeft() : type.generatesNullsOnRight() || type == JoinRelType.ANTI;
@@ -64,7 +63,7 @@ public final class SemiJoinReduction {
         List<RelNode> replacements = new ArrayList<>();
         for (ColumnFacts.Equality key : RuleGuards.exactKeys(join)) {
             int column = isRight ? key.right() : key.left();
-            if (!(isHashed || isGroupKey(target, column)) || !RuleGuards.canReduce(target)) {
+            if (!(isHashed || isGroupKey(target, column)) || !Rels.isRepeatable(target)) {
                 continue;
             }
             List<Source> sources = new ArrayList<>();
@@ -75,7 +74,7 @@ public final class SemiJoinReduction {
                 if (tried < MAX_SOURCES
                         && estimator.groups(source.rel, List.of(source.column))
                                 <= maxFraction * estimator.groups(target, List.of(column))
-                        && RuleGuards.canReadInFull(source.rel, readsAll && source.rel == other)) {
+                        && RuleGuards.canDuplicate(source.rel)) {
                     replacements.add(
                             reduce(target, column, valueLists.computeIfAbsent(source, SemiJoinReduction::values)));
                     tried++;
