@@ -64,6 +64,24 @@ class CopyTest {
     }
 
     @Test
+    void shortFirstLinesDoNotLockTable() throws Exception {
+        String url = "jdbc:tarn:" + directory.resolve("db") + ";memory_limit=64MB;allowed_locations="
+                + directory.resolve("files");
+        Path file = Files.createDirectory(directory.resolve("files")).resolve("rows.txt");
+        try (Connection loader = DriverManager.getConnection(url);
+                Connection other = DriverManager.getConnection(url);
+                Statement load = loader.createStatement();
+                Statement insert = other.createStatement()) {
+            load.execute("CREATE TABLE l (id int PRIMARY KEY, body text)");
+            load.execute("COPY (SELECT i, CASE WHEN i > 1000 THEN repeat('x', 10000) END"
+                    + " FROM generate_series(1, 1200) i) TO '" + file + "'");
+            load.execute("BEGIN; COPY l FROM '" + file + "'");
+            insert.execute("SET lock_timeout = '1ms'");
+            assertEquals(1, insert.executeUpdate("INSERT INTO l VALUES (0, 'a')"));
+        }
+    }
+
+    @Test
     void distinguishesNullFromEmpty() throws SQLException {
         assertEquals(3, load("COPY t FROM STDIN CSV HEADER", "id,s\r\n1,\r\n2,\"\"\r\n3,\"a,\"\"\nb\""));
         assertEquals("1\t\\N\n2\t\n3\ta,\"\\nb\n", export("COPY t TO STDOUT"));

@@ -297,15 +297,18 @@ public final class RowWriter {
     /** Announces that the statement will insert a row into a table for each row of a source. */
     public void expectInserts(TableDef table, TableDef source) {
         SortedStore rows = transaction.baseIn(view.version(), source.id()).rows();
-        expectInserts(table, rows.size(), sizeBytes(rows));
+        // The columns that a narrower table omits may be the large ones.
+        if (table.columns().size() >= source.columns().size()) {
+            expectBytes(sizeBytes(rows));
+        }
+        if (table.hasPrimaryKey() && rows.size() > 0) {
+            statement.locks().expectRowLocks(lockTable(table), rows.size(), LockMode.WRITE);
+        }
     }
 
-    /** Announces about how many rows the statement will insert into a table without partitions, and their total size. */
-    public void expectInserts(TableDef table, long count, long bytes) {
+    /** Announces about how many bytes the statement will write. It may be a guess, because it affects no lock. */
+    public void expectBytes(long bytes) {
         statement.writes().expectBytes(bytes);
-        if (table.hasPrimaryKey() && count > 0) {
-            statement.locks().expectRowLocks(lockTable(table), count, LockMode.WRITE);
-        }
     }
 
     private static long sizeBytes(SortedStore rows) {

@@ -121,6 +121,9 @@ record CopyFromPlan(
         Result load(StatementScope scope, long fileBytes) throws IOException {
             TableWriter writer = new TableWriter(TableModify.insertInto(target), scope, context);
             boolean encodes = writer.acceptsEncodedRows() && needsOnlyFields();
+            if (writer.acceptsEncodedRows() && filter == RowExpr.TRUE) {
+                scope.rows().expectBytes(fileBytes);
+            }
             int stampBytes = scope.rows().stampBytes();
             Supplier<ToLongFunction<Fields>> preparers = () -> {
                 SessionInfo session = context.session();
@@ -128,19 +131,11 @@ record CopyFromPlan(
             };
             try (ReadAheadRecords input = new ReadAheadRecords(records, scope.workers(), preparers, context.memory())) {
                 records.readHeader();
-                long count = 0;
                 for (Fields record; (record = input.next()) != null; current = null) {
                     current = record;
                     context.cancellation().throwIfCancelled();
                     if (insert(record, writer)) {
                         scope.rows().checkUniqueKeys(); // Check each row, so that the error names its line.
-                    }
-                    if (++count == ReadAheadRecords.SERIAL_RECORDS
-                            && records.consumedChars() > 0
-                            && writer.acceptsEncodedRows()
-                            && filter == RowExpr.TRUE) {
-                        scope.rows()
-                                .expectInserts(table(), fileBytes / (records.consumedChars() / count + 1), fileBytes);
                     }
                 }
             } catch (TarnException e) {

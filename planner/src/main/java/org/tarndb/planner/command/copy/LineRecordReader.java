@@ -20,7 +20,6 @@ abstract class LineRecordReader extends RecordReader {
     private final char[] buffer = new char[8192];
     private int position;
     private int limit;
-    private long charsBeforeBuffer;
     private long line;
     private long nextLine = 1;
 
@@ -44,11 +43,6 @@ abstract class LineRecordReader extends RecordReader {
     @Override
     final long line() {
         return line;
-    }
-
-    @Override
-    final long consumedChars() {
-        return charsBeforeBuffer + position;
     }
 
     @Override
@@ -109,7 +103,6 @@ abstract class LineRecordReader extends RecordReader {
 
     final int peek() throws IOException {
         while (position == limit) {
-            charsBeforeBuffer += limit;
             position = 0;
             limit = input.read(buffer);
         }

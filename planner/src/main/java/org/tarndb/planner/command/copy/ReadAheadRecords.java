@@ -20,7 +20,7 @@ import org.tarndb.txn.memory.Reservation;
  */
 final class ReadAheadRecords implements AutoCloseable {
     /** These records are read on demand, so a small COPY starts no thread and never waits for later input. */
-    static final int SERIAL_RECORDS = 1000;
+    private static final int SERIAL_RECORDS = 1000;
 
     /** The size of the fields of one batch. */
     private static final int BATCH_BYTES = 256 << 10;

@@ -71,11 +71,6 @@ abstract class RecordReader {
     /** Returns the 1-based line on which the current record starts. */
     abstract long line();
 
-    /** Returns the number of characters that have been consumed, or 0 if the format has none. */
-    long consumedChars() {
-        return 0;
-    }
-
     /** Skips or verifies the header, if there is one. */
     final void readHeader() throws IOException {
         if (options.header == CopyOptions.Header.NONE) {
