@@ -9,7 +9,7 @@ import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.env.WorkerPool;
+import org.tarndb.storage.env.Workers;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.capture.Operation;
@@ -50,7 +50,7 @@ public final class StatementScope {
         return sandbox == null ? null : sandbox.gate();
     }
 
-    public WorkerPool workers() {
+    public Workers workers() {
         return statement.transaction().sorts().workers();
     }
 

@@ -188,7 +188,7 @@ final class CommandSession implements SessionControl {
                 session.migration().rules().requireNoWaitingWriter(transaction);
                 reportProgress(status);
             };
-            transaction.migrations().executeProvisional(sql, cancellation, settings, listener, attempt);
+            transaction.migrations().executeProvisional(sql, cancellation, limit(settings), listener, attempt);
             return true;
         });
     }
@@ -196,7 +196,7 @@ final class CommandSession implements SessionControl {
     @Override
     public @Nullable Job startJob(JobSettings settings, Consumer<StatementScope> ddl) {
         TransactionCall<Boolean, Optional<Job>> start = (transaction, sql, cancellation, attempt) ->
-                Optional.ofNullable(transaction.migrations().startJob(sql, cancellation, settings, attempt));
+                Optional.ofNullable(transaction.migrations().startJob(sql, cancellation, limit(settings), attempt));
         return write(true, ddl, start).orElse(null);
     }
 
@@ -212,6 +212,11 @@ final class CommandSession implements SessionControl {
     public Job startStatement(OnlineDml statement, TableDef table, JobSettings settings) {
         StatementJobDef.Request request = jobs().request(statement);
         return database().jobs().startStatement(table, request, settings, cancellation());
+    }
+
+    @Override
+    public JobSettings limit(JobSettings settings) {
+        return settings.withMaxWorkers(session.modes().maxWorkers());
     }
 
     @Override

@@ -619,6 +619,7 @@ final class SessionTransaction implements TransactionModes.State {
         transaction.state().setActivity(activity);
         attachMigration(transaction);
         transaction.state().owner().setLockTimeoutNanos(modes.lockTimeoutNanos());
+        transaction.state().setMaxWorkers(modes.maxWorkers());
         return transaction;
     }
 

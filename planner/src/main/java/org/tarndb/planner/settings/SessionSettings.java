@@ -333,6 +333,9 @@ public final class SessionSettings {
             Extension.Setting setting = SettingDefinitions.declared(name);
             storedValues.put(name, setting == null ? text : validate(name, text, setting.parser()));
             parallelism = name.contains("parallel") ? null : parallelism;
+            if (name.equals("max_parallel_workers_per_gather")) {
+                modes.setMaxWorkers(Integer.parseInt(value(name)));
+            }
         }
     }
 
@@ -342,7 +345,7 @@ public final class SessionSettings {
             String size = storedValues.get("min_parallel_table_scan_size");
             parallelism = new ParallelPolicy(
                     database.workers(),
-                    Integer.parseInt(storedValues.getOrDefault("max_parallel_workers_per_gather", "1024")),
+                    modes.maxWorkers(),
                     size == null
                             ? 8 << 20
                             : SettingSyntax.parseNumber(size, true, "0", "", "kB")

@@ -11,6 +11,7 @@ import org.tarndb.parser.ast.statement.ReindexAll;
 import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.parser.ast.statement.TransactionModeList.IsolationLevel;
 import org.tarndb.storage.env.Waits;
+import org.tarndb.storage.env.Workers;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.journal.Durability;
@@ -41,6 +42,7 @@ public final class TransactionModes {
     private final BiConsumer<ErrorCode, String> warnings;
     private ReadConsistency consistency = ReadConsistency.LINEARIZABLE;
     private long lockTimeoutNanos;
+    private int maxWorkers = Workers.ALL;
     private IsolationLevel sessionIsolation = IsolationLevel.READ_COMMITTED;
     private boolean sessionReadOnly;
     private Durability sessionDurability = Durability.DEFAULT;
@@ -77,6 +79,19 @@ public final class TransactionModes {
         transaction.setDurability(durability());
         clearNextModes();
         return transaction;
+    }
+
+    public int maxWorkers() {
+        return maxWorkers;
+    }
+
+    /** Sets the limit on the workers of one operation, for this and later transactions. */
+    void setMaxWorkers(int limit) {
+        Transaction open = state.open();
+        maxWorkers = limit;
+        if (open != null) {
+            open.state().setMaxWorkers(limit);
+        }
     }
 
     public LockWait lockWait() {

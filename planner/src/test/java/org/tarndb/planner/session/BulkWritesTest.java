@@ -154,6 +154,26 @@ class BulkWritesTest {
         assertTrue(error.getMessage().contains("(id)=(6000)"), error.getMessage());
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "COPY t FROM STDIN (FORMAT csv)",
+                "CREATE INDEX ON t (n)",
+                "CREATE INDEX ON t (n) ONLINE",
+                "ALTER TABLE t ADD UNIQUE (n) ONLINE",
+                "ALTER TABLE t ALTER n TYPE numeric ONLINE"
+            })
+    void obeysLimitOnWorkers(String sql) {
+        run(
+                "CREATE TABLE t (id int PRIMARY KEY, n int) WITH (engine = 'memory')",
+                "SET max_parallel_workers_per_gather = 0",
+                "INSERT INTO t SELECT -i, i FROM generate_series(1, 10000) i");
+        setInput(i -> i + "," + i);
+        processors.takeWorkerTurns();
+        run(sql);
+        assertEquals(0, processors.takeWorkerTurns());
+    }
+
     @Test
     void backfillReadsItsResultInParts() {
         run(

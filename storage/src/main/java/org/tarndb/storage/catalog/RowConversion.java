@@ -207,6 +207,11 @@ public final class RowConversion {
     @SuppressWarnings("ArrayRecordComponent") // equals() is not used.
     private record Converted(byte[] row, byte[] result) {}
 
+    private static final int CACHE_STRIPES = 32;
+
+    /** The references in one cache line, so that threads do not write to the same one. */
+    private static final int STRIPE_SLOTS = 16;
+
     private final List<Step> steps;
     private final boolean hasFills;
     private final TableDef target;
@@ -220,9 +225,8 @@ public final class RowConversion {
     /** The IDs of the columns that the steps and the checks read. Only rows with large values need them. */
     private volatile @Nullable Set<Integer> inputIds;
 
-    // Each task converts both versions of an updated row. A race only causes a miss.
-    private @Nullable Converted newest;
-    private @Nullable Converted older;
+    /** The two latest results of each thread, since each task converts both versions of a row. A race causes a miss. */
+    private final @Nullable Converted[] recent = new Converted[CACHE_STRIPES * STRIPE_SLOTS];
 
     /** @param checks the constraints of the target that rows are not known to satisfy */
     public RowConversion(List<Step> steps, TableDef target, List<CheckDef> checks, JobDef.Environment environment) {
@@ -343,8 +347,9 @@ public final class RowConversion {
         if (steps.isEmpty()) {
             return row;
         }
-        Converted first = newest;
-        Converted second = older;
+        int slot = (int) (Thread.currentThread().getId() % CACHE_STRIPES) * STRIPE_SLOTS;
+        Converted first = recent[slot];
+        Converted second = recent[slot + 1];
         if (first != null && first.row == row) {
             return first.result;
         }
@@ -358,8 +363,8 @@ public final class RowConversion {
         if (!target.filledIndexes().isEmpty()) {
             result = target.withIndexFills(result, storedLayout().fills(row));
         }
-        older = first;
-        newest = new Converted(row, result);
+        recent[slot + 1] = first;
+        recent[slot] = new Converted(row, result);
         return result;
     }
 

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The pool has at most one thread fewer than there are processors. Threads start on demand and end when idle. While
  * transactions commit, workers use only the processors that those leave free.
  */
-public final class WorkerPool implements AutoCloseable {
+public final class WorkerPool implements Workers, AutoCloseable {
     static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /** A pool without workers. */
@@ -64,7 +64,7 @@ public final class WorkerPool implements AutoCloseable {
         commits++;
     }
 
-    /** Creates a queue whose tasks run on the caller's thread and on at most {@code maxWorkers} others. */
+    @Override
     public <T extends @Nullable Object> Tasks<T> newTasks(int maxWorkers) {
         return new Tasks<>(maxWorkers);
     }

@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.env.WorkerPool;
+import org.tarndb.storage.env.Workers;
 import org.tarndb.storage.error.TarnException;
 
 /**
@@ -51,14 +52,14 @@ final class PrefixSort {
     }
 
     /** Sorts the buffer. The calling thread periodically runs the cancellation check, which can throw to abort the sort. */
-    static void sort(SortBuffer buffer, Runnable cancellationCheck, WorkerPool workers) {
+    static void sort(SortBuffer buffer, Runnable cancellationCheck, Workers workers) {
         int count = buffer.count();
         if (count <= 1) {
             return;
         }
-        try (WorkerPool.Tasks<Long> tasks =
-                count > 2 * TASK_ENTRIES && workers.size() > 0 ? workers.newTasks(Integer.MAX_VALUE) : null) {
-            PrefixSort sort = new PrefixSort(buffer, new long[count], cancellationCheck, tasks);
+        try (WorkerPool.Tasks<Long> tasks = count > 2 * TASK_ENTRIES ? workers.newTasks(Workers.ALL) : null) {
+            boolean hasWorkers = tasks != null && tasks.window() > 1;
+            PrefixSort sort = new PrefixSort(buffer, new long[count], cancellationCheck, hasWorkers ? tasks : null);
             try {
                 sort.sortFrom(buffer.commonLength(), 0, count, 0);
                 sort.awaitTasks(0);

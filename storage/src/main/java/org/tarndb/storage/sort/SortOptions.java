@@ -2,6 +2,7 @@ package org.tarndb.storage.sort;
 
 import java.util.function.LongConsumer;
 import org.tarndb.storage.env.WorkerPool;
+import org.tarndb.storage.env.Workers;
 
 /**
  * The settings of an {@link EntrySorter}.
@@ -13,7 +14,7 @@ import org.tarndb.storage.env.WorkerPool;
  * @param workers the threads that help to sort; they run neither callback
  */
 public record SortOptions(
-        long memoryBytes, SortFiles files, Runnable cancellationCheck, LongConsumer onSpill, WorkerPool workers) {
+        long memoryBytes, SortFiles files, Runnable cancellationCheck, LongConsumer onSpill, Workers workers) {
     public SortOptions {
         if (memoryBytes <= 0) {
             throw new IllegalArgumentException("memoryBytes must be positive: " + memoryBytes);

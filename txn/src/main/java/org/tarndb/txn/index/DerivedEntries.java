@@ -3,6 +3,7 @@ package org.tarndb.txn.index;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexEntries;
@@ -89,13 +90,17 @@ final class DerivedEntries {
         }
     }
 
-    /** Replaces the contents with further rows, of which it reads at most {@code maxRows} from the cursor. */
-    void fill(long maxRows) {
+    /**
+     * Replaces the contents with further rows, of which it reads at most {@code maxRows} from the cursor.
+     *
+     * @param isAbandoned ends the work early once nobody will read the result
+     */
+    void fill(long maxRows, BooleanSupplier isAbandoned) {
         byteCount = itemCount = rowCount = rowsTaken = item = valuesTaken = start = end = 0;
         otherWeight = 0;
         values.clear();
         try {
-            while (rowCount < maxRows && !isExhausted && weight() < MAX_WEIGHT) {
+            while (rowCount < maxRows && !isExhausted && weight() < MAX_WEIGHT && !isAbandoned.getAsBoolean()) {
                 if (nextInBatch == batchSize) {
                     batchSize = cursor.readSome(rowKeys, rows, 0, (int) Math.min(BATCH_ROWS, maxRows - rowCount));
                     nextInBatch = 0;

@@ -7,6 +7,7 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.env.WorkerPool;
+import org.tarndb.storage.env.Workers;
 import org.tarndb.storage.store.KeySplitter;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.tree.Cursor;
@@ -43,13 +44,14 @@ public final class EntryScan implements AutoCloseable {
     private long maxPending = 1;
 
     private @Nullable DerivedEntries current;
+    private volatile boolean isClosed;
 
     /** @param rowsAhead the number of rows that the caller expects to need without delay */
     EntryScan(DerivedEntries.Rules rules, SortedStore rows, KeyRange range, long rowsAhead, SortSpace space) {
         this.rules = rules;
         this.rows = rows;
 
-        this.tasks = space.workers().newTasks(rowsAhead < MIN_PARALLEL_ROWS ? 0 : Integer.MAX_VALUE);
+        this.tasks = space.workers().newTasks(rowsAhead < MIN_PARALLEL_ROWS ? 0 : Workers.ALL);
         long wantedBytes =
                 Math.min((long) tasks.window() * PART_BYTES, space.memory().limitBytes() / 16);
         this.memory = SortMemory.reserve(space.memory(), tasks.window() == 1 ? 0 : wantedBytes);
@@ -98,7 +100,7 @@ public final class EntryScan implements AutoCloseable {
     DerivedEntries next(long wantedRows) {
         while (current == null || current.available() == 0) {
             if (current != null && current.mayHaveMore()) {
-                current.fill(wantedRows);
+                current.fill(wantedRows, () -> false);
             } else if ((current = nextPart()) == null) {
                 return null;
             }
@@ -114,7 +116,7 @@ public final class EntryScan implements AutoCloseable {
             KeyRange part = parts.next();
             tasks.submit(() -> {
                 DerivedEntries entries = new DerivedEntries(rules, rows.uncachedCursor(part));
-                entries.fill(Long.MAX_VALUE);
+                entries.fill(Long.MAX_VALUE, () -> isClosed);
                 return entries;
             });
         }
@@ -129,6 +131,7 @@ public final class EntryScan implements AutoCloseable {
     /** Waits for the workers, which may still be reading runs. */
     @Override
     public void close() {
+        isClosed = true;
         tasks.close();
         memory.close();
     }

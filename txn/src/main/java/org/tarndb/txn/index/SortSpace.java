@@ -2,6 +2,7 @@ package org.tarndb.txn.index;
 
 import java.util.function.LongConsumer;
 import org.tarndb.storage.env.WorkerPool;
+import org.tarndb.storage.env.Workers;
 import org.tarndb.storage.journal.RecordSpool;
 import org.tarndb.storage.lsm.StoreManager;
 import org.tarndb.storage.sort.SortFiles;
@@ -13,7 +14,7 @@ import org.tarndb.txn.memory.MemoryAccount;
 import org.tarndb.txn.memory.SortMemory;
 
 /** The temporary files, the memory account and the workers that index sorts use. Thread-safe. */
-public record SortSpace(SortFiles files, MemoryAccount memory, StoreManager stores, WorkerPool workers) {
+public record SortSpace(SortFiles files, MemoryAccount memory, StoreManager stores, Workers workers) {
     private static final int HEAP_DIVISOR = 32;
 
     private static final long MIN_DEFAULT_BYTES = 16L << 20;
@@ -38,6 +39,11 @@ public record SortSpace(SortFiles files, MemoryAccount memory, StoreManager stor
     /** Creates a space without workers. */
     public SortSpace(SortFiles files, MemoryAccount memory, StoreManager stores) {
         this(files, memory, stores, WorkerPool.NONE);
+    }
+
+    /** Returns this space with a limit on the workers of each scan and sort. */
+    public SortSpace withMaxWorkers(int limit) {
+        return limit == Workers.ALL ? this : new SortSpace(files, memory, stores, workers.limitedTo(limit));
     }
 
     /** Returns the options for a sort in this space. */

@@ -4,6 +4,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.tarndb.storage.catalog.IndexOption;
+import org.tarndb.storage.env.Workers;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
@@ -13,19 +14,27 @@ import org.tarndb.storage.error.TarnException;
  * @param maxRowsPerSecond the maximum number of rows scanned in any one-second window, or 0 for no limit
  * @param memoryBytes the sort memory, or 0 for the database default
  * @param paused whether the job was paused with {@code ALTER JOB ... PAUSE}
+ * @param maxWorkers the limit on workers of the session that started the job
  */
-public record JobSettings(long maxRowsPerSecond, long memoryBytes, boolean paused) {
+public record JobSettings(long maxRowsPerSecond, long memoryBytes, boolean paused, int maxWorkers) {
     public static final JobSettings DEFAULT = new JobSettings(0, 0, false);
 
-    /** An internal option that the {@code WITH} clause does not accept. */
+    // Internal options that the WITH clause does not accept.
     private static final String PAUSED = "PAUSED";
+    private static final String WORKERS = "WORKERS";
+
+    /** Creates settings without a limit on workers. */
+    public JobSettings(long maxRowsPerSecond, long memoryBytes, boolean paused) {
+        this(maxRowsPerSecond, memoryBytes, paused, Workers.ALL);
+    }
 
     /** Parses index options that have already been validated. */
     static JobSettings of(Map<String, String> options) {
         return new JobSettings(
                 Long.parseLong(options.getOrDefault(IndexOption.MAX_ROWS_PER_SECOND.name(), "0")),
                 Long.parseLong(options.getOrDefault(IndexOption.MEMORY.name(), "0")),
-                options.containsKey(PAUSED));
+                options.containsKey(PAUSED),
+                Integer.parseInt(options.getOrDefault(WORKERS, String.valueOf(Workers.ALL))));
     }
 
     /** Returns the settings as index options, omitting defaults. */
@@ -40,6 +49,9 @@ public record JobSettings(long maxRowsPerSecond, long memoryBytes, boolean pause
         if (paused) {
             options.put(PAUSED, "TRUE");
         }
+        if (maxWorkers != Workers.ALL) {
+            options.put(WORKERS, String.valueOf(maxWorkers));
+        }
         return options;
     }
 
@@ -53,11 +65,15 @@ public record JobSettings(long maxRowsPerSecond, long memoryBytes, boolean pause
     }
 
     public JobSettings withMaxRowsPerSecond(long limit) {
-        return new JobSettings(limit, memoryBytes, paused);
+        return new JobSettings(limit, memoryBytes, paused, maxWorkers);
     }
 
     public JobSettings withMemoryBytes(long bytes) {
-        return new JobSettings(maxRowsPerSecond, bytes, paused);
+        return new JobSettings(maxRowsPerSecond, bytes, paused, maxWorkers);
+    }
+
+    public JobSettings withMaxWorkers(int limit) {
+        return new JobSettings(maxRowsPerSecond, memoryBytes, paused, limit);
     }
 
     /** Returns the stored options of a job after it has been paused. */
@@ -65,12 +81,12 @@ public record JobSettings(long maxRowsPerSecond, long memoryBytes, boolean pause
         return of(options).withPaused(true).toOptions();
     }
 
-    /** Returns the stored options of a job without its pause, which a {@code WITH} clause cannot express. */
+    /** Returns the stored options of a job without those that a {@code WITH} clause cannot express. */
     public static SortedMap<String, String> resume(Map<String, String> options) {
-        return of(options).withPaused(false).toOptions();
+        return of(options).withPaused(false).withMaxWorkers(Workers.ALL).toOptions();
     }
 
     public JobSettings withPaused(boolean isPaused) {
-        return new JobSettings(maxRowsPerSecond, memoryBytes, isPaused);
+        return new JobSettings(maxRowsPerSecond, memoryBytes, isPaused, maxWorkers);
     }
 }

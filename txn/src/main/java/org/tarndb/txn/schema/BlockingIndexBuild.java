@@ -62,7 +62,7 @@ final class BlockingIndexBuild {
         SortedStore loaded = rows == SortedStore.empty()
                 ? rows
                 : IndexLoader.entries(
-                        index, rows, own, true, transaction.context().sorts, sortBytes, statement::throwIfCancelled);
+                        index, rows, own, true, transaction.sorts(), sortBytes, statement::throwIfCancelled);
         statement.changeCatalog(change);
         if (!rows.isEmpty() || transaction.changes().builtIndexes().containsKey(def.id())) {
             transaction.setChanges(transaction.changes().withEntries(def.id(), loaded));

@@ -43,6 +43,7 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
     static final long LOCK_BYTES = 256;
 
     private final DatabaseContext context;
+    private SortSpace sorts;
     private final TransactionOwner owner;
     private IsolationLevel isolation;
     private final boolean readOnly;
@@ -90,6 +91,7 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
             DatabaseContext context, IsolationLevel isolation, boolean readOnly, RowEvaluator evaluator) {
         super(context.nextTransactionId());
         this.context = context;
+        this.sorts = context.sorts;
         this.owner = new TransactionOwner(this, context.env.clock().nanoTime());
         this.isolation = isolation;
         this.readOnly = readOnly;
@@ -207,7 +209,7 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
     public synchronized WriteSetIndexes writeSetIndexes() {
         if (writeSetIndexes == null) {
             writeSetIndexes = new WriteSetIndexes(
-                    context.sorts, this::throwIfStatementCancelled, () -> openIndexEvaluator(cancellation()));
+                    sorts, this::throwIfStatementCancelled, () -> openIndexEvaluator(cancellation()));
         }
         return writeSetIndexes;
     }
@@ -486,7 +488,12 @@ public final class TransactionState extends ActiveTransaction implements WriteSe
 
     @Override
     public SortSpace sorts() {
-        return context.sorts;
+        return sorts;
+    }
+
+    /** Limits the workers of later loads, index builds and their sorts. */
+    public void setMaxWorkers(int limit) {
+        sorts = context.sorts.withMaxWorkers(limit);
     }
 
     /** Returns the location for temporary files that are deleted when the running statement or the commit ends. */

@@ -10,6 +10,7 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.command.copy.RecordReader.Fields;
 import org.tarndb.storage.env.WorkerPool;
+import org.tarndb.storage.env.Workers;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.memory.QueryMemory;
 import org.tarndb.txn.memory.Reservation;
@@ -48,9 +49,9 @@ final class ReadAheadRecords implements AutoCloseable {
      *     heap size of its result.
      */
     ReadAheadRecords(
-            RecordReader reader, WorkerPool workers, Supplier<ToLongFunction<Fields>> preparers, QueryMemory memory) {
+            RecordReader reader, Workers workers, Supplier<ToLongFunction<Fields>> preparers, QueryMemory memory) {
         this.reader = reader;
-        this.tasks = workers.newTasks(Integer.MAX_VALUE);
+        this.tasks = workers.newTasks(Workers.ALL);
         this.preparers = preparers;
         this.memory = memory;
         this.reservation = memory.newReservation();

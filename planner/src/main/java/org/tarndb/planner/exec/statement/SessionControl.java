@@ -84,6 +84,9 @@ public interface SessionControl {
      */
     Job startDdl(TableDef table, String indexName, JobSettings settings);
 
+    /** Returns the settings of a job with the limit on workers of this session. */
+    JobSettings limit(JobSettings settings);
+
     /** Executes the statement again on a job's thread, in a new session with this one's user and settings. */
     Job launch(String name, RefreshJob job);
 
