@@ -111,7 +111,7 @@ class SecondStageTest {
     void hashesOnlyRowsThatCanMatchInAntiJoin() throws SQLException {
         assertWins(
                 "SELECT id FROM customer c WHERE region = 18 AND substr(email, 1, 1) = 'e'"
- + " AND NOT EXISTS (SELECT FROM sale s WHERE s.customer = c.id)",
+                        + " AND NOT EXISTS (SELECT FROM sale s WHERE s.customer = c.id)",
                 "(?s)HashJoin ANTI.*HashJoin SEMI on \\[sale.customer");
     }
 

@@ -248,7 +248,13 @@ final class JobWorker implements Runnable {
                 startScan(groups.size() - i + job.target().foreignKeyIds().size());
             }
             IndexBuilder builder = new IndexBuilder(
-                    pipeline, groups.get(i), progress, context.options(), context.sorts().withMaxWorkers(job.pacer().settings().maxWorkers()), env.clock(), job.pacer());
+                    pipeline,
+                    groups.get(i),
+                    progress,
+                    context.options(),
+                    context.sorts().withMaxWorkers(job.pacer().settings().maxWorkers()),
+                    env.clock(),
+                    job.pacer());
             for (IndexDef index : groups.get(i)) {
                 buildIndex(builder, index, indexes);
             }

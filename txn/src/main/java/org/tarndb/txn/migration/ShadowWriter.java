@@ -56,7 +56,8 @@ final class ShadowWriter {
         }
         try (Rows rows = open(into, lastKey -> WriteSet.EMPTY)) {
             if (before.rows().isEmpty()) {
-                EntryScan.forEachRow(after.rows(), transaction.sorts(), (key, row) -> rows.replace(after, key, null, row));
+                EntryScan.forEachRow(
+                        after.rows(), transaction.sorts(), (key, row) -> rows.replace(after, key, null, row));
             } else {
                 DiffCursor<byte[]> change = after.rows().changesSince(before.rows(), KeyRange.all(), cancellationCheck);
                 while (change.next()) {

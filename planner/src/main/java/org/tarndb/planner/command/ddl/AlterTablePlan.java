@@ -78,7 +78,10 @@ public final class AlterTablePlan extends DdlCommand {
         ConstraintSpecs specs = new ConstraintSpecs(table, names.catalog());
         if (builtKey() instanceof TableConstraint.Exclusion exclusion) {
             return CreateIndexPlan.start(
-                    session, table, specs.exclusion(exclusion, session).withOptions(session.limit(settings).toOptions()));
+                    session,
+                    table,
+                    specs.exclusion(exclusion, session)
+                            .withOptions(session.limit(settings).toOptions()));
         }
         if (builtKey() instanceof TableConstraint.ForeignKey key) { // After a retry, the name may denote another table.
             session.authorizer()
@@ -86,7 +89,10 @@ public final class AlterTablePlan extends DdlCommand {
         }
         Jobs jobs = session.database().jobs();
         return builtKey() instanceof TableConstraint.Unique unique
-                ? jobs.start(table, specs.unique(unique).withOptions(session.limit(settings).toOptions()), session.cancellation())
+                ? jobs.start(
+                        table,
+                        specs.unique(unique).withOptions(session.limit(settings).toOptions()),
+                        session.cancellation())
                 : jobs.startForeignKey(
                         table,
                         specs.foreignKey((TableConstraint.ForeignKey) Objects.requireNonNull(builtKey()), names),

@@ -242,7 +242,11 @@ public final class CreateIndexPlan extends DdlCommand {
     }
 
     private IndexSpec spec(TableDef table, ObjectName name, SessionControl session) {
-        return new IndexSpec(name.name(), shapeBuilder(table, session).shape(node), false, session.limit(settings).toOptions());
+        return new IndexSpec(
+                name.name(),
+                shapeBuilder(table, session).shape(node),
+                false,
+                session.limit(settings).toOptions());
     }
 
     static IndexShapeBuilder shapeBuilder(TableDef table, SessionControl session) {
