@@ -10,6 +10,7 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.command.copy.RecordReader.Fields;
 import org.tarndb.storage.env.WorkerPool;
+import org.tarndb.storage.env.Workers;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.memory.QueryMemory;
 import org.tarndb.txn.memory.Reservation;
@@ -20,7 +21,7 @@ import org.tarndb.txn.memory.Reservation;
  */
 final class ReadAheadRecords implements AutoCloseable {
     /** These records are read on demand, so a small COPY starts no thread and never waits for later input. */
-    static final int SERIAL_RECORDS = 1000;
+    private static final int SERIAL_RECORDS = 1000;
 
     /** The size of the fields of one batch. */
     private static final int BATCH_BYTES = 256 << 10;
@@ -48,9 +49,9 @@ final class ReadAheadRecords implements AutoCloseable {
      *     heap size of its result.
      */
     ReadAheadRecords(
-            RecordReader reader, WorkerPool workers, Supplier<ToLongFunction<Fields>> preparers, QueryMemory memory) {
+            RecordReader reader, Workers workers, Supplier<ToLongFunction<Fields>> preparers, QueryMemory memory) {
         this.reader = reader;
-        this.tasks = workers.newTasks(Integer.MAX_VALUE);
+        this.tasks = workers.newTasks(Workers.ALL);
         this.preparers = preparers;
         this.memory = memory;
         this.reservation = memory.newReservation();
