@@ -29,6 +29,7 @@ import org.tarndb.storage.env.Entropy;
 import org.tarndb.storage.env.WorkerPool;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.Speculation;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.tree.IdMap;
 import org.tarndb.storage.type.SqlType;
@@ -43,6 +44,9 @@ import org.tarndb.txn.view.TableView;
 
 /** The state of one execution of a plan, including its read snapshot, parameters and memory budget. Not thread-safe. */
 public final class ExecutionContext implements PooledContext {
+    /** The number of unreserved copies of a value that a worker may hold while it decodes or computes the value. */
+    private static final int COPIES_PER_VALUE = 4;
+
     private final ReadView view;
     private final Parameters parameters;
     private final Cancellation cancellation;
@@ -157,15 +161,8 @@ public final class ExecutionContext implements PooledContext {
                 SessionServices.class.getClassLoader(),
                 new Class<?>[] {SessionServices.class},
                 (proxy, method, arguments) -> {
-                    if (method.getName().equals("isSeeded")) {
-                        return false; // Workers draw no random numbers.
-                    }
-                    throw leaderRequired();
+                    throw Speculation.abandon();
                 });
-    }
-
-    private static IllegalStateException leaderRequired() {
-        return new IllegalStateException("a worker needs the statement's thread");
     }
 
     /** Returns the source of workers, or null if plans that open in this context must not use any. */
@@ -221,7 +218,7 @@ public final class ExecutionContext implements PooledContext {
         memory.setWorkerLimit(memoryLimitBytes);
         try (Profile own = bindings.profile == null ? null : bindings.profile.forWorker()) {
             bindings.profile = own;
-            task.run();
+            Speculation.run(memoryLimitBytes / COPIES_PER_VALUE, task);
         } finally {
             isDetached = false;
             memory.setWorkerLimit(0);
@@ -231,13 +228,13 @@ public final class ExecutionContext implements PooledContext {
     /** Leaves the current morsel to the statement's thread, which runs it after all earlier ones have ended. */
     public void requireTurn() {
         if (isDetached) {
-            throw leaderRequired();
+            throw Speculation.abandon();
         }
     }
 
     private ExecutionContext requireLeader() {
         if (isDetached || leader == null) {
-            throw leaderRequired();
+            throw Speculation.abandon();
         }
         return leader;
     }

@@ -11,6 +11,7 @@ import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.planner.vector.DoubleVector;
 import org.tarndb.planner.vector.LongVector;
+import org.tarndb.storage.error.Speculation;
 import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.ExtensionType;
@@ -94,6 +95,7 @@ public record CastExpr(Expr operand, SqlType type, boolean assignment) implement
                 }
                 int i = input.position(row);
                 Object value = values.get(i);
+                Speculation.checkValue(value);
                 Object converted = parser != null && value != null
                         ? parser.apply(value)
                         : assignment

@@ -12,6 +12,7 @@ import org.tarndb.planner.function.ScalarFunction;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.Speculation;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Numbers;
 import org.tarndb.storage.type.SqlType;
@@ -71,6 +72,7 @@ class FunctionEvaluator extends CompiledExpr {
             if (value == null && strict) {
                 return false;
             }
+            Speculation.checkValue(value); // It may be shared, like a parameter or a row of a join's table.
             arguments.set(i, value);
         }
         return true;

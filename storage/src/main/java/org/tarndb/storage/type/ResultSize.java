@@ -1,6 +1,7 @@
 package org.tarndb.storage.type;
 
 import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.Speculation;
 import org.tarndb.storage.error.TarnException;
 
 /** The size limit for computed values, which keeps one function call from exhausting the application's heap. */
@@ -20,6 +21,7 @@ public final class ResultSize {
             throw new TarnException(ErrorCode.LIMIT_EXCEEDED, "requested length too large")
                     .withDetail("The result needs a length of " + length + ", but the maximum is " + MAX + ".");
         }
+        Speculation.checkValueSize(length);
         return (int) length;
     }
 

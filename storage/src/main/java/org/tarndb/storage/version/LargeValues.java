@@ -10,6 +10,7 @@ import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.codec.LargeValue;
 import org.tarndb.storage.codec.RowLayout;
+import org.tarndb.storage.error.Speculation;
 import org.tarndb.storage.format.FileErrors;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.tree.IdMap;
@@ -77,6 +78,7 @@ public final class LargeValues {
 
     /** Returns a value with its bytes attached, or null if this version lacks it. */
     public @Nullable LargeValue find(LargeValue value) {
+        Speculation.checkValueSize(value.sizeBytes());
         return value.isAttached() ? value : value.attach(store(value.columnId()).get(value.key()));
     }
 

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.IndexEvaluator;
+import org.tarndb.storage.error.Speculation;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.store.DeadRanges;
 import org.tarndb.storage.store.SortedStore;
@@ -43,7 +44,11 @@ public final class WriteSetIndexes {
             LargeValues values,
             SortedStore entries,
             SortedStore uncomputable,
-            SortedStore late) {}
+            SortedStore late) {
+        boolean isFor(IndexEntries other) {
+            return index.layout() == other.layout() && index.hasSameKeys(other);
+        }
+    }
 
     /** The committed rows or index entries that a scan reads, and the changed rows that hide some of them. */
     record ScanState(SortedStore stored, SortedStore changes) {}
@@ -51,8 +56,8 @@ public final class WriteSetIndexes {
     @GuardedBy("this")
     private IdMap<DeadRanges<ScanState>> deadRanges = IdMap.empty();
 
-    @GuardedBy("lock")
-    private IdMap<Cached> cache = IdMap.empty();
+    /** Replaced under the lock. */
+    private volatile IdMap<Cached> cache = IdMap.empty();
 
     private final ReentrantLock lock = new ReentrantLock();
     private final SortSpace sorts;
@@ -94,12 +99,7 @@ public final class WriteSetIndexes {
 
     /** Returns whether the entries of an index have been computed, for any state of the write set. */
     boolean isIndexed(IndexDef index) {
-        lock.lock();
-        try {
-            return cache.get(index.id()) != null;
-        } finally {
-            lock.unlock();
-        }
+        return cache.get(index.id()) != null;
     }
 
     /** Returns the ranges of a table or an index in which the write set hides all committed rows. */
@@ -113,13 +113,15 @@ public final class WriteSetIndexes {
     }
 
     private Cached cached(IndexEntries index, SortedStore changes, LargeValues values) {
+        Cached known = cache.get(index.index().id());
+        if (known != null && known.changes == changes && known.isFor(index)) {
+            return known;
+        }
+        Speculation.forbid(); // Computing entries can spill, and call the application's functions.
         lock.lock();
         try (IndexEvaluator evaluator = index.fillId() == 0 || evaluators == null ? null : evaluators.get()) {
             Cached cached = cache.get(index.index().id());
-            if (cached == null
-                    || cached.index.layout() != index.layout()
-                    || !cached.index.hasSameKeys(index)
-                    || changes.size() < cached.changes.size() / 2) {
+            if (cached == null || !cached.isFor(index) || changes.size() < cached.changes.size() / 2) {
                 SortedStore none = SortedStore.empty();
                 cached = new Cached(index, none, values, none, none, none);
             }

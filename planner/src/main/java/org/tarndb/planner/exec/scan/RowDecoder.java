@@ -2,6 +2,7 @@ package org.tarndb.planner.exec.scan;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.BooleanVector;
@@ -15,6 +16,7 @@ import org.tarndb.storage.codec.ColumnRanges;
 import org.tarndb.storage.codec.LargeValue;
 import org.tarndb.storage.codec.RowLayout;
 import org.tarndb.storage.codec.RowReader;
+import org.tarndb.storage.error.Speculation;
 import org.tarndb.storage.run.RowBatch;
 import org.tarndb.storage.type.Numbers;
 import org.tarndb.storage.type.SqlType;
@@ -105,7 +107,8 @@ final class RowDecoder implements ScanDecoder {
     public ColumnVector decode(int output, Batch selected, byte[][] keys, byte[][] rows) {
         int column = columns.get(output);
         if (column < 0) {
-            return decodePseudocolumn(column, selected, column == TableColumns.KEY ? keys : rows);
+            byte[][] encoded = column == TableColumns.KEY ? keys : rows;
+            return decodePseudocolumn(column, selected, reader, position -> encoded[position]);
         }
         SqlType type = layout.type(column);
         // Rows of older schemas may store the column differently.
@@ -121,15 +124,16 @@ final class RowDecoder implements ScanDecoder {
     }
 
     /** Returns the encoded keys or rows. A presence column is NULL where the column that it tests is. */
-    private ColumnVector decodePseudocolumn(int column, Batch selected, byte[][] encoded) {
+    static ColumnVector decodePseudocolumn(int column, Batch selected, RowReader reader, IntFunction<byte[]> source) {
         ObjectVector destination = new ObjectVector(selected.positions());
         int tested = TableColumns.ordinalOfPresence(column);
         for (int n = 0; n < selected.size(); n++) {
             int i = selected.position(n);
-            if (tested >= 0 && reader.isNull(encoded[i], tested)) {
+            byte[] encoded = source.apply(i);
+            if (tested >= 0 && reader.isNull(encoded, tested)) {
                 destination.setNull(i);
             } else {
-                destination.values()[i] = encoded[i];
+                destination.values()[i] = encoded;
             }
         }
         return destination;
@@ -198,6 +202,7 @@ final class RowDecoder implements ScanDecoder {
         ObjectVector destination = new ObjectVector(selected.positions());
         for (int n = 0; n < selected.size(); n++) {
             int i = selected.position(n);
+            Speculation.checkValueSize(rows[i].length);
             if (readsLargeValues) {
                 destination.set(i, largeValues.get(layout, rows[i], column));
                 continue;
