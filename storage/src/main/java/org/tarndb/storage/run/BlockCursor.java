@@ -1,5 +1,6 @@
 package org.tarndb.storage.run;
 
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.codec.ColumnRanges;
 import org.tarndb.storage.tree.Cursor;
@@ -19,4 +20,7 @@ public interface BlockCursor extends Cursor<byte[]> {
 
     /** Returns whether the cursor may have omitted rows. */
     boolean hasSkipped();
+
+    /** Counts the loaded blocks in a total for all cursors of one scan, which decides when they stop filling the cache. */
+    void shareCacheBudget(AtomicLong scanBytes);
 }

@@ -3,6 +3,7 @@ package org.tarndb.storage.run;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.codec.ColumnRanges;
 import org.tarndb.storage.tree.KeyRange;
@@ -34,7 +35,7 @@ public final class RunCursor implements BlockCursor {
     private final boolean descending;
     private final boolean useCache;
     private final byte[] tombstone;
-    private long loadedBytes;
+    private AtomicLong loadedBytes = new AtomicLong();
     private @Nullable ReadAhead readAhead;
 
     private int runNumber;
@@ -150,6 +151,11 @@ public final class RunCursor implements BlockCursor {
     public void skipOutside(ColumnRanges ranges, byte @Nullable [] olderLastKey) {
         wanted = ranges;
         hidesUpTo = olderLastKey;
+    }
+
+    @Override
+    public void shareCacheBudget(AtomicLong scanBytes) {
+        loadedBytes = scanBytes;
     }
 
     @Override
@@ -335,7 +341,9 @@ public final class RunCursor implements BlockCursor {
             entered = run.data(parent, number, fillsCache(run), readAhead);
         }
         blockNumber = number;
-        loadedBytes += cached ? 0 : entered.heapBytes();
+        if (!cached) {
+            loadedBytes.addAndGet(entered.heapBytes());
+        }
         setWindow(entered);
     }
 
@@ -368,7 +376,7 @@ public final class RunCursor implements BlockCursor {
     }
 
     private boolean fillsCache(Run run) {
-        return loadedBytes < run.directory.cache.capacityBytes() / CACHE_SHARE_DIVISOR;
+        return loadedBytes.get() < run.directory.cache.capacityBytes() / CACHE_SHARE_DIVISOR;
     }
 
     private void setWindow(DataBlock entered) {

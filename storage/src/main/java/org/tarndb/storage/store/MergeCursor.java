@@ -3,6 +3,7 @@ package org.tarndb.storage.store;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.codec.ColumnRanges;
 import org.tarndb.storage.error.TarnException;
@@ -198,6 +199,15 @@ final class MergeCursor implements BlockCursor, DeadRanges.Scan<Representation> 
         for (int i = cursors.size() - 1; i >= 0 && cursors.get(i) instanceof RunCursor run; i--) {
             run.skipOutside(ranges, olderLastKey);
             olderLastKey = Arrays.compareUnsigned(run.lastKey(), olderLastKey) > 0 ? run.lastKey() : olderLastKey;
+        }
+    }
+
+    @Override
+    public void shareCacheBudget(AtomicLong scanBytes) {
+        for (Cursor<byte[]> cursor : cursors) {
+            if (cursor instanceof BlockCursor blocks) {
+                blocks.shareCacheBudget(scanBytes);
+            }
         }
     }
 

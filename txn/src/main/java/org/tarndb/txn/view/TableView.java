@@ -62,6 +62,11 @@ public interface TableView {
         return List.of(range);
     }
 
+    /** Returns a view for the parts of one scan. Its cursors together fill no more of the cache than a single one. */
+    default TableView forParts() {
+        return this;
+    }
+
     /** Returns the exact row count. Costs one lookup for each row that the transaction has changed. */
     long count();
 

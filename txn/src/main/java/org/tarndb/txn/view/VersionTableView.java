@@ -3,6 +3,7 @@ package org.tarndb.txn.view;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexDef;
@@ -34,6 +35,9 @@ final class VersionTableView implements TableView {
     private final WriteSetIndexes.Source source;
     private final boolean isOverwritten;
 
+    /** The bytes that all cursors have loaded if this view is {@linkplain #forParts for one scan}, or else null. */
+    private final @Nullable AtomicLong scanBytes;
+
     VersionTableView(
             TableDef table,
             TableVersion version,
@@ -45,6 +49,28 @@ final class VersionTableView implements TableView {
         this.version = version;
         this.writes = writeSet.writesOf(table.id());
         this.source = source;
+        this.scanBytes = null;
+    }
+
+    private VersionTableView(VersionTableView view) {
+        this.isOverwritten = view.isOverwritten;
+        this.table = view.table;
+        this.version = view.version;
+        this.writes = view.writes;
+        this.source = view.source;
+        this.scanBytes = new AtomicLong();
+    }
+
+    @Override
+    public TableView forParts() {
+        return new VersionTableView(this);
+    }
+
+    private Cursor<byte[]> budgeted(Cursor<byte[]> cursor) {
+        if (scanBytes != null && cursor instanceof BlockCursor blocks) {
+            blocks.shareCacheBudget(scanBytes);
+        }
+        return cursor;
     }
 
     @Override
@@ -67,10 +93,10 @@ final class VersionTableView implements TableView {
     public RowCursor scan(KeyRange range, boolean descending) {
         Cursor<byte[]> rows = isOverwritten && range.from() == null && range.to() == null
                 ? version.rows().uncachedCursor(range, descending)
-                : version.rows().cursor(range, descending);
+                : budgeted(version.rows().cursor(range, descending));
         return writes.isEmpty()
                 ? new PlainRowCursor(rows)
-                : new MergingRowCursor(rows, writes.cursor(range, descending), descending);
+                : new MergingRowCursor(rows, budgeted(writes.cursor(range, descending)), descending);
     }
 
     /** Returns whether the transaction has written or deleted the row. */
@@ -188,7 +214,7 @@ final class VersionTableView implements TableView {
         byte[] key = entries.hasRuns() && !descending ? range.asPrefix() : null;
         return key != null && table.indexCodec(index).isComplete(key)
                 ? entries.lookup(key)
-                : entries.cursor(range, descending);
+                : budgeted(entries.cursor(range, descending));
     }
 
     private SortedStore activeEntries(IndexDef index) {

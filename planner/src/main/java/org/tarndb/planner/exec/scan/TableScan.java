@@ -118,7 +118,7 @@ public record TableScan(
         }
         ScanOperator scan = scan(context, view, keys, ranges, true);
         if (order.isPlain() && order.groupParts() == 0 && !ranges.isEmpty()) {
-            scan.setSplitter(rows -> split(view, keys, ranges, rows));
+            scan.setSplitter(rows -> split(view.forParts(), keys, ranges, rows));
         }
         return scan;
     }
