@@ -1,8 +1,8 @@
 package org.tarndb.txn.activity;
 
 import java.time.Instant;
-import java.util.Arrays;
-import java.util.List;
+import java.util.IdentityHashMap;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexDef;
@@ -39,6 +39,9 @@ public final class SessionActivity {
     /** By table ID. An entry is outdated unless it has the current {@link #transactionNumber}. */
     private IdMap<OwnCounts> own = IdMap.empty();
 
+    /** The counts of a part, whose work may yet be discarded and repeated. Null for a session. */
+    private @Nullable Map<Counters, long[]> collected;
+
     private int ownSize;
     private long transactionNumber;
 
@@ -46,20 +49,20 @@ public final class SessionActivity {
         this.database = database;
     }
 
-    /** Creates a recorder for another thread that works for the current statement. */
+    /** Creates a recorder for another thread that works for the current statement. It only collects its counts. */
     public SessionActivity newPart() {
         SessionActivity part = new SessionActivity(database);
-        part.countsOwn = countsOwn;
+        part.collected = new IdentityHashMap<>();
         return part;
     }
 
-    /** Adds the counts of a finished {@linkplain #newPart part} to those of the current transaction. */
+    /** Records the counts of a finished {@linkplain #newPart part}. */
     public void addPart(SessionActivity part) {
-        for (long tableId : countsOwn ? part.own.ids() : List.<Long>of()) {
-            long[] added = Objects.requireNonNull(part.own.get(tableId)).values;
-            long[] values = ownCounts(tableId).values;
-            Arrays.setAll(values, i -> values[i] + added[i]);
-        }
+        Objects.requireNonNull(part.collected).forEach((counters, amounts) -> {
+            for (Counter counter : Counter.values()) {
+                add(counters, counter, counter.ordinal() < amounts.length ? amounts[counter.ordinal()] : 0);
+            }
+        });
     }
 
     /** Notes the start of a statement, which is also the start of a transaction unless one is open. */
@@ -144,6 +147,10 @@ public final class SessionActivity {
 
     private void add(Counters counters, Counter counter, long amount) {
         if (amount == 0) {
+            return;
+        }
+        if (collected != null) {
+            collected.computeIfAbsent(counters, unused -> new long[Counter.PER_RELATION])[counter.ordinal()] += amount;
             return;
         }
         counters.add(counter, amount);
