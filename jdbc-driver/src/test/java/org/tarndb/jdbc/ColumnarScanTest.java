@@ -214,6 +214,9 @@ class ColumnarScanTest {
         assertEquals(
                 List.of("|t|"),
                 run("SELECT seq_tup_read BETWEEN 1000 AND 4000 FROM pg_stat_user_tables WHERE relname = 'events'"));
+        assertTrue(run("EXPLAIN ANALYZE SELECT count(*) FROM events JOIN holidays USING (at)")
+                .toString()
+                .contains(" skipped="));
     }
 
     @Test

@@ -116,6 +116,12 @@ public final class Profile implements AutoCloseable {
                 return batch;
             }
 
+            /** Passes on only the range, so that the row counts lack no rows but those of skipped blocks. */
+            @Override
+            public void offerFilter(int column, RuntimeFilter filter) {
+                operator.offerFilter(column, filter.rangeOnly());
+            }
+
             @Override
             public @Nullable List<Morsel> split(long rows) {
                 return Morsel.above(

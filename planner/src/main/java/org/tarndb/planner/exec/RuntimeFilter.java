@@ -20,6 +20,21 @@ public interface RuntimeFilter {
         return null;
     }
 
+    /** Returns a filter with the same range that rejects no single row. */
+    default RuntimeFilter rangeOnly() {
+        return new RuntimeFilter() {
+            @Override
+            public Batch apply(Batch rows, ColumnVector column) {
+                return rows;
+            }
+
+            @Override
+            public @Nullable ValueRange range() {
+                return RuntimeFilter.this.range();
+            }
+        };
+    }
+
     /** A filter that an operator has been offered for one of its columns. */
     record Offer(int column, RuntimeFilter filter) {
         /** Returns the rows that pass all filters. */
