@@ -3,7 +3,6 @@ package org.tarndb.storage.codec;
 import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.storage.format.BigEndian;
 
 /** A reusable encoder for the {@link ColumnGroup} of one schema, and for its {@link ColumnRanges}. Not thread-safe. */
 public final class ColumnGroupWriter {
@@ -134,7 +133,7 @@ public final class ColumnGroupWriter {
         long high = Long.MIN_VALUE;
         for (int i = 0; i < size; i++) {
             if (!hasNulls || !format.isNull(rows[i], column)) {
-                long value = getNumber(rows[i], offset, width);
+                long value = RowFormat.getNumber(rows[i], offset, width);
                 numbers[i] = value;
                 low = Math.min(low, value);
                 high = Math.max(high, value);
@@ -150,15 +149,6 @@ public final class ColumnGroupWriter {
             numbers[i] = format.isNull(rows[i], column) ? low : numbers[i];
         }
         PackedInts.write(numbers, size, low, high, out);
-    }
-
-    private static long getNumber(byte[] row, int offset, int width) {
-        if (width == Long.BYTES) {
-            return (long) RowFormat.LONG.get(row, offset);
-        }
-        return width == Integer.BYTES
-                ? (int) RowFormat.INT.get(row, offset)
-                : width == Short.BYTES ? BigEndian.getShort(row, offset) : row[offset];
     }
 
     private void addStrings(RowFormat format, int column, boolean hasStates) {

@@ -142,8 +142,13 @@ final class RowFormat implements RowReader {
 
     @Override
     public long getLong(byte[] row, int column) {
-        int offset = positions[column];
-        return switch (widths[column]) {
+        return getNumber(row, positions[column], widths[column]);
+    }
+
+    /** Reads a signed integer of 1, 2, 4 or 8 bytes. */
+    static long getNumber(byte[] row, int offset, int width) {
+        return switch (width) {
+            case Byte.BYTES -> row[offset];
             case Short.BYTES -> BigEndian.getShort(row, offset);
             case Integer.BYTES -> (int) INT.get(row, offset);
             default -> (long) LONG.get(row, offset);

@@ -123,7 +123,7 @@ final class GroupTable implements AutoCloseable {
         int before = keys.size();
         int row = 0;
         while (row < keyRows.size() && (overflow == null || isBounded)) {
-            // Partitions lose the order, which matters only in a chunk of one keyRows.
+            // Partitions lose the order, which matters only in a chunk of one key.
             if (!isBounded
                     && memory.isExhausted()
                     && (before > 0 || plan.presorted().isEmpty())) {

@@ -50,7 +50,8 @@ final class ColumnDecoder {
     /** Decodes a column, numbered as in {@link TableColumns}, for the selected rows. */
     ColumnVector decode(int column, Batch selected) {
         if (column < 0) {
-            return decodePseudocolumn(column, selected);
+            return RowDecoder.decodePseudocolumn(
+                    column, selected, layout, column == TableColumns.KEY ? rows::key : rows::row);
         }
         SqlType type = layout.type(column);
         if (isUnscaled(type)) {
@@ -72,17 +73,6 @@ final class ColumnDecoder {
             found |= unscaled[selected.position(n)] == Numbers.UNSCALED_NAN;
         }
         return found;
-    }
-
-    private ColumnVector decodePseudocolumn(int column, Batch selected) {
-        ObjectVector target = new ObjectVector(selected.positions());
-        int tested = TableColumns.ordinalOfPresence(column);
-        for (int n = 0; n < selected.size() && column != TableColumns.UNUSED; n++) {
-            int position = selected.position(n);
-            byte[] encoded = column == TableColumns.KEY ? rows.key(position) : rows.row(position);
-            target.set(position, tested >= 0 && layout.isNull(encoded, tested) ? null : encoded);
-        }
-        return target;
     }
 
     private <V extends ColumnVector> V fill(V target, int column, Batch selected) {
