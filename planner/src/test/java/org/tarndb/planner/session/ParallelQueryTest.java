@@ -5,11 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.sun.management.ThreadMXBean;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.regex.Pattern;
@@ -88,7 +92,9 @@ class ParallelQueryTest {
                 scheduler,
                 random::nextLong,
                 processors);
-        DatabaseOptions options = DatabaseOptions.defaults().withMemoryLimitBytes(memoryLimitBytes);
+        DatabaseOptions defaults = DatabaseOptions.defaults();
+        DatabaseOptions options = defaults.withMemoryLimitBytes(memoryLimitBytes)
+                .withStorage(defaults.storage().withCacheBytes(1 << 20));
         database = onDisk
                 ? new InMemoryDatabase(Database.open(Path.of("/db"), env, options), SqlEngine.PlanningPath.SIMPLE_FIRST)
                 : new InMemoryDatabase(env, options);
@@ -257,6 +263,76 @@ class ParallelQueryTest {
         assertTrue(usesWorkers(client, queries.get(0)));
         assertTrue(client.text("EXPLAIN ANALYZE " + queries.get(1)).matches(".*workers=[1-9].*spilled=[1-9].*"));
         assertEquals(0, queryBytes());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "SELECT sum(length(doc)) FROM docs",
+                "SELECT sum(length(repeat(s, size))) FROM docs",
+                "SELECT sum(length(upper(CASE WHEN size > 1 THEN (SELECT max(doc) FROM docs) END))) FROM docs",
+                "SELECT sum(length((CASE WHEN size > 1 THEN (SELECT max(doc) FROM docs) END)::bytea)) FROM docs"
+            })
+    void leavesLargeValuesToTheSession(String query) {
+        int size = 2_000_000;
+        Client client = open(true, 24 << 20);
+        client.run("CREATE TABLE docs (id int PRIMARY KEY, size int, s text, doc text)");
+        client.run("INSERT INTO docs SELECT i, CASE WHEN i % 100 = 0 THEN " + size
+                + " ELSE 1 END, 'x' FROM generate_series(1, 800) i");
+        for (int id = 100; id <= 800; id += 100) {
+            client.run("UPDATE docs SET doc = repeat(s, size) WHERE id = " + id);
+        }
+        client.run("CHECKPOINT");
+        String expected = client.text(query);
+        client.run("SET debug_parallel_query = on");
+        assertWorkersAllocateLessThan(size, () -> assertEquals(expected, client.text(query)));
+    }
+
+    @Test
+    void leavesIndexingOwnWritesToTheSession() {
+        Client client = openForced();
+        client.run("CREATE INDEX ON d (md5(repeat(name, 5000)))");
+        client.run("BEGIN");
+        client.run("INSERT INTO d SELECT i, i, 'v' || i FROM generate_series(41, 800) i");
+        String query = "SELECT sum(CASE WHEN id % 100 = 99 AND id > 100 THEN"
+                + " (SELECT count(*) FROM d b WHERE md5(repeat(b.name, 5000)) = a.name || a.id) END) FROM d a";
+        assertWorkersAllocateLessThan(8 << 20, () -> assertEquals("[[0]]", client.text(query)));
+    }
+
+    private void assertWorkersAllocateLessThan(long bytes, Runnable query) {
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        Map<Long, Long> allocatedBefore = new HashMap<>();
+        onSchedule =
+                () -> allocatedBefore.computeIfAbsent(Thread.currentThread().getId(), threads::getThreadAllocatedBytes);
+        query.run();
+        onSchedule = () -> {};
+        allocatedBefore.remove(Thread.currentThread().getId());
+        assertFalse(allocatedBefore.isEmpty());
+        allocatedBefore.forEach((id, before) -> assertTrue(threads.getThreadAllocatedBytes(id) - before < bytes));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 15})
+    void morselsKeepTheWorkingSetInTheCache(int workers) {
+        Client client = open(true, 256 << 20);
+        client.run("CREATE TABLE big AS SELECT i, sha512(i::text::bytea) s FROM generate_series(1, 24000) i");
+        client.run("CHECKPOINT");
+        client.run("SET debug_parallel_query = on");
+        client.run("SET max_parallel_workers_per_gather = " + workers);
+        client.run("SELECT max(s) FROM t");
+        client.run("SELECT sum(i) FROM big");
+        String plan = client.text("EXPLAIN ANALYZE SELECT max(s) FROM t");
+        assertTrue(plan.contains(" read=0"), plan);
+    }
+
+    @Test
+    void countsNoRowsOfDiscardedTasks() {
+        Client client = openForced();
+        String count = "SELECT seq_tup_read FROM pg_stat_user_tables WHERE relname = 't'";
+        long before = (Long) Objects.requireNonNull(client.rows(count).get(0).get(0));
+        // The workers of the last morsels read their rows, and then miss the result of the subquery.
+        client.run("SELECT CASE WHEN id > 1500 THEN (SELECT max(k) FROM d) END FROM t");
+        assertEquals("[[" + (before + 3000) + "]]", client.text(count));
     }
 
     @Test
