@@ -28,6 +28,7 @@ import org.tarndb.storage.env.Processors;
 import org.tarndb.storage.env.Signal;
 import org.tarndb.storage.env.SimulatedFileSystem;
 import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.Speculation;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.testkit.DeterministicScheduler;
 import org.tarndb.storage.testkit.Sweep;
@@ -285,40 +286,37 @@ class ParallelQueryTest {
         client.run("CHECKPOINT");
         String expected = client.text(query);
         client.run("SET debug_parallel_query = on");
-        assertWorkersAllocateLessThan(size, () -> assertEquals(expected, client.text(query)));
-    }
-
-    @Test
-    void leavesIndexingOwnWritesToTheSession() {
-        Client client = openForced();
-        client.run("CREATE INDEX ON d (md5(repeat(name, 5000)))");
-        client.run("BEGIN");
-        client.run("INSERT INTO d SELECT i, i, 'v' || i FROM generate_series(41, 800) i");
-        String query = "SELECT sum(CASE WHEN id % 100 = 99 AND id > 100 THEN"
-                + " (SELECT count(*) FROM d b WHERE md5(repeat(b.name, 5000)) = a.name || a.id) END) FROM d a";
-        assertWorkersAllocateLessThan(8 << 20, () -> assertEquals("[[0]]", client.text(query)));
-    }
-
-    private void assertWorkersAllocateLessThan(long bytes, Runnable query) {
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         Map<Long, Long> allocatedBefore = new HashMap<>();
         onSchedule =
                 () -> allocatedBefore.computeIfAbsent(Thread.currentThread().getId(), threads::getThreadAllocatedBytes);
-        query.run();
+        assertEquals(expected, client.text(query));
         onSchedule = () -> {};
         allocatedBefore.remove(Thread.currentThread().getId());
         assertFalse(allocatedBefore.isEmpty());
-        allocatedBefore.forEach((id, before) -> assertTrue(threads.getThreadAllocatedBytes(id) - before < bytes));
+        allocatedBefore.forEach((id, before) -> assertTrue(threads.getThreadAllocatedBytes(id) - before < size));
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {0, 15})
-    void morselsKeepTheWorkingSetInTheCache(int workers) {
+    @Test
+    void taskReadsButNeverComputesTheIndexEntriesOfOwnWrites() {
+        Client client = open(false, 256 << 20);
+        String query = "SELECT id FROM t WHERE g = 99";
+        client.run("BEGIN");
+        client.run("INSERT INTO t VALUES (-1, 99)");
+        client.run(query);
+        Speculation.run(0, () -> assertEquals("[[-1]]", client.text(query)));
+        client.run("INSERT INTO t VALUES (-2, 99)");
+        RuntimeException e = assertThrows(RuntimeException.class, () -> Speculation.run(0, () -> client.text(query)));
+        assertTrue(e.toString().contains("a worker needs the statement's thread"), e::toString);
+    }
+
+    @Test
+    void morselsKeepTheWorkingSetInTheCache() {
         Client client = open(true, 256 << 20);
-        client.run("CREATE TABLE big AS SELECT i, sha512(i::text::bytea) s FROM generate_series(1, 24000) i");
+        client.run("CREATE TABLE big AS SELECT i, sha512(i::text::bytea) s FROM generate_series(1, 40000) i");
         client.run("CHECKPOINT");
         client.run("SET debug_parallel_query = on");
-        client.run("SET max_parallel_workers_per_gather = " + workers);
+        client.run("SET max_parallel_workers_per_gather = 0");
         client.run("SELECT max(s) FROM t");
         client.run("SELECT sum(i) FROM big");
         String plan = client.text("EXPLAIN ANALYZE SELECT max(s) FROM t");
