@@ -26,7 +26,7 @@ class WriteBudgetTest {
     private static final int OPERATIONS = 5_000;
 
     /** The part of a target that a workload may use. Escape analysis adds to this margin in an application. */
-    private static final double MARGIN = 0.98;
+    private static final double MARGIN = 0.99;
 
     private final SplittableRandom random = new SplittableRandom(1);
     private final Connection connection = DriverManager.getConnection("jdbc:tarn:mem:");

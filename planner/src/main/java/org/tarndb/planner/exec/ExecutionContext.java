@@ -215,13 +215,14 @@ public final class ExecutionContext implements PooledContext {
      */
     void runDetached(long memoryLimitBytes, Runnable task) {
         isDetached = true;
-        memory.setWorkerLimit(memoryLimitBytes);
+        QueryMemory.Part part = (QueryMemory.Part) memory;
+        part.setWorkerLimit(memoryLimitBytes);
         try (Profile own = bindings.profile == null ? null : bindings.profile.forWorker()) {
             bindings.profile = own;
             Speculation.run(memoryLimitBytes / COPIES_PER_VALUE, task);
         } finally {
             isDetached = false;
-            memory.setWorkerLimit(0);
+            part.setWorkerLimit(0);
         }
     }
 

@@ -166,17 +166,17 @@ public final class Batch {
     public int @Nullable [] firstEqualPositions(int[] indexes) {
         int combinations = 1;
         for (int index : indexes) {
-            combinations *= columns[index] instanceof ObjectVector vector ? vector.codeCount : 0;
+            combinations *=
+                    columns[index] instanceof ObjectVector vector && vector.codes != null ? vector.codes.count() : 0;
             if (combinations == 0 || combinations > size / 2) {
                 return null;
             }
         }
         int[] result = new int[positions];
         for (int index : indexes) {
-            ObjectVector vector = (ObjectVector) columns[index];
-            byte[] codes = Objects.requireNonNull(vector.codes);
+            ObjectVector.Codes codes = Objects.requireNonNull(((ObjectVector) columns[index]).codes);
             for (int position = 0; position < positions; position++) {
-                result[position] = result[position] * vector.codeCount + codes[position];
+                result[position] = result[position] * codes.count() + codes.values()[position];
             }
         }
         int[] firsts = new int[combinations];

@@ -9,10 +9,12 @@ import org.tarndb.storage.type.Representation;
 public final class ObjectVector extends ColumnVector {
     private final @Nullable Object[] values;
 
-    /** For each position, a number below {@link #codeCount}, or null if the vector has no codes. */
-    byte @Nullable [] codes;
+    /** For each position, a number below a count. */
+    @SuppressWarnings("ArrayRecordComponent") // equals() is not used.
+    record Codes(byte[] values, int count) {}
 
-    int codeCount;
+    @Nullable
+    Codes codes;
 
     public ObjectVector(int capacity) {
         super(capacity);
@@ -29,8 +31,7 @@ public final class ObjectVector extends ColumnVector {
      * have indistinguishable values, unless they are not selected.
      */
     public void setCodes(byte[] newCodes, int count) {
-        codes = newCodes;
-        codeCount = count;
+        codes = new Codes(newCodes, count);
     }
 
     @Override
