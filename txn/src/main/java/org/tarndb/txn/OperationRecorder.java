@@ -103,7 +103,6 @@ final class OperationRecorder {
             IndexEntries index = table.entries().get(i);
             if (index.index().unique()
                     && !index.isTask()
-                    && !index.index().deferral().isDeferrable()
                     && !index.keepsEntries(oldRow, row)
                     && writer.uniqueChecks().isStillHeld(index, key, row, start.writesOf(table.id()))) {
                 return true;

@@ -1,14 +1,19 @@
 package org.tarndb.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.tarndb.server.TestServer.assertState;
 
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.UUID;
 import java.util.regex.Pattern;
+import java.util.zip.CRC32C;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -278,6 +283,111 @@ class ChangeStreamTest {
         assertStream("B; I r N(b,11); C; B; D r K(,11); C", "INSERT INTO r VALUES ('b', 11)", "TRUNCATE r2");
         assertStream("B; D r K(,1); C", "ALTER TABLE r DETACH PARTITION t");
         assertStream("B; T r; C", "TRUNCATE r");
+    }
+
+    @Test
+    void keepsRowsThatChangePartitions() throws SQLException {
+        run("CREATE TABLE r (id int PRIMARY KEY) PARTITION BY RANGE (id); CREATE TABLE rd PARTITION OF r DEFAULT");
+        run("CREATE TABLE r1 PARTITION OF r FOR VALUES FROM (0) TO (10); INSERT INTO r VALUES (1), (20), (60)");
+        publish("FOR ALL TABLES WITH (publish_via_partition_root)");
+        assertStream(
+                "B; D r K(1); I r N(1); C",
+                "ALTER TABLE r DETACH PARTITION r1; INSERT INTO r TABLE r1; DROP TABLE r1");
+        String attach = "ALTER TABLE r ATTACH PARTITION r3 FOR VALUES FROM (50) TO (100)";
+        assertStream(
+                "B; D r K(60); I r N(60); C",
+                "CREATE TABLE r3 (LIKE r INCLUDING ALL); INSERT INTO r3 TABLE rd; DELETE FROM r3 WHERE id < 50;"
+                        + " DELETE FROM rd WHERE id >= 50; " + attach);
+        assertStream(
+                "",
+                "ALTER TABLE r DETACH PARTITION r3; INSERT INTO r3 VALUES (20); DELETE FROM r3 WHERE id = 20;"
+                        + " INSERT INTO r VALUES (60); DELETE FROM r WHERE id = 60; " + attach);
+    }
+
+    @Test
+    void sendsNoTransientRowForCommittedKey() throws SQLException {
+        run("INSERT INTO t VALUES (1, 'a'), (2, 'b'), (3, 'c'), (4, 'd')");
+        publish("FOR TABLE t");
+        assertStream(
+                "",
+                "ALTER TABLE t DROP CONSTRAINT t_pkey; INSERT INTO t VALUES (1, 'x'); DELETE FROM t WHERE v = 'x';"
+                        + " ALTER TABLE t ADD PRIMARY KEY (id)");
+        assertStream(
+                "B; D t K(4,); C",
+                "UPDATE t SET id = 9 WHERE id = 4; DELETE FROM t WHERE id = 9; ALTER TABLE t ALTER v TYPE text USING lower(v)");
+        assertStream(
+                "B; D t K(1,); D t K(2,); D t K(3,); I t N(7,e); D t K(7,); I t N(2,b); I t N(3,c); C",
+                "ALTER TABLE t ALTER id TYPE text; INSERT INTO t VALUES ('7', 'e'); DELETE FROM t WHERE id IN ('1', '7')");
+        assertStream(
+                "B; D t K(2,); D t K(3,); I t N(3,c); C",
+                "SET online_ddl = prefer; SET online_dml = on",
+                "BEGIN; ALTER TABLE t ALTER id TYPE int USING id::int; DELETE FROM t WHERE id = 2; COMMIT");
+    }
+
+    @Test
+    void sendsEachInsertionOfMigrationWithoutUpdates() throws SQLException {
+        run("INSERT INTO t VALUES (1, 'a'), (2, 'b'); SET online_ddl = prefer; SET online_dml = on");
+        publish("FOR TABLE t WITH (publish = 'insert')");
+        assertStream(
+                "B; I t N(1,c,); C",
+                "BEGIN; ALTER TABLE t ADD z int; DELETE FROM t WHERE id = 1; INSERT INTO t VALUES (1, 'c'); COMMIT");
+        assertStream(
+                "B; C", "BEGIN; ALTER TABLE t DROP z; UPDATE t SET v = 'd'; UPDATE t SET id = id + 10; COMMIT");
+        assertStream(
+                "B; I t N(5,e); C",
+                "BEGIN; ALTER TABLE t ALTER v TYPE text USING upper(v); INSERT INTO t VALUES (5, 'e'); COMMIT");
+        assertState("0A000", () -> run("DELETE FROM t ONLINE"));
+    }
+
+    @Test
+    void failsIfPartialPublicationMayMissKeyChange() throws SQLException {
+        run("INSERT INTO t VALUES (1, 'a')");
+        publish("FOR TABLE t WITH (publish = 'insert, update')");
+        assertStream("B; I t N(2,b); C", "ALTER TABLE t ALTER v TYPE text USING lower(v); INSERT INTO t VALUES (2, 'b')");
+        assertState("55000", () -> assertStream("", "UPDATE t SET id = id + 10; ALTER TABLE t ADD n int DEFAULT 1"));
+    }
+
+    @Test
+    void sendsChangedLargeValueWithEqualChecksum() throws SQLException {
+        run("CREATE TABLE b (id int PRIMARY KEY, data bytea)");
+        publish("FOR TABLE b");
+        assertStream(
+                "B; I b N(1," + withChecksum(1) + "); U b N(1," + withChecksum(2) + "); C",
+                "INSERT INTO b VALUES (1, '" + withChecksum(1) + "'); UPDATE b SET data = '" + withChecksum(2) + "'");
+    }
+
+    /** Returns a value that ends in its CRC32C. All such values have the same checksum. */
+    private static String withChecksum(int content) {
+        ByteBuffer value = ByteBuffer.allocate(40_004).order(ByteOrder.LITTLE_ENDIAN).putInt(content);
+        CRC32C checksum = new CRC32C();
+        checksum.update(value.array(), 0, 40_000);
+        return "\\x" + HexFormat.of().formatHex(value.putInt(40_000, (int) checksum.getValue()).array());
+    }
+
+    @Test
+    void postponesRowsThatTakeDeferrableKeys() throws SQLException {
+        run("CREATE TABLE d (id int PRIMARY KEY DEFERRABLE); INSERT INTO d VALUES (1), (2)");
+        publish("FOR TABLE d");
+        assertStream("B; D d O(1); U d O(2) N(3); I d N(2); C", "UPDATE d SET id = id + 1");
+    }
+
+    @Test
+    void countsDefinitionsButNoUnreadVersionsTowardLimit() throws SQLException {
+        String backlog = "SELECT retained_bytes / 1000 FROM information_schema.tarn_replication_slots";
+        run("INSERT INTO t SELECT i, repeat('x', 500) FROM generate_series(1, 4000) i");
+        publish("FOR TABLE t WITH (publish = 'insert')");
+        run("ALTER TABLE t ALTER v TYPE text USING upper(v)");
+        assertEquals("0", run(backlog));
+        for (int i = 0; i < 3; i++) {
+            run("ALTER TABLE t ADD " + "c".repeat(60) + i + " int");
+        }
+        assertNotEquals("0", run(backlog));
+    }
+
+    @Test
+    void keepsNameOfPublicationWhileSlotExists() throws SQLException {
+        publish("FOR TABLE t");
+        assertState("55006", () -> run("ALTER PUBLICATION p RENAME TO q"));
     }
 
     @Test

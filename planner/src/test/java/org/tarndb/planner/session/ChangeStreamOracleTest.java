@@ -125,6 +125,46 @@ class ChangeStreamOracleTest {
     }
 
     @Test
+    void insertOnlyPublicationHasEachInsertionOnce() throws Exception {
+        List<String> others = List.of(
+                "DELETE FROM t WHERE id % 2 = 0",
+                "UPDATE t SET v = v + 1",
+                "UPDATE t SET id = id + 1000",
+                "TRUNCATE t",
+                "ALTER TABLE t ALTER v TYPE bigint USING v + 1",
+                "ALTER TABLE t ALTER id TYPE bigint USING id + 1000",
+                "ALTER TABLE t ADD c# float8 DEFAULT random()");
+        Random random = new Random(Sweep.seed());
+        List<String> inserted = new ArrayList<>();
+        try (Database database = open(0);
+                Client client = new Client(new SqlEngine(database, () -> {}))) {
+            client.run("CREATE TABLE t (id int PRIMARY KEY, v int, s text)");
+            client.run("CREATE PUBLICATION p FOR TABLE t WITH (publish = 'insert')");
+            client.run("SELECT * FROM pg_create_logical_replication_slot('s', 'pgoutput')");
+            client.run("SET online_dml = on");
+            for (int i = 0; i < 48; i++) {
+                if (i % 4 == 0) {
+                    client.run("COMMIT");
+                    client.run("SET online_ddl = " + (random.nextInt(4) > 0 ? "prefer" : "off"));
+                    client.run("BEGIN");
+                }
+                if (random.nextInt(3) == 0) {
+                    client.run("INSERT INTO t VALUES (" + i + ", 0, 'row" + i + ".')");
+                    inserted.add("row" + i + ".");
+                } else {
+                    client.run(others.get(random.nextInt(others.size())).replace("#", Integer.toString(i)));
+                }
+            }
+            client.run("COMMIT");
+            assertEquals(
+                    String.join("", inserted),
+                    client.text("SELECT string_agg(substring(encode(data, 'escape') FROM 'row[0-9]+[.]'), '' ORDER BY lsn)"
+                            + " FROM pg_logical_slot_peek_binary_changes('s', NULL, NULL, 'proto_version', '1',"
+                            + " 'publication_names', 'p') WHERE get_byte(data, 0) = ascii('I')"));
+        }
+    }
+
+    @Test
     void recoveryLogsNothingForFills() throws Exception {
         String backlog = "SELECT pg_current_wal_lsn(), count(*) FROM pg_logical_slot_peek_binary_changes("
                 + "'s', NULL, NULL, 'proto_version', '1', 'publication_names', 'p')";

@@ -62,6 +62,7 @@ public final class StreamWorkload {
                 "UPDATE @ SET id = id + 100 WHERE id = #",
                 "UPDATE a SET u = -1 WHERE id = # + 1; UPDATE a SET u = # + 1 WHERE id = #; UPDATE a SET u = # WHERE u = -1",
                 "UPDATE a SET u = 61 - u",
+                "UPDATE p SET id = 61 - id",
                 "UPDATE @ SET id = id + 1",
                 "UPDATE @ SET v = # WHERE length(s) > 10000; UPDATE @ SET id = id + 300 WHERE length(s) > 10000",
                 "DELETE FROM @ WHERE id % 11 = # % 11",
@@ -89,6 +90,12 @@ public final class StreamWorkload {
                 "CREATE INDEX ON @ (v)",
                 "TRUNCATE @ CASCADE; INSERT INTO @ (id, v, s) SELECT i, i, 't' FROM generate_series(1, 50) i",
                 "TRUNCATE p1",
+                "ALTER TABLE p DETACH PARTITION p1; ALTER TABLE p DETACH PARTITION p2; ALTER TABLE p ATTACH PARTITION p2 DEFAULT;"
+                        + " INSERT INTO p TABLE p1; TRUNCATE p1",
+                "INSERT INTO p1 TABLE p2 ON CONFLICT DO NOTHING; DELETE FROM p1 WHERE id >= 30; DELETE FROM p2 WHERE id < 30;"
+                        + " ALTER TABLE p ATTACH PARTITION p1 FOR VALUES FROM (MINVALUE) TO (30)",
+                "ALTER TABLE p DETACH PARTITION p1; INSERT INTO p1 TABLE p2; DELETE FROM p1 WHERE id >= 30;"
+                        + " ALTER TABLE p ATTACH PARTITION p1 FOR VALUES FROM (MINVALUE) TO (30)",
                 "ALTER TABLE p DETACH PARTITION p2",
                 "ALTER TABLE p ATTACH PARTITION p2 FOR VALUES FROM (30) TO (MAXVALUE)",
                 "DROP TABLE IF EXISTS copy; CREATE TABLE copy AS SELECT id, v + 1 AS v, s FROM b; DROP TABLE b; ALTER TABLE copy RENAME TO b",

@@ -44,6 +44,11 @@ public final class StreamedTable {
             @Stored(7) boolean fullIdentity,
             @Stored(8) String filter,
             @Stored(9) List<Action> actions) {
+        /** Returns whether its readers receive only what statements have done, and never the result of a comparison. */
+        public boolean needsOperations() {
+            return !actions.contains(Action.UPDATE) && (actions.contains(Action.INSERT) || actions.contains(Action.DELETE));
+        }
+
         public boolean hasSameTarget(Route other) {
             return targetId == other.targetId && name.equals(other.name);
         }

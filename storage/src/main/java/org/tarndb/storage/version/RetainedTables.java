@@ -38,14 +38,6 @@ public final class RetainedTables {
         return version.withCatalog(version.catalog().withoutObject(id)).withoutTable(id);
     }
 
-    /** Returns the IDs of all retained tables. */
-    public static List<Long> ids(Catalog catalog) {
-        return catalog.shadows().stream()
-                .map(TableDef::id)
-                .filter(id -> id >= Catalog.FIRST_RETAINED_ID)
-                .toList();
-    }
-
     /**
      * Estimates the space on the heap and on disk that a table does not share with another. The result depends on this
      * node's dumps and compactions.

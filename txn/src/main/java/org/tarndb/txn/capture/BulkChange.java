@@ -12,6 +12,7 @@ import org.tarndb.storage.format.Stored;
  * @param rewritten whether the rows have been converted, so that equal keys need not denote the same row
  * @param staged whether data statements have changed rows without recording operations
  * @param earlier the hashes of the definitions that rewrites have ended, which can read the rows of older operations
+ * @param moved whether the table may have had, for a part of the transaction, keys that belong to another partition
  */
 public record BulkChange(
         @Stored(1) List<Effect> effects,
@@ -20,7 +21,8 @@ public record BulkChange(
         @Stored(4) boolean rewritten,
         @Stored(5) boolean staged,
         @Stored(6) List<Long> earlier,
-        @Stored(7) List<UniqueKey> uniqueKeys) {
+        @Stored(7) List<UniqueKey> uniqueKeys,
+        @Stored(8) boolean moved) {
     /**
      * The meaning of the change for the readers of one publication, for whom it replaces the table's operations.
      *

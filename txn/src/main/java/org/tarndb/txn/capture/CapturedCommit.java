@@ -30,7 +30,7 @@ public record CapturedCommit(
     private static final int HAS_BULK = 2;
 
     byte[] encode() {
-        ByteWriter out = new ByteWriter().putLong(end).putVarint(end - start).putVarint(csn);
+        ByteWriter out = new ByteWriter().putByte(0).putLong(end).putVarint(end - start).putVarint(csn);
         out.putLong(commitMicros).putVarint(totalBytes).putVarint(sections.size());
         for (int i = 0; i < sections.size(); i++) {
             Section section = sections.get(i);
@@ -47,8 +47,17 @@ public record CapturedCommit(
         return out.putBytes(operations).toBytes();
     }
 
+    private static int readFlags(ByteReader in, int known) {
+        int flags = in.getByte();
+        if ((flags & ~known) != 0) {
+            throw in.unsupportedError("flags " + flags + " of a captured commit");
+        }
+        return flags;
+    }
+
     static CapturedCommit decode(byte[] entry) {
         ByteReader in = ChangeLog.reader(entry);
+        readFlags(in, 0);
         long end = in.getLong();
         long start = end - in.getVarint();
         long csn = in.getVarint();
@@ -56,7 +65,7 @@ public record CapturedCommit(
         long totalBytes = in.getVarint();
         List<Section> sections = new ArrayList<>(2);
         for (int i = in.getCount(); i > 0; i--) {
-            int flags = in.getByte();
+            int flags = readFlags(in, SAME | HAS_BULK);
             long tableId = in.getVarint();
             long before = in.getLong();
             long after = (flags & SAME) != 0 ? before : in.getLong();

@@ -49,6 +49,9 @@ public final class ChangeCapture {
     /** The tables whose values a rewrite has converted. */
     private final Set<Long> converted = new HashSet<>();
 
+    /** The tables that have been attached or detached, and the siblings of one that has returned to its root. */
+    private final Set<Long> moved = new HashSet<>();
+
     /** For each rewritten table, the definitions that the rewrites have ended. */
     private final Map<Long, List<StreamedTable>> rewritten = new HashMap<>();
 
@@ -129,7 +132,7 @@ public final class ChangeCapture {
                 truncated.add(header.tableId(i));
             }
         }
-        findRewrites(ddl);
+        followDefinitions(ddl);
         List<Section> sections = new ArrayList<>();
         for (long id : changedIds()) {
             StreamedTable from = old.published(id);
@@ -138,14 +141,19 @@ public final class ChangeCapture {
             if (bulk != null
                     || (written.contains(id) && (from != null || to != null))
                     || (from != null && to != null && from.hash() != to.hash())) {
-                sections.add(new Section(id, log.define(from), log.define(to), bulk));
+                Section section = new Section(id, log.define(from), log.define(to), bulk);
+                sections.add(section);
+                if (section.before() != section.after()) {
+                    Stream.of(from, to).filter(Objects::nonNull).forEach(log::charge);
+                }
             }
         }
         return sections;
     }
 
-    private void findRewrites(List<CatalogChange> ddl) {
-        if (ddl.stream().noneMatch(ChangeCapture::isRewrite)) {
+    /** Finds the rewrites and moves, which the definitions before and after the commit need not show. */
+    private void followDefinitions(List<CatalogChange> ddl) {
+        if (written.isEmpty() && ddl.stream().noneMatch(ChangeCapture::isRewrite)) {
             return;
         }
         Catalog current = old;
@@ -162,7 +170,22 @@ public final class ChangeCapture {
                     converted.add(id);
                 }
             }
+            for (long id : next.idsNotSharedWith(current)) {
+                if (current.object(id) instanceof TableDef was
+                        && next.object(id) instanceof TableDef table
+                        && parentId(was) != parentId(table)) {
+                    next.withPartitions(table).forEach(partition -> moved.add(partition.id()));
+                }
+            }
             current = next;
+        }
+        Set<Long> rootIds = new HashSet<>();
+        for (long id : List.copyOf(moved)) {
+            for (TableDef above : old.object(id) instanceof TableDef was ? old.withAncestors(was) : List.<TableDef>of()) {
+                if (above.id() != id && isBelow(catalog, id, above.id()) && rootIds.add(above.id())) {
+                    old.withPartitions(above).forEach(partition -> moved.add(partition.id()));
+                }
+            }
         }
     }
 
@@ -205,8 +228,14 @@ public final class ChangeCapture {
         if (effects.isEmpty() && ended.isEmpty()) {
             return null;
         }
-        boolean hasOld = effects.stream().anyMatch(Effect::hasOld);
-        boolean hasNew = effects.stream().anyMatch(Effect::hasNew);
+        // A reader may combine publications, and compares the versions if any of them has updates.
+        boolean isCompared = Stream.of(from, to)
+                .filter(Objects::nonNull)
+                .flatMap(table -> table.routes().stream())
+                .anyMatch(route -> route.actions().contains(LogicalPublication.Action.UPDATE));
+        boolean hasOld = isCompared && effects.stream().anyMatch(Effect::hasOld);
+        boolean hasNew = isCompared && effects.stream().anyMatch(Effect::hasNew);
+        ended.forEach(log::charge);
         return new BulkChange(
                 effects,
                 hasOld ? retain(before, id) : 0,
@@ -214,7 +243,8 @@ public final class ChangeCapture {
                 rewritten.containsKey(id),
                 staged.contains(id),
                 ended.stream().map(log::define).toList(),
-                hasOld && hasNew ? uniqueKeys(id) : List.of());
+                hasOld && hasNew ? uniqueKeys(id) : List.of(),
+ moved.contains(id));
     }
 
     private long retain(DatabaseVersion version, long id) {
@@ -235,7 +265,7 @@ public final class ChangeCapture {
         if (was != null && now != null && (followsNames ? now.hasSameTarget(was) : now.targetId() == was.targetId())) {
             boolean isEmptied = truncated.contains(now.targetId());
             return changesValues(id, Objects.requireNonNull(from), was, Objects.requireNonNull(to), now)
-                            || (now.height() > 0 && (isEmptied || truncated.contains(id)))
+                            || (now.height() > 0 && (isEmptied || truncated.contains(id) || (moved.contains(id) && written.contains(id))))
                     ? new Effect(name, !isEmptied, true, false, false)
                     : null;
         }
@@ -307,8 +337,7 @@ public final class ChangeCapture {
                 .flatMap(each -> Objects.requireNonNull(each.table(id)).entries().stream())
                 .filter(index -> index.index().unique()
                         && index.index().isActive()
-                        && !index.isTask()
-                        && !index.index().deferral().isDeferrable())
+                        && !index.isTask())
                 .map(ChangeCapture::uniqueKey)
                 .distinct()
                 .toList();

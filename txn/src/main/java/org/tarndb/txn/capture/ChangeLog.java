@@ -2,7 +2,9 @@ package org.tarndb.txn.capture;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
@@ -189,6 +191,11 @@ public final class ChangeLog {
         return text == null ? DEFAULT_LIMIT_BYTES : Long.parseLong(text);
     }
 
+    /** Returns the {@link Slot#maxBytes} of a new slot. Without a directory, the backlog is on the heap. */
+    public static long maxBytes(boolean hasDirectory) {
+        return hasDirectory ? Long.MAX_VALUE : Runtime.getRuntime().maxMemory() / 8;
+    }
+
     public static long limitBytes(Catalog catalog, Slot slot) {
         return Math.min(limitBytes(catalog), slot.maxBytes());
     }
@@ -229,13 +236,10 @@ public final class ChangeLog {
     /** Returns the size of a slot's unacknowledged commits, and of their retained tables on this node. */
     public long retainedBytes(Slot slot, DatabaseVersion version) {
         long bytes = totalBytes - slot.confirmedBytes();
-        for (int i = 0; i < state.retained.size(); i++) {
+        Map<Long, Long> successorIds = new HashMap<>();
+        for (int i = state.retained.size() - 1; i >= 0; i--) {
             Retained table = state.retained.get(i);
-            long successorId = state.retained.subList(i + 1, state.retained.size()).stream()
-                    .filter(later -> later.tableId == table.tableId)
-                    .mapToLong(Retained::id)
-                    .findFirst()
-                    .orElse(table.tableId);
+            long successorId = Objects.requireNonNullElse(successorIds.put(table.tableId, table.id), table.tableId);
             if (table.position >= slot.confirmed()) {
                 bytes += RetainedTables.bytesNotIn(version.table(table.id), version.table(successorId));
             }
@@ -328,6 +332,11 @@ public final class ChangeLog {
             return table.hash();
         }
 
+        /** Counts a definition toward the backlog, whether or not this node has had to store it. */
+        void charge(StreamedTable table) {
+            totalBytes += table.encode().length;
+        }
+
         /** Retains a table of a version for the commit that is appended next, and returns the ID of the copy. */
         long retain(DatabaseVersion source, long tableId) {
             long id = Catalog.FIRST_RETAINED_ID + state.retainedCount;
@@ -350,10 +359,9 @@ public final class ChangeLog {
             }
             totalBytes += header.bytes() + (long) ENTRY_BYTES * sections.size();
             addCommit(sections, operations, 2 * (header.count() + sections.size()) + retainedRows);
-            long limitBytes = limitBytes(version.catalog());
             for (int i = 0; i < state.slots.size(); i++) {
                 Slot slot = state.slots.get(i);
-                if (!slot.lost() && totalBytes - slot.confirmedBytes() > Math.min(limitBytes, slot.maxBytes())) {
+                if (!slot.lost() && totalBytes - slot.confirmedBytes() > limitBytes(version.catalog(), slot)) {
                     changeSlot(slot.name(), Slot::invalidate);
                 }
             }

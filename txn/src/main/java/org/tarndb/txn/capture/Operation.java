@@ -24,7 +24,7 @@ public record Operation(
         INSERT,
         UPDATE,
         DELETE,
-        /** The deletion of a row that is not committed, which no comparison of two versions would show. */
+        /** The deletion of a row whose key is not committed, which a comparison of two versions may not show. */
         DELETE_TRANSIENT,
         /** The first half of an update to a key that another row still has. */
         VACATE,
@@ -111,6 +111,9 @@ public record Operation(
         int kind = in.getByte();
         if (kind == 0) {
             return null;
+        }
+        if (kind < 0 || kind > KINDS.size()) {
+            throw in.unsupportedError("operation kind " + kind);
         }
         long tableId = in.getVarint();
         byte[] before = readArray(in, shared);

@@ -109,10 +109,10 @@ public record Changes(
         }
         SortedStore entries = recorded.entries();
         return withWriteSet(entries.isEmpty() ? writeSet : writeSet.with(ChangeStreams.OPERATIONS_ID, entries))
-                .withOperations(recorded.header(id));
+                .withOperationHeader(recorded.header(id));
     }
 
-    Changes withOperations(byte @Nullable [] header) {
+    Changes withOperationHeader(byte @Nullable [] header) {
         return new Changes(catalogChanges, writeSet, builtIndexes, deferredKeys, header);
     }
 

@@ -194,7 +194,7 @@ public final class CommitRecord {
         Changes changes = readChanges(reader, header.changes().catalogChanges(), catalog, sorts);
         reader.requireEnd();
         return new JournalEntry(
-                header.id(), changes.withOperations(header.changes().operations()));
+                header.id(), changes.withOperationHeader(header.changes().operations()));
     }
 
     /** Throws FILE_FORMAT_UNKNOWN if a record requires a later release. Does not read the rows. */
@@ -232,11 +232,11 @@ public final class CommitRecord {
         TransactionId id = (flags & HAS_ID) == 0 ? null : readId(reader);
         byte[] operations = (flags & HAS_OPERATIONS) == 0 ? null : reader.getBytes();
         if ((flags & HAS_FIELDS) == 0) {
-            return new JournalEntry(id, Changes.NONE.withOperations(operations));
+            return new JournalEntry(id, Changes.NONE.withOperationHeader(operations));
         }
         CommitFields fields = RecordCodec.read(reader.substituting(substitution), CommitFields.class);
         return new JournalEntry(
-                id, new Changes(fields.catalogChanges(), WriteSet.EMPTY, Map.of()).withOperations(operations));
+                id, new Changes(fields.catalogChanges(), WriteSet.EMPTY, Map.of()).withOperationHeader(operations));
     }
 
     private static TransactionId readId(ByteReader reader) {

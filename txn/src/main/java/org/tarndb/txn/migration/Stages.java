@@ -19,6 +19,7 @@ import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.ForeignKeyReference;
 import org.tarndb.storage.catalog.ReferentialAction;
+import org.tarndb.storage.catalog.StreamedTable;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TriggerDef;
 import org.tarndb.storage.error.ErrorCode;
@@ -237,13 +238,18 @@ public final class Stages {
     }
 
     /** Tells the change streams of the rows that a stage deletes and an earlier one has inserted, as in an outbox. */
-    private static void recordTransientRows(Round round, TableDef table, TableVersion input, TableVersion result) {
+    private void recordTransientRows(Round round, TableDef table, TableVersion input, TableVersion result) {
         WriteBuffer writes = round.statement().writes();
-        TableVersion committed = Objects.requireNonNullElse(round.version().table(table.id()), TableVersion.empty());
         if (writes.published(table) != null) {
+            TableVersion committed = stages().stream()
+                    .filter(earlier -> earlier.tableId() == table.id() && earlier.replacesRows())
+                    .map(Stage::result) // The committed rows may have other keys since then.
+                    .filter(Objects::nonNull)
+                    .reduce(Objects.requireNonNullElse(round.version().table(table.id()), TableVersion.empty()), (a, b) -> b);
             round.runUncounted(() -> round.forEachChange(input, result, change -> {
                 if (change.after() == null && committed.rows().get(change.key()) == null) {
                     byte[] row = Round.attach(table, input, change.before());
+                    writes.record(new Operation(Operation.Kind.INSERT, table.id(), null, row, List.of()));
                     writes.record(new Operation(Operation.Kind.DELETE_TRANSIENT, table.id(), row, null, List.of()));
                 }
             }));
@@ -369,7 +375,19 @@ public final class Stages {
         }
     }
 
+    /** Locks a table whose rows a stage changes without recording operations for the change streams. */
     private void lockTarget(RunningStatement statement, WorkRecorder recorder, TableDef planned) {
+        StreamedTable published = statement.catalog().published(planned.id());
+        for (StreamedTable.Route route : published == null ? List.<StreamedTable.Route>of() : published.routes()) {
+            if (route.needsOperations() && statement.tip().catalog().streams().capturing()) {
+                recorder.requireBlocking("Publication \"" + route.publication() + "\" lacks update, so it needs each change of "
+                        + planned.describe() + ".");
+            }
+        }
+        lockForStage(statement, recorder, planned);
+    }
+
+    private void lockForStage(RunningStatement statement, WorkRecorder recorder, TableDef planned) {
         if (!recorder.deferLock(planned, LockMode.ACCESS_EXCLUSIVE)) {
             recorder.requireBlocking("The transaction has already written or locked " + planned.describe() + ".");
         }
@@ -561,7 +579,7 @@ public final class Stages {
             } else if (transaction.deferred().covers(id)) {
                 SchemaStage stage = new SchemaStage(inputs, altered, id, recorder, migration);
                 if (stage.isNeeded()) {
-                    lockTarget(statement, recorder, table);
+                    lockForStage(statement, recorder, table);
                     added.add(stage);
                 }
             }

@@ -34,12 +34,6 @@ public final class PublicationEditor {
     public void create(PublicationSpec spec) {
         String name = spec.name();
         statement.locks().lock(CatalogLocks.ofPublication(name), LockMode.EXCLUSIVE);
-        if (statement
-                .catalog(candidate -> !candidate.publications().containsKey(name))
-                .publications()
-                .containsKey(name)) {
-            throw new TarnException(ErrorCode.DUPLICATE_OBJECT, "publication \"" + name + "\" already exists");
-        }
         requireUnusedName(name);
         for (TableDef table : spec.tables()) {
             statement.locks().lock(CatalogLocks.ofName(table.name()), LockMode.SHARE);
@@ -86,6 +80,14 @@ public final class PublicationEditor {
         if (latest().publications().containsKey(name)
                 || latest().streams().publications().containsKey(name)) {
             throw new TarnException(ErrorCode.DUPLICATE_OBJECT, "publication \"" + name + "\" already exists");
+        }
+    }
+
+    /** Throws OBJECT_IN_USE if a slot may have changes, which refer to a publication by its name. */
+    public void requireRenamable(String name) {
+        if (latest().streams().capturing()) {
+            throw new TarnException(ErrorCode.OBJECT_IN_USE, "cannot rename publication \"" + name + "\" while a replication slot exists")
+                    .withHint("Create another publication, and drop this one once its changes have been read.");
         }
     }
 

@@ -91,9 +91,9 @@ public final class DatabaseContext {
     private final AtomicLong lastTransactionNumber = new AtomicLong();
     private final Map<Long, AtomicLong> lastRowIds = new ConcurrentHashMap<>();
 
-    /** Drawn on first use, because that loads the security providers. */
     private final RetentionLimit retentionLimit;
 
+    /** Drawn on first use, because that loads the security providers. */
     private final AtomicLong instanceId = new AtomicLong();
 
     public DatabaseContext(

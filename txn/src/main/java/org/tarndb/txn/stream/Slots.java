@@ -142,10 +142,7 @@ public final class Slots {
         DatabaseContext context = context();
         context.pipeline.requireWritable();
         String stamp = temporary ? "" : lineage.issue();
-        // Without a directory, there is neither a replay nor another node, and the backlog is on the heap.
-        long maxBytes = context.stores.hasDirectory()
-                ? Long.MAX_VALUE
-                : Runtime.getRuntime().maxMemory() / 8;
+        long maxBytes = ChangeLog.maxBytes(context.stores.hasDirectory());
         long reserved = reserve(name, tables, maxBytes);
         try {
             awaitWriters(cancellation);

@@ -8,8 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -23,7 +25,8 @@ import org.tarndb.txn.stream.TableComparison.Pass;
 
 /**
  * The events of one committed transaction, which are decoded as they are requested. Definitions come first, then the
- * operations in their order, and finally the differences of the tables that have changed in bulk. Not thread-safe.
+ * operations in their order, and finally the differences of the tables that have changed in bulk. Only the deletions
+ * of a compared partition precede the operations, which may put the same keys into another one. Not thread-safe.
  */
 public final class StreamTransaction {
     /** The number of operations or batches of rows without an event after which the caller gets control. */
@@ -33,6 +36,7 @@ public final class StreamTransaction {
     private final CapturedCommit commit;
     private final Map<Long, TableDecoder> tables = new HashMap<>(4);
     private final Map<Long, TableComparison> compared = new LinkedHashMap<>();
+    private final Map<Long, TransientRows> transients = new HashMap<>();
     private final Queue<StreamEvent> events = new ArrayDeque<>(2);
     private final Consumer<StreamEvent> sink = events::add;
 
@@ -48,30 +52,44 @@ public final class StreamTransaction {
         for (TableDecoder table : decoders) {
             tables.put(table.tableId, table);
             if (table.effect != null) {
-                compared.put(table.tableId, new TableComparison(table));
+                TableComparison comparison = new TableComparison(table);
+                compared.put(table.tableId, comparison);
+                transients.put(table.tableId, new TransientRows(table, comparison));
             }
         }
         steps.add(() -> {
             decoders.forEach(table -> table.describe(sink));
             return false;
         });
+        if (compared.isEmpty()) {
+            steps.add(new OperationCursor(this::decode));
+            return;
+        }
+        addTransients(TransientRows::observe);
+        addPass(Pass.KEYS, table -> true);
+        addPass(Pass.DELETE, TableComparison::wasPartition);
         steps.add(new OperationCursor(this::decode));
-        if (!compared.isEmpty()) {
-            addComparisons();
+        addPass(Pass.DELETE, table -> !table.wasPartition());
+        addTransients((rows, operation) -> rows.decode(operation, sink));
+        addPass(Pass.UPDATE, table -> true);
+        addPass(Pass.INSERT, table -> true);
+    }
+
+    private void addPass(Pass pass, Predicate<TableComparison> selected) {
+        for (TableComparison table : compared.values().stream().filter(selected).toList()) {
+            boolean[] started = {false};
+            steps.add(() -> (started[0] || (started[0] = table.start(pass)))
+                    && reader.read(version -> table.next(version, sink)));
         }
     }
 
-    private void addComparisons() {
-        for (Pass pass : Pass.values()) {
-            for (TableComparison table : compared.values()) {
-                boolean[] started = {false};
-                steps.add(() -> (started[0] || (started[0] = table.start(pass)))
-                        && reader.read(version -> table.next(version, sink)));
+    private void addTransients(BiConsumer<TransientRows, Operation> action) {
+        steps.add(new OperationCursor(operation -> {
+            TransientRows rows = transients.get(operation.tableId());
+            if (rows != null) {
+                action.accept(rows, operation);
             }
-            if (pass == Pass.DELETE) {
-                steps.add(new OperationCursor(this::decodeTransient));
-            }
-        }
+        }));
     }
 
     private void decode(Operation operation) {
@@ -83,17 +101,6 @@ public final class StreamTransaction {
                     Objects.requireNonNull(operation.after())));
         } else if (table != null) {
             table.decode(operation, sink);
-            if (table.effect != null && operation.kind() == Operation.Kind.DELETE_TRANSIENT) {
-                Objects.requireNonNull(compared.get(table.tableId)).expectTransients();
-            }
-        }
-    }
-
-    /** Sends a row of a compared table that the transaction has inserted and deleted again, as in an outbox. */
-    private void decodeTransient(Operation operation) {
-        TableDecoder table = tables.get(operation.tableId());
-        if (operation.kind() == Operation.Kind.DELETE_TRANSIENT && table != null && table.effect != null) {
-            table.decodeTransient(operation, sink);
         }
     }
 

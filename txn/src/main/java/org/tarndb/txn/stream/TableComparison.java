@@ -2,7 +2,6 @@ package org.tarndb.txn.stream;
 
 import java.time.ZoneOffset;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -39,11 +38,6 @@ final class TableComparison {
     private static final int BATCH_ROWS = 2048;
     private static final int BATCH_BYTES = 256 << 10;
 
-    // The Bloom filter of the keys. A false positive only splits an update needlessly.
-    private static final int BITS_PER_ROW = 64;
-    private static final int MAX_FILTER_BITS = 1 << 26;
-    private static final int HASHES = 4;
-
     private final BulkChange bulk;
 
     /** Null if the consumer has no old rows, or is to have no new ones. */
@@ -63,8 +57,9 @@ final class TableComparison {
     /** For each new column, whether it has a source of the same type. */
     private final boolean[] keepsType;
 
-    private final BitSet freedKeys = new BitSet();
-    private int filterBits;
+    /** The unique keys that updates give up. A false positive only splits an update needlessly. */
+    private final HashFilter freedKeys = new HashFilter();
+
     private Pass pass = Pass.KEYS;
     private byte @Nullable [] lastKey;
     private int batchRows;
@@ -72,6 +67,8 @@ final class TableComparison {
     private boolean hasTransients;
     private boolean hasUpdates;
     private boolean hasInserts;
+    private boolean hasOnlyOldRow;
+    private boolean hasOnlyNewRow;
 
     TableComparison(TableDecoder table) {
         BulkChange.Effect effect = Objects.requireNonNull(table.effect);
@@ -103,6 +100,16 @@ final class TableComparison {
         hasTransients = true;
     }
 
+    /** Returns whether the consumer has the old rows under the name of an ancestor. */
+    boolean wasPartition() {
+        return old != null && !old.isTarget();
+    }
+
+    /** Returns whether the consumer may keep a row with the key of one that was new in an intermediate definition. */
+    boolean mayKeepKeyOf(Projection format) {
+        return pairs && !format.hasSameRowKeys(Objects.requireNonNull(old));
+    }
+
     /** Starts a pass, and returns whether it can find anything. */
     boolean start(Pass next) {
         pass = next;
@@ -119,8 +126,6 @@ final class TableComparison {
     boolean next(DatabaseVersion version, Consumer<StreamEvent> events) {
         TableVersion before = data(version, old == null ? 0 : bulk.beforeId());
         TableVersion after = data(version, now == null ? 0 : bulk.afterId());
-        filterBits =
-                (int) Math.min(MAX_FILTER_BITS, BITS_PER_ROW * (before.rows().size() + 1024));
         KeyRange rest = new KeyRange(lastKey, false, null, false);
         PairSink sink = (key, oldRow, row) -> {
             compare(rowOf(before, oldRow), rowOf(after, row), events);
@@ -179,8 +184,10 @@ final class TableComparison {
             comparePair(old, oldRow, now, row, events);
             return;
         }
-        if (bulk.rewritten() && old != null && now != null && bulk.beforeId() != 0) {
-            requireMirror(now); // The row may only have received another key.
+        hasOnlyOldRow |= oldRow != null;
+        hasOnlyNewRow |= row != null;
+        if (hasOnlyOldRow && hasOnlyNewRow && old != null && now != null && now.continues(old)) {
+            requireMirror(now); // A row may only have received another key.
         }
         hasInserts |= row != null;
         if (pass == Pass.DELETE && old != null && oldRow != null && old.matches(Action.DELETE, oldRow)) {
@@ -193,7 +200,7 @@ final class TableComparison {
     private void requireMirror(Projection table) {
         if (!table.mirrors()) {
             throw table.cannotStream(
-                    "A migration has changed the identity of its rows, and the publication does not have all of insert, update and delete.");
+                    "A migration may have changed the identity of its rows, and the publication does not have all of insert, update and delete.");
         }
     }
 
@@ -306,18 +313,11 @@ final class TableComparison {
             }
             long hash = k;
             for (String part : records ? oldKey : key) {
-                hash = (hash + Objects.hashCode(part)) * 0x9E3779B97F4A7C15L;
+                hash = HashFilter.mix(hash, Objects.hashCode(part));
             }
-            boolean isFreed = true;
-            for (int i = 0; i < HASHES; i++) {
-                hash = (hash ^ hash >>> 31) * 0x9E3779B97F4A7C15L + 1;
-                int bit = (int) ((hash >>> 33) % filterBits);
-                if (records) {
-                    freedKeys.set(bit);
-                }
-                isFreed &= freedKeys.get(bit);
-            }
-            if (isFreed && !records && key.stream().anyMatch(Objects::nonNull)) {
+            if (records) {
+                freedKeys.add(hash);
+            } else if (freedKeys.mayContain(hash) && key.stream().anyMatch(Objects::nonNull)) {
                 return true;
             }
         }

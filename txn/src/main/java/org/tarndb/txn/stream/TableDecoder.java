@@ -39,7 +39,8 @@ final class TableDecoder {
         }
         formats.add(before);
         formats.removeIf(Objects::isNull);
-        this.effect = bulk == null || formats.isEmpty() ? null : effectOn(bulk, publications, formats.get(0));
+        Projection latest = after != null ? after : before;
+        this.effect = bulk == null || latest == null ? null : effectOn(bulk, publications, latest);
     }
 
     private static @Nullable Projection project(ChangeLog log, long hash, List<String> publications) {
@@ -56,14 +57,21 @@ final class TableDecoder {
                         a.empties() || b.empties(),
                         a.fails() || b.fails()))
                 .orElse(null);
+        if (all != null && bulk.staged() && table.needsOperations()) {
+            // The publication has changed while the stages were running, which would otherwise have blocked.
+            return new Effect("", false, false, false, true);
+        }
         // Without updates, a consumer does not mirror the table, and gets only what the statements have done.
-        return table.publishes(Action.UPDATE) || bulk.staged() ? all : null;
+        return table.publishes(Action.UPDATE) ? all : null;
     }
 
     /** Passes on the events that concern the table as a whole. */
     void describe(Consumer<StreamEvent> events) {
         if (effect != null && effect.fails()) {
-            throw Objects.requireNonNull(before).cannotStream("Its name now denotes another kind of relation.");
+            Projection table = Objects.requireNonNull(after != null ? after : before);
+            throw table.cannotStream(table.needsOperations()
+                    ? "An online migration has changed its rows, and the publication lacks update."
+                    : "Its name now denotes another kind of relation.");
         }
         if (effect != null && effect.empties()) {
             truncate(before, events);
@@ -115,14 +123,6 @@ final class TableDecoder {
         }
     }
 
-    /** Passes on the insertion and the deletion of a row that neither of the compared versions has. */
-    void decodeTransient(Operation deletion, Consumer<StreamEvent> events) {
-        StreamedRow row = Objects.requireNonNull(rowOf(deletion, deletion.before()));
-        Projection table = formatOf(row);
-        table.insert(row, events);
-        table.delete(row, events);
-    }
-
     private static @Nullable StreamedRow rowOf(Operation operation, byte @Nullable [] bytes) {
         return bytes == null ? null : new StreamedRow(bytes, operation::find);
     }
@@ -139,16 +139,22 @@ final class TableDecoder {
                 return before;
             }
         }
-        return formatOf(row);
+        Projection format = formatOf(row.bytes());
+        if (format == null) {
+            throw formats.get(0).cannotStream("It was rewritten while it was not in the publication.");
+        }
+        return format;
     }
 
-    private Projection formatOf(StreamedRow row) {
+    /** Returns the latest definition that can read a row, or null. */
+    @Nullable
+    Projection formatOf(byte[] row) {
         for (Projection format : formats) {
-            if (format.source.table().layout().canRead(row.bytes())) {
+            if (format.source.table().layout().canRead(row)) {
                 return format;
             }
         }
-        throw formats.get(0).cannotStream("It was rewritten while it was not in the publication.");
+        return null;
     }
 
     /** As in PostgreSQL, a row that enters or leaves the row filter is inserted or deleted. */

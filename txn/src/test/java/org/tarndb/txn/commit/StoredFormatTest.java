@@ -40,6 +40,7 @@ import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexState;
 import org.tarndb.storage.catalog.ObjectName;
+import org.tarndb.storage.catalog.StreamedTable;
 import org.tarndb.storage.catalog.TableAlterations;
 import org.tarndb.storage.catalog.TableBuilder;
 import org.tarndb.storage.catalog.TableDef;
@@ -53,15 +54,20 @@ import org.tarndb.storage.type.ExtensionType;
 import org.tarndb.storage.type.RangeType;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
+import org.tarndb.txn.capture.BulkChange;
+import org.tarndb.txn.capture.ChangeLog;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.ddl.TableChange;
 
-/** Round trips of every type that the catalog or a catalog change can contain. The types are found by reflection. */
+/** Round trips of every type that the catalog, its changes or the change log can contain, found by reflection. */
 class StoredFormatTest {
     static Set<Class<?>> storedTypes() {
         Set<Class<?>> found = new LinkedHashSet<>();
         collect(Catalog.class, found);
         collect(CatalogChange.class, found);
+        collect(StreamedTable.class, found);
+        collect(BulkChange.class, found);
+        Stream.of(ChangeLog.class.getDeclaredClasses()).filter(Class::isRecord).forEach(type -> collect(type, found));
         return found;
     }
 

@@ -73,6 +73,7 @@ public final class PublicationCommands {
                 editor.lockLogical(newName);
                 editor.requireUnusedName(newName);
                 editor.putLogical(newName, old);
+                editor.requireRenamable(name); // A slot may have started during the wait for writers.
             }
             editor.putLogical(
                     name,
