@@ -85,6 +85,11 @@ public final class SessionLocks {
         leader.join(other);
     }
 
+    /** Returns the owner that represents the session and its transactions in deadlock detection. */
+    public LockOwner owner() {
+        return leader;
+    }
+
     /** Declares that a new transaction belongs to this session. */
     public void attach(Transaction transaction) {
         transaction.state().owner().join(leader);

@@ -12,6 +12,7 @@ import java.sql.SQLException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.FutureTask;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.AfterEach;
@@ -131,6 +132,23 @@ class ChangeStreamTest {
             assertState("55P03", () -> run("CREATE PUBLICATION q FOR TABLE t"));
             run("SELECT pg_drop_replication_slot('s')");
             TestServer.run(writer, "COMMIT");
+        }
+    }
+
+    @Test
+    void detectsWriterThatWaitsForCreatorOfSlot() throws Exception {
+        try (Connection writer = DriverManager.getConnection("jdbc:tarn:" + name)) {
+            run("SET statement_timeout = '30s'; SELECT pg_advisory_lock(1)");
+            TestServer.run(writer, "BEGIN; INSERT INTO t VALUES (1)");
+            FutureTask<String> waiting =
+                    new FutureTask<>(() -> TestServer.run(writer, "SELECT pg_advisory_xact_lock(1); COMMIT"));
+            new Thread(waiting).start();
+            try {
+                assertState("40P01", () -> run("SELECT * FROM pg_create_logical_replication_slot('s', 'pgoutput')"));
+            } finally {
+                run("SELECT pg_advisory_unlock(1)");
+                waiting.get();
+            }
         }
     }
 
@@ -291,8 +309,7 @@ class ChangeStreamTest {
         run("CREATE TABLE r1 PARTITION OF r FOR VALUES FROM (0) TO (10); INSERT INTO r VALUES (1), (20), (60)");
         publish("FOR ALL TABLES WITH (publish_via_partition_root)");
         assertStream(
-                "B; D r K(1); I r N(1); C",
-                "ALTER TABLE r DETACH PARTITION r1; INSERT INTO r TABLE r1; DROP TABLE r1");
+                "B; D r K(1); I r N(1); C", "ALTER TABLE r DETACH PARTITION r1; INSERT INTO r TABLE r1; DROP TABLE r1");
         String attach = "ALTER TABLE r ATTACH PARTITION r3 FOR VALUES FROM (50) TO (100)";
         assertStream(
                 "B; D r K(60); I r N(60); C",
@@ -331,8 +348,7 @@ class ChangeStreamTest {
         assertStream(
                 "B; I t N(1,c,); C",
                 "BEGIN; ALTER TABLE t ADD z int; DELETE FROM t WHERE id = 1; INSERT INTO t VALUES (1, 'c'); COMMIT");
-        assertStream(
-                "B; C", "BEGIN; ALTER TABLE t DROP z; UPDATE t SET v = 'd'; UPDATE t SET id = id + 10; COMMIT");
+        assertStream("B; C", "BEGIN; ALTER TABLE t DROP z; UPDATE t SET v = 'd'; UPDATE t SET id = id + 10; COMMIT");
         assertStream(
                 "B; I t N(5,e); C",
                 "BEGIN; ALTER TABLE t ALTER v TYPE text USING upper(v); INSERT INTO t VALUES (5, 'e'); COMMIT");
@@ -343,7 +359,8 @@ class ChangeStreamTest {
     void failsIfPartialPublicationMayMissKeyChange() throws SQLException {
         run("INSERT INTO t VALUES (1, 'a')");
         publish("FOR TABLE t WITH (publish = 'insert, update')");
-        assertStream("B; I t N(2,b); C", "ALTER TABLE t ALTER v TYPE text USING lower(v); INSERT INTO t VALUES (2, 'b')");
+        assertStream(
+                "B; I t N(2,b); C", "ALTER TABLE t ALTER v TYPE text USING lower(v); INSERT INTO t VALUES (2, 'b')");
         assertState("55000", () -> assertStream("", "UPDATE t SET id = id + 10; ALTER TABLE t ADD n int DEFAULT 1"));
     }
 
@@ -358,10 +375,14 @@ class ChangeStreamTest {
 
     /** Returns a value that ends in its CRC32C. All such values have the same checksum. */
     private static String withChecksum(int content) {
-        ByteBuffer value = ByteBuffer.allocate(40_004).order(ByteOrder.LITTLE_ENDIAN).putInt(content);
+        ByteBuffer value =
+                ByteBuffer.allocate(40_004).order(ByteOrder.LITTLE_ENDIAN).putInt(content);
         CRC32C checksum = new CRC32C();
         checksum.update(value.array(), 0, 40_000);
-        return "\\x" + HexFormat.of().formatHex(value.putInt(40_000, (int) checksum.getValue()).array());
+        return "\\x"
+                + HexFormat.of()
+                        .formatHex(
+                                value.putInt(40_000, (int) checksum.getValue()).array());
     }
 
     @Test

@@ -23,6 +23,7 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.capture.Slot;
+import org.tarndb.txn.lock.LockOwner;
 import org.tarndb.txn.stream.SlotReader;
 import org.tarndb.txn.stream.Slots;
 
@@ -36,6 +37,7 @@ public final class SlotSession {
     private final Supplier<Authorizer> user;
     private final Function<String, SchemaObject> relations;
     private final BooleanSupplier hasWritten;
+    private final LockOwner locks;
     private final Cancellation sessionCancellation;
     private final ThreadScope threads;
 
@@ -56,8 +58,10 @@ public final class SlotSession {
             Supplier<Authorizer> user,
             Function<String, SchemaObject> relations,
             BooleanSupplier hasWritten,
+            LockOwner locks,
             Cancellation cancellation) {
         this.hasWritten = hasWritten;
+        this.locks = locks;
         this.sessionCancellation = cancellation;
         this.database = database;
         this.processId = processId;
@@ -103,7 +107,7 @@ public final class SlotSession {
                     ErrorCode.ACTIVE_TRANSACTION,
                     "cannot create logical replication slot in transaction that has performed writes");
         }
-        Slots.Created created = slots.create(name, isTemporary, tables, cancellation);
+        Slots.Created created = slots.create(name, isTemporary, tables, locks, cancellation);
         if (isTemporary) {
             temporary.put(name, created.position());
         }

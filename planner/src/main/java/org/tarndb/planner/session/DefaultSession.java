@@ -427,6 +427,7 @@ public final class DefaultSession implements Session {
                                     engine.database().confirmedVersion().catalog(), searchPath())
                             .requireRelation(NameResolver.parse(name)),
                     () -> transaction.open() != null && transaction.open().hasWrittenRows(),
+                    transaction.locks().owner(),
                     sessionCancellation);
             slots = used;
         }

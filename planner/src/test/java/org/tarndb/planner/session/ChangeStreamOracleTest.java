@@ -157,10 +157,11 @@ class ChangeStreamOracleTest {
             }
             client.run("COMMIT");
             assertEquals(
-                    String.join("", inserted),
-                    client.text("SELECT string_agg(substring(encode(data, 'escape') FROM 'row[0-9]+[.]'), '' ORDER BY lsn)"
-                            + " FROM pg_logical_slot_peek_binary_changes('s', NULL, NULL, 'proto_version', '1',"
-                            + " 'publication_names', 'p') WHERE get_byte(data, 0) = ascii('I')"));
+                    "[[" + String.join("", inserted) + "]]",
+                    client.text(
+                            "SELECT string_agg(substring(encode(data, 'escape') FROM 'row[0-9]+[.]'), '' ORDER BY lsn)"
+                                    + " FROM pg_logical_slot_peek_binary_changes('s', NULL, NULL, 'proto_version', '1',"
+                                    + " 'publication_names', 'p') WHERE get_byte(data, 0) = ascii('I')"));
         }
     }
 

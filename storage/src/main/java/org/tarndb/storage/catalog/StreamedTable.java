@@ -46,7 +46,8 @@ public final class StreamedTable {
             @Stored(9) List<Action> actions) {
         /** Returns whether its readers receive only what statements have done, and never the result of a comparison. */
         public boolean needsOperations() {
-            return !actions.contains(Action.UPDATE) && (actions.contains(Action.INSERT) || actions.contains(Action.DELETE));
+            return !actions.contains(Action.UPDATE)
+                    && (actions.contains(Action.INSERT) || actions.contains(Action.DELETE));
         }
 
         public boolean hasSameTarget(Route other) {

@@ -1,7 +1,6 @@
 package org.tarndb.storage.version;
 
 import java.util.HashSet;
-import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;

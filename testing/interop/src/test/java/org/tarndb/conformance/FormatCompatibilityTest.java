@@ -3,6 +3,7 @@ package org.tarndb.conformance;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -29,6 +30,10 @@ import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.tarndb.server.InProcessDataSource;
+import org.tarndb.storage.format.ByteReader;
+import org.tarndb.storage.format.ByteWriter;
+import org.tarndb.storage.format.FileSection;
+import org.tarndb.storage.format.SectionType;
 import org.tarndb.storage.testkit.ExternalPrograms;
 import org.tarndb.storage.testkit.PostgresServer;
 
@@ -39,12 +44,18 @@ import org.tarndb.storage.testkit.PostgresServer;
  * <p>The release ran {@code checkpointed.sql} and {@code journaled.sql}, and {@code databases.zip} holds the resulting
  * files. {@code checks.sql} must return the same results on them as on a new database. A statement ends with a
  * semicolon at the end of a line. Only one database runs the text of a comment that starts with {@code tarn} or
- * {@code postgresql}.
+ * {@code postgresql}. If the scripts create a slot, {@code messages.txt} has the messages that the release read from it.
  */
 class FormatCompatibilityTest {
     private static final Path RELEASES = Path.of("src/test/formats");
     static final String PASSPHRASE = ";encryption_key=a passphrase";
     private static final String RAW_KEY = ";encryption_key=" + "0123456789abcdef".repeat(4);
+
+    /** The position, the size, the digest and the start of each message of the slot. */
+    private static final String MESSAGES = "SELECT lsn, length(data), md5(data),"
+            + " regexp_replace(encode(substr(data, 1, 60), 'escape'), '[^!-~]|[\\\\][0-7]{3}', '', 'g')"
+            + " FROM pg_logical_slot_peek_binary_changes('fixture', NULL, NULL, 'proto_version', '1',"
+            + " 'messages', 'on', 'publication_names', 'streamed')";
 
     static List<Path> releases() throws IOException {
         try (Stream<Path> directories = Files.list(RELEASES)) {
@@ -101,6 +112,33 @@ class FormatCompatibilityTest {
         @Test
         void recoversJournal() throws Exception {
             checkServer("crashed");
+        }
+
+        @Test
+        void streamsSameMessagesAtSamePositions() throws Exception {
+            Path messages = release.resolve("messages.txt");
+            assumeTrue(Files.exists(messages), "the release has no slots");
+            for (String name : List.of("closed", "crashed")) {
+                forgetFingerprints(files.resolve(name).resolve("tarn.lineage"));
+                try (Connection connection = DriverManager.getConnection("jdbc:tarn:" + files.resolve(name))) {
+                    assertEquals(Files.readAllLines(messages), query(connection, MESSAGES), name);
+                }
+            }
+        }
+
+        /** Makes the extracted files count as the original directory, because a copy loses its slots. */
+        private static void forgetFingerprints(Path lineage) throws IOException {
+            SectionType type = new SectionType("TARN-LIN", 1, "lineage");
+            ByteReader in = new ByteReader(FileSection.decode(type, lineage, Files.readAllBytes(lineage)), "lineage");
+            for (int i = in.getCount(); i > 0; i--) {
+                in.getString();
+            }
+            int opens = in.getCount();
+            ByteWriter out = new ByteWriter().putVarint(0).putVarint(opens);
+            for (int i = 0; i < opens; i++) {
+                out.putVarint(in.getVarint()).putLong(in.getLong());
+            }
+            Files.write(lineage, FileSection.encode(type, out.toBytes()));
         }
 
         @Test
@@ -195,6 +233,7 @@ class FormatCompatibilityTest {
         String version = System.getProperty("release");
         Path release = version == null ? releases().get(releases().size() - 1) : RELEASES.resolve(version);
         Path closed = files.resolve("closed");
+        List<String> messages;
         try (Connection connection = DriverManager.getConnection("jdbc:tarn:" + closed + ";allowed_locations=*")) {
             query(connection, "SET DATABASE archive '" + files.resolve("backups") + "'");
             run(connection, release.resolve("checkpointed.sql"), "tarn");
@@ -211,6 +250,7 @@ class FormatCompatibilityTest {
             addServerObjects(connection, closed, files.resolve("lake"));
             await(connection, "SELECT archived_csn = confirmed_csn FROM information_schema.tarn_database");
             copyWhileOpen(closed, files.resolve("crashed"));
+            messages = query(connection, MESSAGES);
             query(connection, "CHECKPOINT");
         }
         try (Connection connection = openNode(files.resolve("running").toString())) {
@@ -232,6 +272,7 @@ class FormatCompatibilityTest {
         }
         Path target = (version == null ? files : release).resolve("databases.zip");
         assertFalse(Files.exists(target), "the files of a release must not change");
+        Files.write(target.resolveSibling("messages.txt"), messages);
         try (FileSystem zip = FileSystems.newFileSystem(target, Map.of("create", true))) {
             for (String name : List.of(
                     "closed", "crashed", "backups", "node", "encrypted", "encrypted-backups", "encrypted-node")) {

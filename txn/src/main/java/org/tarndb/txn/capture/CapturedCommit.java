@@ -30,7 +30,8 @@ public record CapturedCommit(
     private static final int HAS_BULK = 2;
 
     byte[] encode() {
-        ByteWriter out = new ByteWriter().putByte(0).putLong(end).putVarint(end - start).putVarint(csn);
+        ByteWriter out =
+                new ByteWriter().putByte(0).putLong(end).putVarint(end - start).putVarint(csn);
         out.putLong(commitMicros).putVarint(totalBytes).putVarint(sections.size());
         for (int i = 0; i < sections.size(); i++) {
             Section section = sections.get(i);

@@ -181,7 +181,8 @@ public final class ChangeCapture {
         }
         Set<Long> rootIds = new HashSet<>();
         for (long id : List.copyOf(moved)) {
-            for (TableDef above : old.object(id) instanceof TableDef was ? old.withAncestors(was) : List.<TableDef>of()) {
+            for (TableDef above :
+                    old.object(id) instanceof TableDef was ? old.withAncestors(was) : List.<TableDef>of()) {
                 if (above.id() != id && isBelow(catalog, id, above.id()) && rootIds.add(above.id())) {
                     old.withPartitions(above).forEach(partition -> moved.add(partition.id()));
                 }
@@ -244,7 +245,7 @@ public final class ChangeCapture {
                 staged.contains(id),
                 ended.stream().map(log::define).toList(),
                 hasOld && hasNew ? uniqueKeys(id) : List.of(),
- moved.contains(id));
+                moved.contains(id));
     }
 
     private long retain(DatabaseVersion version, long id) {
@@ -265,7 +266,10 @@ public final class ChangeCapture {
         if (was != null && now != null && (followsNames ? now.hasSameTarget(was) : now.targetId() == was.targetId())) {
             boolean isEmptied = truncated.contains(now.targetId());
             return changesValues(id, Objects.requireNonNull(from), was, Objects.requireNonNull(to), now)
-                            || (now.height() > 0 && (isEmptied || truncated.contains(id) || (moved.contains(id) && written.contains(id))))
+                            || (now.height() > 0
+                                    && (isEmptied
+                                            || truncated.contains(id)
+                                            || (moved.contains(id) && written.contains(id))))
                     ? new Effect(name, !isEmptied, true, false, false)
                     : null;
         }
@@ -335,9 +339,7 @@ public final class ChangeCapture {
     private List<BulkChange.UniqueKey> uniqueKeys(long id) {
         return Stream.of(old, catalog)
                 .flatMap(each -> Objects.requireNonNull(each.table(id)).entries().stream())
-                .filter(index -> index.index().unique()
-                        && index.index().isActive()
-                        && !index.isTask())
+                .filter(index -> index.index().unique() && index.index().isActive() && !index.isTask())
                 .map(ChangeCapture::uniqueKey)
                 .distinct()
                 .toList();

@@ -291,6 +291,11 @@ public final class LockTable {
         return graph.waitingCount();
     }
 
+    /** Returns whether an owner waits for another, directly or through further owners. */
+    public boolean waitsFor(LockOwner waiter, LockOwner holder) {
+        return graph.waitsFor(waiter, holder);
+    }
+
     /** Returns whether a request for the key waits for the owner. */
     public boolean isAwaited(LockOwner owner, LockKey key) {
         return stripeOf(key).describe(key).stream()

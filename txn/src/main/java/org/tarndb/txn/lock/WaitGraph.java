@@ -66,7 +66,7 @@ final class WaitGraph {
             Wait wait = new Wait(stripe, request, backsOff);
             waits.put(owner.group(), wait);
             owner.setWaiting(true);
-            for (List<Wait> cycle; !(cycle = findCycle(wait)).isEmpty(); ) {
+            for (List<Wait> cycle; !(cycle = findPath(wait, owner)).isEmpty(); ) {
                 int victim = 0;
                 for (int i = cycle.size() - 1; i > 0; i--) {
                     if (rankIn(cycle, i) < rankIn(cycle, victim)) {
@@ -113,18 +113,24 @@ final class WaitGraph {
         return waits.size();
     }
 
-    /** Returns the waits on the shortest cycle through {@code start}, or an empty list if there is none. */
+    synchronized boolean waitsFor(LockOwner waiter, LockOwner holder) {
+        Wait wait = waits.get(waiter.group());
+        return wait != null && !findPath(wait, holder).isEmpty();
+    }
+
+    /** Returns the waits on the shortest path from {@code start} to an owner, or an empty list if there is none. */
     @GuardedBy("this")
-    private List<Wait> findCycle(Wait start) {
+    private List<Wait> findPath(Wait start, LockOwner target) {
         Map<Wait, Wait> reachedFrom = new HashMap<>();
         Queue<Wait> frontier = new ArrayDeque<>(List.of(start));
         for (Wait wait; (wait = frontier.poll()) != null; ) {
             for (LockOwner blocker : wait.stripe().blockersOf(wait.request(), true)) {
-                if (blocker.group() == start.request().owner().group()) {
+                if (blocker.group() == target.group()) {
                     return pathTo(wait, reachedFrom);
                 }
                 Wait next = waits.get(blocker.group());
                 if (next != null
+                        && next != start
                         && next.request().lostCycle().isEmpty()
                         && reachedFrom.putIfAbsent(next, wait) == null) {
                     frontier.add(next);

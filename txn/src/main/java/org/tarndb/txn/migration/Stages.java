@@ -245,7 +245,9 @@ public final class Stages {
                     .filter(earlier -> earlier.tableId() == table.id() && earlier.replacesRows())
                     .map(Stage::result) // The committed rows may have other keys since then.
                     .filter(Objects::nonNull)
-                    .reduce(Objects.requireNonNullElse(round.version().table(table.id()), TableVersion.empty()), (a, b) -> b);
+                    .reduce(
+                            Objects.requireNonNullElse(round.version().table(table.id()), TableVersion.empty()),
+                            (a, b) -> b);
             round.runUncounted(() -> round.forEachChange(input, result, change -> {
                 if (change.after() == null && committed.rows().get(change.key()) == null) {
                     byte[] row = Round.attach(table, input, change.before());
@@ -380,8 +382,8 @@ public final class Stages {
         StreamedTable published = statement.catalog().published(planned.id());
         for (StreamedTable.Route route : published == null ? List.<StreamedTable.Route>of() : published.routes()) {
             if (route.needsOperations() && statement.tip().catalog().streams().capturing()) {
-                recorder.requireBlocking("Publication \"" + route.publication() + "\" lacks update, so it needs each change of "
-                        + planned.describe() + ".");
+                recorder.requireBlocking("Publication \"" + route.publication()
+                        + "\" lacks update, so it needs each change of " + planned.describe() + ".");
             }
         }
         lockForStage(statement, recorder, planned);

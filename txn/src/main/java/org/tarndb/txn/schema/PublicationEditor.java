@@ -86,7 +86,9 @@ public final class PublicationEditor {
     /** Throws OBJECT_IN_USE if a slot may have changes, which refer to a publication by its name. */
     public void requireRenamable(String name) {
         if (latest().streams().capturing()) {
-            throw new TarnException(ErrorCode.OBJECT_IN_USE, "cannot rename publication \"" + name + "\" while a replication slot exists")
+            throw new TarnException(
+                            ErrorCode.OBJECT_IN_USE,
+                            "cannot rename publication \"" + name + "\" while a replication slot exists")
                     .withHint("Create another publication, and drop this one once its changes have been read.");
         }
     }

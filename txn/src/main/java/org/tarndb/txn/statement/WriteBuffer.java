@@ -159,7 +159,10 @@ public final class WriteBuffer {
         Operations after = before.with(operation, transaction.startId());
         if (after.entries() != before.entries()) {
             SortSpace sorts = transaction.sorts();
-            if (after.sizeBytes() > Math.min(ChangeLog.limitBytes(statement.catalog()), ChangeLog.maxBytes(sorts.stores().hasDirectory()))) {
+            if (after.sizeBytes()
+                    > Math.min(
+                            ChangeLog.limitBytes(statement.catalog()),
+                            ChangeLog.maxBytes(sorts.stores().hasDirectory()))) {
                 after = Operations.tooLarge();
             } else if (sorts.stores().hasDirectory() && after.heapBytes() > sorts.spillBytes()) {
                 sorts.stores().changeSpace().spill(after.entries(), statement::throwIfCancelled);

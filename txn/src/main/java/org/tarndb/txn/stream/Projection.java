@@ -110,7 +110,10 @@ final class Projection {
             if (large != null) {
                 digest += HashFilter.mix(table.columnNumber(i), (long) large.checksum() << Integer.SIZE);
             } else if (value != null) {
-                digest += layout.type(i).format(value, ZoneOffset.UTC).chars().asLongStream()
+                digest += layout.type(i)
+                        .format(value, ZoneOffset.UTC)
+                        .chars()
+                        .asLongStream()
                         .reduce(HashFilter.mix(0, table.columnNumber(i)), HashFilter::mix);
             }
         }

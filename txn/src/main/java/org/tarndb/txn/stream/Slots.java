@@ -33,7 +33,9 @@ import org.tarndb.txn.commit.PendingCommit;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.ddl.CatalogChange.ChangeSlot;
 import org.tarndb.txn.job.CatalogCommit;
+import org.tarndb.txn.lock.LockOwner;
 import org.tarndb.txn.shared.DatabaseContext;
+import org.tarndb.txn.statement.TransactionState;
 import org.tarndb.txn.status.TransactionId;
 
 /** The replication slots of a database. Only the leader can change or read a slot. Thread-safe. */
@@ -132,9 +134,11 @@ public final class Slots {
      *
      * @param temporary whether a restart or an election drops the slot
      * @param tables the tables of the slot's {@linkplain ChangeStreams#publicationOfSlot own publication}, if any
-     * @throws TarnException INVALID_NAME, DUPLICATE_OBJECT or LIMIT_EXCEEDED
+     * @throws TarnException INVALID_NAME, DUPLICATE_OBJECT, LIMIT_EXCEEDED, or DEADLOCK_DETECTED if one of those
+     *     transactions waits for a lock of the session
      */
-    public Created create(String name, boolean temporary, List<ObjectName> tables, Cancellation cancellation) {
+    public Created create(
+            String name, boolean temporary, List<ObjectName> tables, LockOwner session, Cancellation cancellation) {
         if (!name.matches("[a-z0-9_]{1,63}")) {
             throw new TarnException(ErrorCode.INVALID_NAME, "invalid replication slot name \"" + name + "\"")
                     .withHint("A name consists of at most 63 lower case letters, digits and underscores.");
@@ -145,7 +149,7 @@ public final class Slots {
         long maxBytes = ChangeLog.maxBytes(context.stores.hasDirectory());
         long reserved = reserve(name, tables, maxBytes);
         try {
-            awaitWriters(cancellation);
+            awaitWriters(session, cancellation);
             ChangeSlot.Operation operation =
                     temporary ? ChangeSlot.Operation.CREATE_TEMPORARY : ChangeSlot.Operation.CREATE;
             return start(new ChangeSlot(name, operation, 0, stamp, 0, maxBytes), reserved);
@@ -184,11 +188,18 @@ public final class Slots {
         }
     }
 
-    private void awaitWriters(Cancellation cancellation) {
+    private void awaitWriters(LockOwner session, Cancellation cancellation) {
         DatabaseContext context = context();
         List<ActiveTransaction> writers = new ArrayList<>(context.pipeline.activeTransactions());
         writers.removeIf(transaction -> !transaction.hasWrittenRows());
         while (!writers.isEmpty()) {
+            for (ActiveTransaction writer : writers) {
+                if (writer instanceof TransactionState state && context.locks.waitsFor(state.owner(), session)) {
+                    throw new TarnException(ErrorCode.DEADLOCK_DETECTED, "deadlock detected")
+                            .withDetail("The new replication slot waits for "
+                                    + state.owner().name() + ", which waits for a lock of this session.");
+                }
+            }
             await(new Signal(), cancellation);
             context.pipeline.requireWritable();
             writers.retainAll(new HashSet<>(context.pipeline.activeTransactions()));

@@ -69,9 +69,10 @@ final class TableDecoder {
     void describe(Consumer<StreamEvent> events) {
         if (effect != null && effect.fails()) {
             Projection table = Objects.requireNonNull(after != null ? after : before);
-            throw table.cannotStream(table.needsOperations()
-                    ? "An online migration has changed its rows, and the publication lacks update."
-                    : "Its name now denotes another kind of relation.");
+            throw table.cannotStream(
+                    table.needsOperations()
+                            ? "An online migration has changed its rows, and the publication lacks update."
+                            : "Its name now denotes another kind of relation.");
         }
         if (effect != null && effect.empties()) {
             truncate(before, events);

@@ -24,6 +24,8 @@ class CapturedCommitTest {
     }
 
     private static void assertUnknown(Executable read) {
-        assertEquals(ErrorCode.FILE_FORMAT_UNKNOWN, assertThrows(TarnException.class, read).code());
+        assertEquals(
+                ErrorCode.FILE_FORMAT_UNKNOWN,
+                assertThrows(TarnException.class, read).code());
     }
 }
