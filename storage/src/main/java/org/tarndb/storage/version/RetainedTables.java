@@ -1,7 +1,6 @@
 package org.tarndb.storage.version;
 
 import java.util.HashSet;
-import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
@@ -36,14 +35,6 @@ public final class RetainedTables {
 
     public static DatabaseVersion release(DatabaseVersion version, long id) {
         return version.withCatalog(version.catalog().withoutObject(id)).withoutTable(id);
-    }
-
-    /** Returns the IDs of all retained tables. */
-    public static List<Long> ids(Catalog catalog) {
-        return catalog.shadows().stream()
-                .map(TableDef::id)
-                .filter(id -> id >= Catalog.FIRST_RETAINED_ID)
-                .toList();
     }
 
     /**
