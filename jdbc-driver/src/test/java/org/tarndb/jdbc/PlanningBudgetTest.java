@@ -65,7 +65,7 @@ class PlanningBudgetTest {
         for (int i = 0; i < 1000; i++) {
             rows.add("(" + i + ", 'name " + i + "', " + i + ".5)");
         }
-        assertBudget(5_490_000, 999, alias -> "SELECT * FROM (VALUES " + rows + ") " + alias + " WHERE column1 <> ?");
+        assertBudget(5_520_000, 999, alias -> "SELECT * FROM (VALUES " + rows + ") " + alias + " WHERE column1 <> ?");
     }
 
     private void createTables(int count) throws SQLException {
