@@ -342,6 +342,16 @@ class ChangeStreamTest {
     }
 
     @Test
+    void sendsNoTransientRowOfMigrationForKeyThatRemains() throws SQLException {
+        run("INSERT INTO t VALUES (1, 'a'); SET online_ddl = prefer; SET online_dml = on");
+        publish("FOR TABLE t");
+        assertStream(
+                "",
+                "BEGIN; DELETE FROM t; ALTER TABLE t ALTER v TYPE text USING lower(v); INSERT INTO t VALUES (1, 'x');"
+                        + " DELETE FROM t; INSERT INTO t VALUES (1, 'a'); COMMIT");
+    }
+
+    @Test
     void sendsEachInsertionOfMigrationWithoutUpdates() throws SQLException {
         run("INSERT INTO t VALUES (1, 'a'), (2, 'b'); SET online_ddl = prefer; SET online_dml = on");
         publish("FOR TABLE t WITH (publish = 'insert')");

@@ -70,7 +70,7 @@ public final class StreamTransaction {
         addPass(Pass.DELETE, TableComparison::wasPartition);
         steps.add(new OperationCursor(this::decode));
         addPass(Pass.DELETE, table -> !table.wasPartition());
-        addTransients((rows, operation) -> rows.decode(operation, sink));
+        addTransients((rows, operation) -> rows.decode(operation, reader, sink));
         addPass(Pass.UPDATE, table -> true);
         addPass(Pass.INSERT, table -> true);
     }

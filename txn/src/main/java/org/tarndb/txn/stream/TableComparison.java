@@ -105,9 +105,21 @@ final class TableComparison {
         return old != null && !old.isTarget();
     }
 
-    /** Returns whether the consumer may keep a row with the key of one that was new in an intermediate definition. */
-    boolean mayKeepKeyOf(Projection format) {
-        return pairs && !format.hasSameRowKeys(Objects.requireNonNull(old));
+    /** Returns whether the consumer may, after the deletions, have a row with the key of an intermediate one. */
+    boolean mayKeepKeyOf(Projection format, StreamedRow row, SlotReader reader) {
+        TableDef table = format.source.table();
+        if (!pairs || !format.hasSameRowKeys(Objects.requireNonNull(old))) {
+            return pairs;
+        }
+        if (!table.hasPrimaryKey()) {
+            return false;
+        }
+        byte[] key = table.keyCodec()
+                .encode(table.primaryKey().stream()
+                        .map(ordinal -> format.getStored(row, ordinal))
+                        .toArray());
+        return reader.read(version -> data(version, bulk.beforeId()).rows().get(key) != null
+                && data(version, bulk.afterId()).rows().get(key) != null);
     }
 
     /** Starts a pass, and returns whether it can find anything. */

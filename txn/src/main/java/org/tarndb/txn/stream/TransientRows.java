@@ -40,7 +40,7 @@ final class TransientRows {
     }
 
     /** Passes on an insertion and a deletion if the operation deletes such a row. */
-    void decode(Operation operation, Consumer<StreamEvent> events) {
+    void decode(Operation operation, SlotReader reader, Consumer<StreamEvent> events) {
         byte[] bytes = operation.before();
         if (bytes == null || operation.kind() != Operation.Kind.DELETE_TRANSIENT) {
             return;
@@ -52,8 +52,8 @@ final class TransientRows {
         // Stages record no insertions, so only the key can show that a row is new.
         boolean isNew = isInserted(bytes) || (bulk.staged() && !bulk.rewritten() && !hasUpdates);
         boolean mayBelongToSibling = !format.isTarget() && (bulk.moved() || table.after == null);
-        if (isNew && !mayBelongToSibling && !comparison.mayKeepKeyOf(format)) {
-            StreamedRow row = new StreamedRow(bytes, operation::find);
+        StreamedRow row = new StreamedRow(bytes, operation::find);
+        if (isNew && !mayBelongToSibling && !comparison.mayKeepKeyOf(format, row, reader)) {
             format.insert(row, events);
             format.delete(row, events);
         }
