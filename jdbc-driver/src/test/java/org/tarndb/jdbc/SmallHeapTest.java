@@ -23,6 +23,8 @@ import java.util.Set;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -195,7 +197,10 @@ class SmallHeapTest {
 
     /** A program whose checkpoint contains a shadow table, which shares most of its rows with a memory table. */
     static final class CrashDuringBackfill {
+        private static final Logger MIGRATIONS = Logger.getLogger("org.tarndb.migration");
+
         public static void main(String[] args) throws Exception {
+            MIGRATIONS.setLevel(Level.OFF); // The query blocks writers, which is logged.
             Connection migration = withMemoryTable(args[0], 44);
             run(migration, "SET online_dml = on; SET online_ddl = prefer");
             migration.setAutoCommit(false);

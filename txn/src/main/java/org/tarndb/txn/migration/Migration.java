@@ -283,12 +283,8 @@ public final class Migration implements MigrationHooks {
     @Override
     public void runDdl(RunningStatement statement, Runnable work) {
         history.run(statement, () -> {
-            int earlierChanges = transaction.changes().catalogChanges().size();
             work.run();
-            // DDL that does nothing must not make earlier reads fail.
-            if (!statement.definesTemporaryObject()
-                    && (transaction.changes().catalogChanges().size() != earlierChanges
-                            || transaction.opened().mark().newest() == null)) {
+            if (!statement.definesTemporaryObject()) {
                 beforeLock(CatalogChange.NO_TABLE, statement.cancellation());
             }
         });
