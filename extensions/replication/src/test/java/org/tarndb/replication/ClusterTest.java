@@ -1321,6 +1321,8 @@ class ClusterTest {
 
         cluster.start("c", "abc", options + ";recover_cluster=" + id);
         cluster.write("INSERT INTO t VALUES (2)");
+        assertFails("42710", "another copy of this cluster", () -> cluster.write("BACKUP TO " + location));
+        Files.move(directory.resolve("backups/nodes"), directory.resolve("deleted"));
         cluster.write("CHECKPOINT");
         cluster.await(() -> cluster.run(
                         "c", "SELECT count(*) FROM information_schema.tarn_database WHERE archived_csn = confirmed_csn")

@@ -290,9 +290,9 @@ class DiskFaultTest {
         }
     }
 
-    /** Only node a writes to the repository. Without origin files, a copy is like a snapshot of the volumes. */
+    /** Without origin files, a copy is like a snapshot of the volumes. */
     @ParameterizedTest
-    @ValueSource(strings = {"original", "copy", "snapshot", "recovered copy"})
+    @ValueSource(strings = {"original", "copy", "snapshot", "recovered copy", "recovered snapshot"})
     @Tag("slow")
     void onlyTheOriginalClusterContinuesItsBackupsAndPublishedTables(String kind) throws Exception {
         String allowed = ";allowed_locations=" + directory.resolve("out");
@@ -302,12 +302,15 @@ class DiskFaultTest {
         cluster.write("CREATE TABLE t AS SELECT 1 AS v");
         cluster.write(publish);
         cluster.run("a", backup);
+        if (kind.equals("recovered snapshot")) {
+            cluster.run("b", backup);
+        }
         String id = cluster.local("b", "cluster_id");
         cluster.close();
         for (String node : NODES) {
             copy(node, node + "-copy");
         }
-        if (kind.equals("snapshot")) {
+        if (kind.endsWith("snapshot")) {
             cluster.startAll("abc", allowed);
             cluster.write("UPDATE t SET v = 2");
             cluster.write(publish);
@@ -316,11 +319,11 @@ class DiskFaultTest {
         }
         for (String node : kind.equals("original") ? List.<String>of() : NODES) {
             replace(node, node + "-copy");
-            if (kind.equals("snapshot")) {
+            if (kind.endsWith("snapshot")) {
                 Files.delete(file(node, "origin"));
             }
         }
-        if (kind.equals("recovered copy")) {
+        if (kind.startsWith("recovered")) {
             cluster.start("b", "b", allowed + ";recover_cluster=" + id);
         } else {
             cluster.startAll("abc", allowed);

@@ -24,7 +24,6 @@ import org.tarndb.storage.format.SectionType;
 public final class DirectoryLineage implements Lineage {
     private static final String FILE_NAME = "tarn.lineage";
     private static final SectionType SECTION_TYPE = new SectionType("TARN-LIN", 1, "lineage");
-    private static final int MAX_OPENS = 1000;
     private static final int MAX_BYTES = 1 << 20;
 
     private final Env env;
@@ -35,7 +34,7 @@ public final class DirectoryLineage implements Lineage {
     private @Nullable NavigableMap<Long, Long> opens;
 
     @GuardedBy("this")
-    private long openId = FORGOTTEN;
+    private long openId = NO_ISSUER;
 
     /** Creates the lineage of a locked directory, without reading it. */
     public DirectoryLineage(Env env, Path directory) {
@@ -43,19 +42,9 @@ public final class DirectoryLineage implements Lineage {
         this.directory = directory;
     }
 
-    /** Returns the number of the latest stamp, or 0 if there is none. */
-    public synchronized long lastNumber() {
-        return opens().isEmpty() ? 0 : opens().lastKey();
-    }
-
-    /** Returns the family of all stamps, or {@link #FORGOTTEN} if there are none or an earlier release has mixed them. */
-    public synchronized long family() {
-        List<Long> families = opens().values().stream()
-                .filter(id -> id != FORGOTTEN)
-                .map(Lineage::familyOf)
-                .distinct()
-                .toList();
-        return families.size() == 1 ? families.get(0) : FORGOTTEN;
+    /** Returns the random ID of each open that has issued stamps, by the number of its last one. */
+    public synchronized NavigableMap<Long, Long> issuers() {
+        return new TreeMap<>(opens());
     }
 
     @Override
@@ -65,7 +54,13 @@ public final class DirectoryLineage implements Lineage {
         }
         long number = Lineage.numberOf(stamp);
         Map.Entry<Long, Long> open = opens().ceilingEntry(number);
-        return open != null && (open.getValue() == FORGOTTEN || stamp.equals(format(number, open.getValue())));
+        return open != null && stamp.equals(format(number, open.getValue()));
+    }
+
+    @Override
+    public synchronized boolean isOfFamily(String stamp) {
+        return Lineage.sharesFamily(
+                stamp, opens().isEmpty() ? NO_ISSUER : opens().lastEntry().getValue());
     }
 
     /** Durably issues a stamp. On a full disk, repeats the latest one, so that a backup is still possible. */
@@ -74,16 +69,15 @@ public final class DirectoryLineage implements Lineage {
         NavigableMap<Long, Long> known = opens();
         Map.Entry<Long, Long> last = known.lastEntry();
         NavigableMap<Long, Long> next = new TreeMap<>(known);
-        if (openId == FORGOTTEN) {
+        if (openId == NO_ISSUER) {
             openId = Lineage.nextId(
-                    last == null ? FORGOTTEN : last.getValue(), env.entropy().nextLong());
+                    last == null ? NO_ISSUER : last.getValue(), env.entropy().nextLong());
         }
         next.values().remove(openId);
-        long number = lastNumber() + 1;
+        long number = last == null ? 1 : last.getKey() + 1;
         next.put(number, openId);
-        if (next.size() > MAX_OPENS) {
+        if (next.size() > MAX_ISSUERS) {
             next.pollFirstEntry();
-            next.put(next.firstKey(), FORGOTTEN);
         }
         try {
             write(next);

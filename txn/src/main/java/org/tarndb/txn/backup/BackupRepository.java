@@ -284,6 +284,10 @@ final class BackupRepository implements AutoCloseable {
     }
 
     private List<String> stampsOf(UUID issuer) {
+        return stampsOf(issuer.toString());
+    }
+
+    private List<String> stampsOf(String issuer) {
         String prefix = issuer + ".";
         return completed(STAMPS).stream()
                 .filter(name -> name.startsWith(prefix))
@@ -311,8 +315,9 @@ final class BackupRepository implements AutoCloseable {
         return new TarnException(
                         ErrorCode.BACKUP_TARGET_NOT_EMPTY,
                         "backup location \"" + address + "\" belongs to another copy of this cluster")
-                .withDetail("This error also occurs until the node has caught up with the leader, and in a founded,"
-                        + " recovered or upgraded cluster until a node that has written there before does so again.")
+                .withDetail("This error also occurs until the node has caught up with the leader, after a recovery that"
+                        + " lost commits, and in a founded, recovered or upgraded cluster until a node that has written"
+                        + " there before does so again.")
                 .withHint("Specify a new location. If this cluster replaces the original, delete \"" + NODES
                         + "\" in the backup location.");
     }
@@ -324,8 +329,7 @@ final class BackupRepository implements AutoCloseable {
     private void fence(@Nullable LogPosition position) {
         String epoch = String.format(Locale.ROOT, "%019d-", position == null ? 0 : position.baseEpoch());
         String own = position == null ? "" : epoch + position.clusterId();
-        String newest =
-                completed(EPOCHS).stream().max(Comparator.naturalOrder()).orElse("");
+        String newest = newestEpoch();
         if (newest.equals(own)) {
             return;
         }
@@ -338,6 +342,15 @@ final class BackupRepository implements AutoCloseable {
                             + "\" in the backup location.");
         }
         store.put(EPOCHS + "/" + own, new byte[0]);
+    }
+
+    private String newestEpoch() {
+        return completed(EPOCHS).stream().max(Comparator.naturalOrder()).orElse("");
+    }
+
+    private List<String> stampsOfAdmittedCluster() {
+        String name = newestEpoch();
+        return stampsOf(name.substring(name.indexOf('-') + 1));
     }
 
     /** Throws BACKUP_TARGET_NOT_EMPTY unless the location is empty or belongs to this database. Writes nothing. */
@@ -369,9 +382,12 @@ final class BackupRepository implements AutoCloseable {
         UUID nodeId = node.database.databaseId();
         boolean isRecorded = nodes.contains(nodeId.toString());
         if (position != null && node.cluster != null && !nodes.isEmpty()) {
-            // Only a node that has written here can show that a cluster without stamps continues the database.
+            // Only a node that has written here can show that a cluster without stamps continues the database, and only
+            // if it has the last commit that the previous cluster has stamped.
             List<String> stamps = stampsOf(position.clusterId());
-            if (stamps.isEmpty() ? !isRecorded : !stamps.stream().allMatch(clusterStamps(node, isRecorded))) {
+            if (stamps.isEmpty()
+                    ? !isRecorded || !stampsOfAdmittedCluster().stream().allMatch(node.cluster::hasIssued)
+                    : !stamps.stream().allMatch(clusterStamps(node, isRecorded))) {
                 throw otherCluster();
             }
         }

@@ -3,7 +3,6 @@ package org.tarndb.txn.commit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
 import java.util.stream.Collectors;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.checkpoint.DirectoryLineage;
@@ -13,7 +12,8 @@ import org.tarndb.txn.ddl.CatalogChange;
 
 /**
  * The lineage that the nodes of a cluster share. Each leader first commits a random ID, and a stamp names a commit under
- * that ID. A clone of the cluster must elect a leader, so its IDs differ from then on. Thread-safe.
+ * that ID. A clone of the cluster must elect a leader, so its IDs differ from then on. A stamp is
+ * recognized only if that commit is in this cluster's own history. Thread-safe.
  */
 public final class ClusterLineage implements Lineage {
     /** Catalog property: the latest leaderships, oldest first. */
@@ -22,12 +22,7 @@ public final class ClusterLineage implements Lineage {
     /** Catalog property, which is not replicated: the epoch in which this node has started from copied files. */
     private static final String COPIED = "lineage.copied";
 
-    private static final int MAX_LEADERS = 100;
-
-    /**
-     * A leadership and its last CSN. If the ID is only a family, the entry stands for all its issuers up to the epoch.
-     * {@link #FORGOTTEN} stands for the standalone database, if its family is unknown.
-     */
+    /** A leadership and its last CSN. In epoch 0, it is an open of the standalone database, and its last stamp. */
     private record Leadership(long epoch, long id, long last) {
         static Leadership parse(String text) {
             String[] parts = text.split(":", -1);
@@ -38,27 +33,13 @@ public final class ClusterLineage implements Lineage {
             return epoch + ":" + id + ":" + last;
         }
 
-        String stamp(long csn) {
-            return csn + "-" + Long.toHexString(id) + "-" + epoch;
-        }
-
-        boolean isFamily() {
-            return id == Lineage.familyOf(id);
+        String stamp(long number) {
+            return number + "-" + Long.toHexString(id) + (epoch == 0 ? "" : "-" + epoch);
         }
 
         boolean hasIssued(String stamp) {
-            Matcher parts = STAMP.matcher(stamp);
             long number = Lineage.numberOf(stamp);
-            if (!parts.matches() || number > last) {
-                return false;
-            }
-            if (!isFamily()) {
-                return stamp.equals(stamp(number));
-            }
-            boolean isRelated = id == Lineage.familyOf(Long.parseUnsignedLong(parts.group(2), 16));
-            return parts.group(3) == null
-                    ? isRelated || id == FORGOTTEN
-                    : isRelated && Long.parseLong(parts.group(3)) <= epoch;
+            return number <= last && stamp.equals(stamp(number));
         }
     }
 
@@ -70,14 +51,12 @@ public final class ClusterLineage implements Lineage {
 
     /** Returns the leaderships, of which a copy has none until it elects a leader. */
     private static List<Leadership> leadersOf(Catalog catalog) {
-        String text = catalog.properties().get(LEADERS);
+        String text = catalog.properties().getOrDefault(LEADERS, "");
         List<Leadership> leaders = new ArrayList<>();
-        if (text == null) {
-            leaders.add(new Leadership(0, FORGOTTEN, Long.MAX_VALUE));
-        } else {
+        if (!text.isEmpty()) {
             List.of(text.split(",", -1)).forEach(entry -> leaders.add(Leadership.parse(entry)));
         }
-        if (Long.parseLong(catalog.properties().getOrDefault(COPIED, "-1")) >= leaders.get(leaders.size() - 1).epoch) {
+        if (Long.parseLong(catalog.properties().getOrDefault(COPIED, "-1")) >= lastOf(leaders).epoch) {
             leaders.clear();
         }
         return leaders;
@@ -89,29 +68,35 @@ public final class ClusterLineage implements Lineage {
     }
 
     @Override
+    public boolean isOfFamily(String stamp) {
+        return Lineage.sharesFamily(stamp, lastOf(leadersOf(confirmed.get().catalog())).id);
+    }
+
+    @Override
     public String issue() {
         DatabaseVersion version = confirmed.get();
-        List<Leadership> leaders = leadersOf(version.catalog());
-        return leaders.isEmpty() || leaders.get(leaders.size() - 1).isFamily()
-                ? ""
-                : leaders.get(leaders.size() - 1).stamp(version.csn());
+        Leadership leader = lastOf(leadersOf(version.catalog()));
+        return leader.epoch == 0 ? "" : leader.stamp(version.csn());
     }
 
     /** Returns the change that a new leader must commit first. */
     public static CatalogChange promotion(DatabaseVersion tip, long epoch, long random) {
-        List<Leadership> leaders = leadersOf(tip.catalog());
-        leaders.replaceAll(
-                each -> each.isFamily() ? each : new Leadership(each.epoch, each.id, Math.min(each.last, tip.csn())));
-        leaders.add(new Leadership(epoch, Lineage.nextId(familyOf(leaders), random), Long.MAX_VALUE));
-        while (leaders.size() > MAX_LEADERS) {
-            leaders.remove(0);
-            leaders.set(0, new Leadership(leaders.get(0).epoch, familyOf(leaders), Long.MAX_VALUE));
-        }
-        return new CatalogChange.SetProperty(LEADERS, format(leaders));
+        List<Leadership> leaders = endedAt(tip);
+        leaders.add(new Leadership(epoch, Lineage.nextId(lastOf(leaders).id, random), Long.MAX_VALUE));
+        return new CatalogChange.SetProperty(
+                LEADERS, format(leaders.subList(Math.max(0, leaders.size() - MAX_ISSUERS), leaders.size())));
     }
 
-    private static long familyOf(List<Leadership> leaders) {
-        return leaders.isEmpty() ? FORGOTTEN : Lineage.familyOf(leaders.get(leaders.size() - 1).id);
+    /** Returns the leaderships, without the commits after a version. */
+    private static List<Leadership> endedAt(DatabaseVersion tip) {
+        List<Leadership> leaders = leadersOf(tip.catalog());
+        leaders.replaceAll(
+                each -> each.epoch == 0 ? each : new Leadership(each.epoch, each.id, Math.min(each.last, tip.csn())));
+        return leaders;
+    }
+
+    private static Leadership lastOf(List<Leadership> leaders) {
+        return leaders.isEmpty() ? new Leadership(0, NO_ISSUER, 0) : leaders.get(leaders.size() - 1);
     }
 
     private static String format(List<Leadership> leaders) {
@@ -120,18 +105,15 @@ public final class ClusterLineage implements Lineage {
 
     /** Returns the first catalog of a cluster that continues the stamps of a standalone database. */
     public static Catalog founded(Catalog catalog, DirectoryLineage founder) {
+        List<Leadership> opens = new ArrayList<>();
+        founder.issuers().forEach((last, id) -> opens.add(new Leadership(0, id, last)));
         return catalog.withProperty(COPIED, null) // The database may have been restored from the backup of a copy.
-                .withProperty(LEADERS, new Leadership(0, founder.family(), founder.lastNumber()).format());
+                .withProperty(LEADERS, format(opens));
     }
 
-    /** Returns the first catalog of a recovered cluster, which also continues the leaders that the survivor missed. */
-    public static Catalog recovered(Catalog catalog, long baseEpoch) {
-        List<Leadership> leaders = leadersOf(catalog);
-        if (familyOf(leaders) == FORGOTTEN) {
-            return catalog;
-        }
-        leaders.add(new Leadership(baseEpoch, familyOf(leaders), Long.MAX_VALUE));
-        return catalog.withProperty(LEADERS, format(leaders));
+    /** Returns the first catalog of a recovered cluster, which disowns the commits that the survivor has missed. */
+    public static Catalog recovered(DatabaseVersion survivor) {
+        return survivor.catalog().withProperty(LEADERS, format(endedAt(survivor)));
     }
 
     /** Returns a catalog that disowns all stamps, unless another node is elected after an epoch. */

@@ -436,7 +436,7 @@ public final class Replica {
             spentTerm = 0;
             changeLocally(catalog -> old == null
                     ? ClusterLineage.founded(catalog, archiver.lineage)
-                    : ClusterLineage.recovered(catalog, baseEpoch));
+                    : ClusterLineage.recovered(pipeline.tip()));
             pipeline.setPosition(first);
         });
         applied = first;

@@ -323,7 +323,7 @@ public final class Slots {
 
     /** Returns whether the slot comes from a copy of the directory, whose original may have streamed other commits. */
     boolean isCopied(Slot slot) {
-        return !lineage.hasIssued(slot.stamp());
+        return !lineage.isOfFamily(slot.stamp());
     }
 
     void release(String name, SlotReader reader) {

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.checkpoint.DirectoryLineage;
+import org.tarndb.storage.checkpoint.Lineage;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.version.DatabaseVersion;
 
@@ -50,19 +51,27 @@ class ClusterLineageTest {
         }
 
         State recover() {
-            return change(catalog -> ClusterLineage.recovered(catalog, epoch + 1000), epoch + 1000);
+            return change(catalog -> ClusterLineage.recovered(version), epoch + 1000);
         }
 
         State found(DirectoryLineage founder) {
             return change(catalog -> ClusterLineage.founded(catalog, founder), 0);
         }
 
+        State commit() {
+            return new State(version.withCsn(version.csn() + 1), epoch);
+        }
+
+        Lineage lineage() {
+            return new ClusterLineage(() -> version);
+        }
+
         String issue() {
-            return new ClusterLineage(() -> version).issue();
+            return lineage().issue();
         }
 
         boolean hasIssued(String stamp) {
-            return new ClusterLineage(() -> version).hasIssued(stamp);
+            return lineage().hasIssued(stamp);
         }
     }
 
@@ -90,8 +99,49 @@ class ClusterLineageTest {
             assertTrue(later.hasIssued(standalone));
             assertTrue(later.hasIssued(first.issue()));
         }
-        assertTrue(first.recover().hasIssued(first.elect(3).issue()), "a leader that the survivor has missed");
-        assertFalse(first.elect(3).hasIssued(first.elect(1).issue()), "a clone");
+    }
+
+    @Test
+    void cloneNeverRecognizesLaterStampsOfOriginal() {
+        State cloned = empty().elect(2);
+        for (State original : new State[] {cloned.commit(), cloned.elect(1)}) {
+            for (State clone : new State[] {
+                cloned.elect(3), cloned.recover(), cloned.recover().elect(3), cloned.elect(Lineage.MAX_ISSUERS + 5)
+            }) {
+                assertFalse(clone.hasIssued(original.issue()));
+            }
+        }
+    }
+
+    @Test
+    void clusterOfClonedDirectoryRejectsLaterStampOfOriginal() throws IOException {
+        open("a").issue();
+        Path file = directory.resolve("a/tarn.lineage");
+        byte[] snapshot = Files.readAllBytes(file);
+        String original = open("a").issue();
+        Files.write(file, snapshot);
+        open("a").issue();
+        assertFalse(empty().found(open("a")).elect(1).hasIssued(original));
+    }
+
+    @Test
+    void copyOfDirectoryStaysForeignAfterManyOpens() throws IOException {
+        String original = open("original").issue();
+        String first = open("copy").issue();
+        for (int i = 0; i < Lineage.MAX_ISSUERS; i++) {
+            open("copy").issue();
+        }
+        assertFalse(open("copy").hasIssued(original));
+        assertFalse(open("copy").isOfFamily(original));
+        assertTrue(open("copy").isOfFamily(first));
+    }
+
+    @Test
+    void familyOutlastsTheRememberedLeaders() throws IOException {
+        String stamp = open("a").issue();
+        State old = empty().found(open("a")).elect(Lineage.MAX_ISSUERS + 5).recover();
+        assertTrue(old.elect(1).lineage().isOfFamily(stamp));
+        assertFalse(old.copy().elect(1).lineage().isOfFamily(stamp));
     }
 
     @Test
