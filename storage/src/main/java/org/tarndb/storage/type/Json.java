@@ -27,22 +27,63 @@ public sealed interface Json {
     /** Returns the result of {@code jsonb_typeof}. */
     String typeName();
 
-    /** An object, whose keys are ordered by their length in UTF-8 and then by code point. */
-    record JsonObject(SortedMap<String, Json> members) implements Json {
+    /**
+     * An object, whose keys are ordered by their length in UTF-8 and then by code point. A stored object is parsed only
+     * when all of its members are needed.
+     */
+    final class JsonObject implements Json {
         private static final Comparator<String> KEY_ORDER = Utf8::compareShorterFirst;
 
-        public JsonObject {
-            members = Collections.unmodifiableSortedMap(sort(members));
+        /** The number of searches of the text that cost about as much as parsing it. */
+        private static final int MAX_SEARCHES = 16;
+
+        /** The text from which the object was read, or null. */
+        final byte @Nullable [] stored;
+
+        private volatile @Nullable SortedMap<String, Json> members;
+
+        /** Concurrent updates may be lost. */
+        private int searches;
+
+        public JsonObject(Map<String, ? extends Json> members) {
+            SortedMap<String, Json> sorted = new TreeMap<>(KEY_ORDER);
+            sorted.putAll(members);
+            this.members = Collections.unmodifiableSortedMap(sorted);
+            this.stored = null;
+        }
+
+        JsonObject(byte[] stored) {
+            this.stored = stored;
         }
 
         public static JsonObject of(Map<String, ? extends Json> members) {
-            return new JsonObject(sort(members));
+            return new JsonObject(members);
         }
 
-        private static SortedMap<String, Json> sort(Map<String, ? extends Json> members) {
-            SortedMap<String, Json> sorted = new TreeMap<>(KEY_ORDER);
-            sorted.putAll(members);
-            return sorted;
+        public SortedMap<String, Json> members() {
+            SortedMap<String, Json> known = members;
+            if (known == null) {
+                known = ((JsonObject) JsonText.parseStored(toString())).members();
+                members = known;
+            }
+            return known;
+        }
+
+        /** Returns the member with a key, or null. */
+        public @Nullable Json get(String key) {
+            return stored != null && members == null && searches++ < MAX_SEARCHES && StoredJson.isPlain(key)
+                    ? StoredJson.member(stored, key)
+                    : members().get(key);
+        }
+
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof JsonObject that && members().equals(that.members());
+        }
+
+        @Override
+        public int hashCode() {
+            return members().hashCode();
         }
 
         @Override
@@ -52,7 +93,7 @@ public sealed interface Json {
 
         @Override
         public String toString() {
-            return JsonText.format(this);
+            return stored == null ? JsonText.format(this) : Utf8.decode(stored, 0, stored.length);
         }
     }
 

@@ -57,7 +57,10 @@ final class JsonbType extends SqlType {
 
     private static long heapBytes(Json value, int depth) {
         long bytes = 2 * OBJECT_BYTES;
-        if (value instanceof JsonObject object) {
+        if (value instanceof JsonObject object && object.stored != null) {
+            // This includes the tree, which any reader may create.
+            return 3L * object.stored.length + 4 * OBJECT_BYTES * StoredJson.countNodes(object.stored, depth);
+        } else if (value instanceof JsonObject object) {
             JsonText.checkDepth(depth);
             for (Map.Entry<String, Json> member : object.members().entrySet()) {
                 bytes += OBJECT_BYTES + TEXT.heapBytes(member.getKey()) + heapBytes(member.getValue(), depth + 1);
@@ -75,12 +78,14 @@ final class JsonbType extends SqlType {
 
     @Override
     public byte[] encode(Object value) {
-        return Utf8.encode(JsonText.format((Json) value));
+        return value instanceof JsonObject object && object.stored != null
+                ? object.stored.clone()
+                : Utf8.encode(JsonText.format((Json) value));
     }
 
     @Override
     public Object decode(byte[] bytes, int from, int to) {
-        return JsonText.parseStored(Utf8.decode(bytes, from, to - from));
+        return StoredJson.read(bytes, from, to);
     }
 
     @Override

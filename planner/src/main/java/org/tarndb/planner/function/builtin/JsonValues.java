@@ -81,7 +81,7 @@ public final class JsonValues {
             return position < 0 || position >= elements.size() ? null : elements.get((int) position);
         }
         if (value instanceof JsonObject object) {
-            return object.members().get(key);
+            return object.get((String) key);
         }
         return isObject(value)
                 ? members(value).stream()

@@ -38,7 +38,7 @@ final class JsonbOperations {
         poll.run();
         if (outer instanceof JsonObject object && inner instanceof JsonObject part) {
             for (Map.Entry<String, Json> member : part.members().entrySet()) {
-                if (!containsNested(object.members().get(member.getKey()), member.getValue(), poll)) {
+                if (!containsNested(object.get(member.getKey()), member.getValue(), poll)) {
                     return false;
                 }
             }

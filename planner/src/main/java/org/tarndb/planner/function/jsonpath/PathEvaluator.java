@@ -366,7 +366,7 @@ public final class PathEvaluator {
 
     private boolean apply(Step step, Object item, Sink sink) {
         if (step instanceof Member member) {
-            Json value = item instanceof JsonObject object ? object.members().get(member.name()) : null;
+            Json value = item instanceof JsonObject object ? object.get(member.name()) : null;
             if (value == null && !lenient) {
                 throw new PathError(
                         ErrorCode.JSON_MEMBER_NOT_FOUND,
