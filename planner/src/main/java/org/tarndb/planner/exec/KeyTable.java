@@ -184,14 +184,16 @@ public final class KeyTable {
         int mask = slots.length - 1;
         for (int slot = hash & mask; ; slot = (slot + 1) & mask) {
             long entry = slots[slot];
-            if (entry == 0 || ((int) (entry >>> Integer.SIZE) == hash && matches(key, position, (int) entry - 1))) {
+            if (entry == 0
+                    || ((int) (entry >>> Integer.SIZE) == hash
+                            && areEqual(key, position, keys.columns(), (int) entry - 1))) {
                 return slot;
             }
         }
     }
 
-    private boolean matches(ColumnVector[] key, int position, int number) {
-        ColumnVector[] stored = keys.columns();
+    /** Compares two keys of this table's types. Like {@link #hash}, it is thread-safe. */
+    public boolean areEqual(ColumnVector[] key, int position, ColumnVector[] stored, int number) {
         for (int i = 0; i < key.length; i++) {
             boolean equal = key[i] instanceof LongVector longs && !longs.isNull(position) && !stored[i].isNull(number)
                     ? longs.values()[position] == ((LongVector) stored[i]).values()[number]

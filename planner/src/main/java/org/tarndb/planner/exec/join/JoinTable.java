@@ -27,21 +27,27 @@ final class JoinTable {
     private static final int INITIAL_ROWS = 16;
     private static final int LINK_BYTES = 4 * Integer.BYTES;
 
-    /** The size of a {@link LongIndex} and a {@link KeyBitmap} for each row. */
+    /** The size of a {@link JoinIndex} and a {@link KeyBitmap} for each row. */
     private static final int INDEX_BYTES = 48;
 
     private final List<CompiledExpr> leftKeys = new ArrayList<>();
     private final List<CompiledExpr> rightKeys = new ArrayList<>();
     private final boolean[] nullsMatch;
 
-    /** The right columns of the key if they are longs that a {@link LongIndex} can compare, and otherwise null. */
+    /** Whether the right keys must be converted, which may double the size of the rows. */
+    private final boolean convertsKeys;
+
+    /** The right columns of the key if they are compared as longs, and otherwise null. */
     private final int @Nullable [] longColumns;
 
-    private @Nullable LongIndex index;
+    private @Nullable JoinIndex index;
     private final ExecutionContext context;
     private final Reservation memory;
     private final BatchBuilder rows;
+
+    /** The keys of a table that {@link #loadBatch} fills. */
     private final KeyTable keys;
+
     /** The first row for each key number. */
     private int[] heads = new int[INITIAL_ROWS];
     /** For each row, the next row with the same key, or NONE. */
@@ -61,11 +67,14 @@ final class JoinTable {
         this.rows = new BatchBuilder(rowTypes);
         this.keys = new KeyTable(Lists.map(join.keys(), key -> join.type(key).target()), memory);
         this.nullsMatch = new boolean[join.keys().size()];
+        boolean converts = false;
         for (HashJoin.Key key : join.keys()) {
+            converts |= !join.type(key).acceptsUnchanged(join.rightTypes().get(key.right()));
             nullsMatch[leftKeys.size()] = key.nullsMatch();
             leftKeys.add(compileKey(key.left(), join.leftTypes(), join.type(key)));
             rightKeys.add(compileKey(key.right(), join.rightTypes(), join.type(key)));
         }
+        this.convertsKeys = converts;
         int[] columns = new int[nullsMatch.length];
         Arrays.setAll(columns, i -> join.keys().get(i).right());
         this.longColumns = Lists.allMatch(join.keys(), join::comparesRightLongs) ? columns : null;
@@ -78,16 +87,14 @@ final class JoinTable {
     void load(BatchCursor right) {
         clear();
         while (!memory.isExhausted() && right.hasRow()) {
-            if (longColumns == null) {
-                loadBatch(right, rightKeys(right.batch()));
-            } else {
-                context.cancellation().throwIfCancelled();
-                right.copyTo(rows, memory.stepBytes());
-                memory.resize(rows.bytes() + (long) rows.size() * (longColumns.length == 0 ? 1 : INDEX_BYTES));
-            }
+            context.cancellation().throwIfCancelled();
+            right.copyTo(rows, memory.stepBytes());
+            memory.resize(rows.bytes() * (convertsKeys ? 2 : 1)
+                    + (long) rows.size() * (rightKeys.isEmpty() ? 1 : INDEX_BYTES));
         }
-        if (longColumns != null && longColumns.length > 0) {
-            index = new LongIndex(rows.view().project(longColumns), context.cancellation());
+        if (!rightKeys.isEmpty()) {
+            Batch all = rows.view();
+            index = new JoinIndex(all.withColumns(rightKeys(all)), nullsMatch, longColumns != null, keys, context);
             links = index.links;
         }
     }
@@ -152,6 +159,10 @@ final class JoinTable {
     }
     /** Returns whether a key has a NULL that equals nothing. */
     boolean isUnmatchable(ColumnVector[] key, int position) {
+        return isUnmatchable(key, position, nullsMatch);
+    }
+
+    static boolean isUnmatchable(ColumnVector[] key, int position, boolean[] nullsMatch) {
         for (int i = 0; i < key.length; i++) {
             if (key[i].isNull(position) && !nullsMatch[i]) {
                 return true;
@@ -170,17 +181,18 @@ final class JoinTable {
         if (longColumns != null) {
             return new KeyBitmap((LongVector) rows.columns()[longColumns[part]], rows.size());
         }
-        return nullsMatch.length > 1
+        JoinIndex loaded = index;
+        return loaded == null || nullsMatch.length > 1
                 ? null
                 : (left, column) -> {
                     ColumnVector[] key = {column};
-                    return left.filter(position -> keys.find(key, position) != KeyTable.ABSENT);
+                    return left.filter(position -> loaded.find(key, position) != NONE);
                 };
     }
 
     /** Returns whether it is known that no two rows have the same key. */
     boolean isUnique() {
-        return index != null && index.isUnique;
+        return index != null && index.isUnique();
     }
 
     /** Returns the first candidate of the loaded table for each selected position of a left batch. Thread-safe. */
@@ -190,14 +202,12 @@ final class JoinTable {
         if (index != null) {
             index.find(key, left, firstRows);
         } else {
-            for (int row = 0; row < left.size(); row++) {
-                firstRows[left.position(row)] = first(key, left.position(row));
-            }
+            Arrays.fill(firstRows, next(NONE));
         }
         return firstRows;
     }
 
-    /** Returns the first candidate for a left key, or {@link #NONE}. */
+    /** Returns the first candidate for a left key in a table that {@link #loadBatch} fills, or {@link #NONE}. */
     int first(ColumnVector[] key, int position) {
         if (key.length == 0) {
             return next(NONE);

@@ -40,7 +40,7 @@ final class KeyBitmap implements RuntimeFilter {
                 Long.compareUnsigned(high - low, Math.min(MAX_BITS, (long) MAX_EXACT_BITS_PER_ROW * size)) < 0;
         long lastBit = isExact ? high - low : Math.min(MAX_BITS - 1, (long) HASHED_BITS_PER_ROW * size);
         int unusedBits = Long.numberOfLeadingZeros(lastBit | (Long.SIZE - 1));
-        this.factor = isExact ? 1 : LongIndex.GOLDEN_RATIO;
+        this.factor = isExact ? 1 : JoinIndex.GOLDEN_RATIO;
         this.shift = isExact ? 0 : unusedBits;
         this.words = new long[(int) (-1L >>> unusedBits) / Long.SIZE + 1];
         for (int row = 0; row < size; row++) {
