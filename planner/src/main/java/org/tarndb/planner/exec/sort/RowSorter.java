@@ -3,6 +3,7 @@ package org.tarndb.planner.exec.sort;
 import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.UUID;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.vector.Batch;
@@ -19,7 +20,7 @@ import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.SystemType;
 
 /**
- * A stable sort of the row numbers of a buffer. Most comparisons need only a 64-bit prefix of the first key. Many rows
+ * A stable sort of the row numbers of a buffer. Most comparisons need only a 64-bit prefix of the keys. Many rows
  * are first distributed to buckets by a sample, so that workers can sort the buckets independently.
  */
 final class RowSorter {
@@ -61,10 +62,9 @@ final class RowSorter {
         this.order = order;
         this.context = context;
         this.cancellation = context.cancellation();
-        SortKey first = keys.isEmpty() ? null : keys.get(0);
+
         this.entries = new Entries(
-                first == null ? new long[rows.size()] : SortPrefix.of(rows, first, types.get(first.column())),
-                new int[rows.size()]);
+                keys.isEmpty() ? new long[rows.size()] : SortPrefix.of(rows, keys, types), new int[rows.size()]);
         Arrays.setAll(entries.rows, row -> row);
     }
 
@@ -191,7 +191,31 @@ final class RowSorter {
 
         private SortPrefix() {}
 
-        static long[] of(Batch rows, SortKey key, SqlType type) {
+        /** Fills the bits that an integer key leaves unused with the second key, as for the rows of a window's partition. */
+        static long[] of(Batch rows, List<SortKey> keys, List<SqlType> types) {
+            int column = keys.get(0).column();
+            long[] prefixes = of(rows, keys.get(0), types.get(column));
+            if (keys.size() == 1
+                    || rows.size() < Batch.CAPACITY
+                    || !(rows.column(column) instanceof LongVector first)
+                    || first.mayHaveNulls()) {
+                return prefixes;
+            }
+            LongSummaryStatistics high = Arrays.stream(prefixes).summaryStatistics();
+            int freeBits = Long.numberOfLeadingZeros((high.getMax() - high.getMin()) | 1) - 1;
+            if (freeBits < Byte.SIZE) {
+                return prefixes;
+            }
+            long[] second = of(rows, keys.get(1), types.get(keys.get(1).column()));
+            LongSummaryStatistics low = Arrays.stream(second).summaryStatistics();
+            int lostBits = Math.max(0, Long.SIZE - Long.numberOfLeadingZeros(low.getMax() - low.getMin()) - freeBits);
+            for (int row = 0; row < prefixes.length; row++) {
+                prefixes[row] = (prefixes[row] - high.getMin()) << freeBits | (second[row] - low.getMin()) >>> lostBits;
+            }
+            return prefixes;
+        }
+
+        private static long[] of(Batch rows, SortKey key, SqlType type) {
             long[] prefixes = new long[rows.size()];
             ColumnVector vector = rows.column(key.column());
             int skipped = commonChars(vector, rows.size(), type);
