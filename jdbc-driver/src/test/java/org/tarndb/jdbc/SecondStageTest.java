@@ -16,6 +16,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Random;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -221,10 +222,35 @@ class SecondStageTest {
     }
 
     @Test
+    void replansReportWhoseInputCanFail() throws SQLException {
+        assertWins(
+                "SELECT shop.name, sum(s.units) FROM sale s JOIN shop ON shop.id = s.shop"
+                        + " WHERE s.price / (s.units + 1) > 1 AND substr(shop.name, 2)::int < 90 GROUP BY 1",
+                "(?s)^Retry.*Aggregate by \\[sale.shop\\]");
+    }
+
+    @Test
+    void raisesErrorOfFirstPlan() throws SQLException {
+        String sql = "SELECT count(*) FROM sale s JOIN shop ON shop.id = s.shop WHERE s.price / s.units > 1";
+        assertTrue(plan(FORCED, sql).startsWith("Retry"));
+        SQLException error = assertThrows(SQLException.class, () -> result(FORCED, sql));
+        assertEquals("22012", ((SQLException) Objects.requireNonNull(error.getCause())).getSQLState());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"s.id", "sum(random())", "count(*), (SELECT 1 / min(id) FROM shop)"})
+    void keepsFirstPlanThatCanFailUnlessItCanStartAgain(String output) throws SQLException {
+        String sql = "SELECT " + output + " FROM sale s JOIN shop ON shop.id = s.shop WHERE s.price / s.units > 1";
+        assertEquals(plan(OFF, sql), plan(FORCED, sql));
+    }
+
+    @Test
     void keepsOrderOfSubquery() throws SQLException {
         String from = " FROM (SELECT * FROM sale WHERE id < 50 ORDER BY id DESC) s JOIN customer c ON c.id = s.id"
                 + " JOIN shop ON shop.region = c.region JOIN region r ON r.id = shop.region WHERE r.name = 'r3'";
         assertEquals(plan(OFF, "SELECT array_agg(s.id)" + from), plan(FORCED, "SELECT array_agg(s.id)" + from));
+        String numbered = "SELECT s.id, row_number() OVER ()" + from + " ORDER BY c.email";
+        assertEquals(plan(OFF, numbered), plan(FORCED, numbered));
         assertNotEquals(plan(OFF, "SELECT count(*)" + from), plan(FORCED, "SELECT count(*)" + from));
     }
 

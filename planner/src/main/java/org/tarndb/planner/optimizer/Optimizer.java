@@ -7,6 +7,10 @@ import org.tarndb.planner.algebra.ScanRel;
 import org.tarndb.planner.algebra.VirtualTable;
 import org.tarndb.planner.collect.Lists;
 import org.tarndb.planner.exec.Plan;
+import org.tarndb.planner.exec.aggregate.Aggregate;
+import org.tarndb.planner.exec.join.Retry;
+import org.tarndb.planner.exec.sort.Sort;
+import org.tarndb.planner.exec.sort.TopN;
 import org.tarndb.planner.function.SessionInfo;
 import org.tarndb.planner.optimizer.rewrite.LogicalRules;
 import org.tarndb.planner.optimizer.rewrite.Rels;
@@ -66,12 +70,25 @@ public final class Optimizer {
         if (!runs || !RuleGuards.canReplan(query)) {
             return first.plan();
         }
+        boolean needsRetry = RuleGuards.failsInJoin(query);
+        if (needsRetry && !(isResult && completesJoinsFirst(first.plan()))) {
+            return first.plan();
+        }
         SecondStage stage = new SecondStage(statistics, rules, cancellation, threshold == 0);
         PhysicalPlanner planner = planner(stage.estimator(), stage);
         // The first order is planned again, because costs from different estimates cannot be compared.
         Candidate sameOrder = plan(query, planner, isResult, isCursor);
         Candidate reordered = plan(stage.reorder(query, planner, first.cost()), planner, isResult, isCursor);
-        return stage.choose(sameOrder, reordered, RequiredProperties.NONE).plan();
+        Plan best = stage.choose(sameOrder, reordered, RequiredProperties.NONE).plan();
+        return !needsRetry ? best : completesJoinsFirst(best) ? new Retry(best, first.plan()) : first.plan();
+    }
+
+    /** Returns whether a sort or an aggregation reads all joined rows before a plan returns its first row. */
+    private static boolean completesJoinsFirst(Plan plan) {
+        return (plan instanceof Aggregate aggregate && aggregate.presorted().isEmpty())
+                || (plan instanceof Sort sort && sort.presorted() == 0)
+                || (plan instanceof TopN top && top.presorted() == 0)
+                || (plan instanceof Plan.Unary unary && completesJoinsFirst(unary.input()));
     }
 
     private static Predicate<SessionInfo> hasThreshold(String setting) {

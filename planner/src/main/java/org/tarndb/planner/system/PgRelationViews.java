@@ -18,8 +18,7 @@ import org.tarndb.planner.catalog.PgRelation;
 import org.tarndb.planner.catalog.PgTuning;
 import org.tarndb.planner.catalog.PgType;
 import org.tarndb.planner.catalog.SystemRelation;
-import org.tarndb.planner.optimizer.statistics.TableStatistics;
-import org.tarndb.planner.optimizer.statistics.TableStatistics.ColumnSample;
+import org.tarndb.planner.optimizer.statistics.TableSample;
 import org.tarndb.planner.system.ViewBuilder.Key;
 import org.tarndb.planner.system.ViewBuilder.Scan;
 import org.tarndb.storage.catalog.ColumnDef;
@@ -289,7 +288,7 @@ final class PgRelationViews {
                 : -1;
     }
 
-    private record ColumnStatistics(TableDef table, String column, double rows, ColumnSample sample) {
+    private record ColumnStatistics(TableDef table, String column, double rows, TableSample.Column sample) {
         /** Follows PostgreSQL, where a negative number is a fraction of the rows. */
         double distinct() {
             double values = sample.distinctValues();
@@ -328,7 +327,8 @@ final class PgRelationViews {
                         table,
                         table.columns().get(i).name(),
                         (double) count,
-                        TableStatistics.sampleColumn(rows, table, i)));
+                        TableSample.of(table, rows, TableSample.Size.SMALL, false)
+                                .column(i)));
     }
 
     static boolean hasIndex(PgRelation relation) {

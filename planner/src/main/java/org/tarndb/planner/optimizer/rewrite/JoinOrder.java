@@ -6,7 +6,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Filter;
 import org.apache.calcite.rel.core.Join;
@@ -140,20 +139,20 @@ public final class JoinOrder implements Rels.Rewrite {
     /**
      * The inputs and conditions of a multiway join, and the search for its best join tree.
      *
-     * <p>Small graphs are searched exhaustively with a variant of DPsub (Moerkotte and Neumann, "Analysis of Two
-     * Existing and One New Dynamic Programming Algorithm", VLDB 2006) that extends sets instead of splitting them.
-     * Larger graphs use a greedy search that repeatedly joins the pair with the smallest result. Its cost also bounds
-     * the exhaustive search. The rows of a cross join count double.
+     * <p>The search is greedy: it repeatedly joins the pair with the smallest result. A query that this leaves costly
+     * gets an exhaustive search in the second stage. A cross join comes last, unless one of its sides has a single row.
      */
     private static final class JoinGraph {
         /** The size limit that results from representing sets of inputs as long bit masks. */
         static final int MAX_INPUTS = Long.SIZE;
 
-        private static final int MAX_EXHAUSTIVE_INPUTS = 9;
         private static final double DEFAULT_SELECTIVITY = 0.25;
 
-        /** The factor that keeps a bound from excluding a tree whose cost differs only by rounding. */
-        private static final double ROUNDING = 1 + 1e-9;
+        /** Breaks ties in favor of an inner join, which may remove rows after all. */
+        private static final double DEPENDENT_FACTOR = 1 + 1e-9;
+
+        /** A small cross join would look cheap, but multiplies the rows of later joins. */
+        private static final double CROSS_FACTOR = 1e30;
 
         private final RowEstimator estimator;
         private final Rels.Rewrite optimizeInput;
@@ -198,7 +197,7 @@ public final class JoinOrder implements Rels.Rewrite {
          * A join tree over a bit mask of inputs. A leaf has null children.
          *
          * @param neighbors the bit mask of the inputs that share an edge with any of its inputs
-         * @param ownCost the part of the cost that is not due to its children
+         * @param cost the cost of its last join
          */
         private record Tree(
                 long inputs,
@@ -206,8 +205,7 @@ public final class JoinOrder implements Rels.Rewrite {
                 @Nullable Tree left,
                 @Nullable Tree right,
                 double rows,
-                double cost,
-                double ownCost) {}
+                double cost) {}
 
         JoinGraph(RowEstimator estimator, Rels.Rewrite optimizeInput) {
             this.estimator = estimator;
@@ -217,7 +215,7 @@ public final class JoinOrder implements Rels.Rewrite {
         RelNode reorder(RelNode rel) {
             List<Integer> outputs = add(rel);
             conjunctsByInputs.forEach((set, group) -> edges.add(edge(Rexes.and(group), set)));
-            ReorderedJoin best = build(search());
+            ReorderedJoin best = build(greedy());
             List<Edge> remaining =
                     Lists.filter(edges, edge -> Long.bitCount(edge.inputs) < 2 && dependency(edge.inputs) == null);
             int[] positions = new int[inputOfField.size()];
@@ -355,14 +353,14 @@ public final class JoinOrder implements Rels.Rewrite {
                 long ends = edges.get(i).inputs;
                 neighbors |= (ends & set) == 0 ? 0 : ends;
             }
-            return new Tree(set, neighbors, null, null, Math.max(1, estimator.rows(inputs.get(input).rel)), 0, 0);
+            return new Tree(set, neighbors, null, null, Math.max(1, estimator.rows(inputs.get(input).rel)), 0);
         }
 
-        /** Returns the join of two trees, or null if it would change the result or cost more than a limit. */
-        private @Nullable Tree join(Tree left, Tree right, double maxCost) {
+        /** Returns the join of two trees, or null if it would change the result . */
+        private @Nullable Tree join(Tree left, Tree right) {
             Dependency dependency = dependency(right.inputs);
             if (dependency(left.inputs) != null) {
-                return dependency == null ? join(right, left, maxCost) : null;
+                return dependency == null ? join(right, left) : null;
             }
             if (dependency != null && (dependency.required & ~left.inputs) != 0) {
                 return null;
@@ -377,74 +375,11 @@ public final class JoinOrder implements Rels.Rewrite {
                     connected = true;
                 }
             }
-            double ownCost = connected ? rows : 2 * rows;
-            double cost = left.cost + right.cost + ownCost;
-            return cost > maxCost
-                    ? null
-                    : new Tree(
-                            left.inputs | right.inputs,
-                            left.neighbors | right.neighbors,
-                            left,
-                            right,
-                            Math.max(1, rows),
-                            cost,
-                            ownCost);
-        }
-
-        private Tree search() {
-            if (inputs.size() == 3) { // Trying all trees is cheaper than finding a bound with the greedy search.
-                return Objects.requireNonNull(exhaustive(Double.POSITIVE_INFINITY));
-            }
-            Tree greedy = greedy();
-            Tree best = inputs.size() <= MAX_EXHAUSTIVE_INPUTS ? exhaustive(greedy.cost * ROUNDING) : null;
-            return best != null ? best : greedy;
-        }
-
-        /** Returns the best tree within a cost limit, or null. A subtree that exceeds the limit is never extended. */
-        private @Nullable Tree exhaustive(double maxCost) {
-            int all = (int) allInputs();
-            @Nullable Tree[] best = new @Nullable Tree[all + 1];
-            for (int i = 0; i < inputs.size(); i++) {
-                best[1 << i] = leaf(i);
-            }
-            // Both parts of a set are smaller numbers, so its tree is final when the loop reaches it.
-            for (int set = 1; set < all; set++) {
-                Tree tree = best[set];
-                if (tree != null) {
-                    extend(tree, best, maxCost);
-                }
-            }
-            return best[all];
-        }
-
-        /** Joins a tree with the best tree of each smaller disjoint set, and records the improvements. */
-        private void extend(Tree tree, @Nullable Tree[] best, double maxCost) {
-            int set = (int) tree.inputs;
-            int free = ~set & (Integer.highestOneBit(set) - 1);
-            for (int others = free; others != 0; others = (others - 1) & free) {
-                Tree other = best[others];
-                if (other == null) {
-                    continue;
-                }
-                Tree earlier = best[set | others];
-                double limit = earlier == null ? maxCost : earlier.cost;
-                if (tree.cost + other.cost > limit) {
-                    continue;
-                }
-                Tree joined = Integer.lowestOneBit(set) < Integer.lowestOneBit(others)
-                        ? join(tree, other, limit)
-                        : join(other, tree, limit);
-                if (joined != null && (earlier == null || joined.cost < limit || rank(joined) < rank(earlier))) {
-                    best[set | others] = joined;
-                }
-            }
-        }
-
-        /** Ranks joins of equal cost, the best one lowest, so that dependent inputs keep their written order. */
-        private long rank(Tree join) {
-            long right = Objects.requireNonNull(join.right).inputs;
-            long later = (right & Long.lowestOneBit(join.inputs)) == 0 ? right : join.inputs & ~right;
-            return dependency(later) == null ? later : -later;
+            double cost = connected
+                    ? rows * (dependency == null ? 1 : DEPENDENT_FACTOR)
+                    : rows * (Math.min(left.rows, right.rows) <= 1 ? 2 : CROSS_FACTOR);
+            return new Tree(
+                    left.inputs | right.inputs, left.neighbors | right.neighbors, left, right, Math.max(1, rows), cost);
         }
 
         private Tree greedy() {
@@ -470,9 +405,7 @@ public final class JoinOrder implements Rels.Rewrite {
         private void addTree(Tree tree, List<Tree> trees, List<Tree> joins) {
             for (int i = 0; i < trees.size(); i++) {
                 // A new join stays on the left, so that a lookup in the next table needs no reordering of columns.
-                Tree joined = tree.left == null
-                        ? join(trees.get(i), tree, Double.POSITIVE_INFINITY)
-                        : join(tree, trees.get(i), Double.POSITIVE_INFINITY);
+                Tree joined = tree.left == null ? join(trees.get(i), tree) : join(tree, trees.get(i));
                 if (joined != null) {
                     joins.add(joined);
                 }
@@ -482,8 +415,8 @@ public final class JoinOrder implements Rels.Rewrite {
 
         /** Compares a join with an earlier one. On a tie, the one with the oldest tree is better. */
         private static boolean isBetter(Tree join, Tree earlier, List<Tree> trees) {
-            if (join.ownCost != earlier.ownCost) {
-                return join.ownCost < earlier.ownCost;
+            if (join.cost != earlier.cost) {
+                return join.cost < earlier.cost;
             }
             int oldest = 0;
             while ((trees.get(oldest).inputs & (join.inputs | earlier.inputs)) == 0) {

@@ -7,13 +7,16 @@ import org.apache.calcite.rel.core.Correlate;
 import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.core.Sort;
+import org.apache.calcite.rel.core.TableScan;
 import org.tarndb.planner.algebra.AggregateRel;
+import org.tarndb.planner.algebra.OperatorRel;
 import org.tarndb.planner.algebra.Rexes;
 import org.tarndb.planner.collect.Lists;
 import org.tarndb.planner.exec.aggregate.AggregateCall;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Logical;
+import org.tarndb.planner.expr.Subquery;
 import org.tarndb.planner.optimizer.rewrite.ColumnFacts;
 import org.tarndb.planner.optimizer.rewrite.Rels;
 import org.tarndb.storage.type.Casts;
@@ -31,23 +34,41 @@ public final class RuleGuards {
     private RuleGuards() {}
 
     /**
-     * Returns whether a query may get another plan at all. Its joins would read other rows of their inputs, in another
-     * order, so no input may fail for some rows or have an order that the query uses.
+     * Returns whether a query may get another plan at all. Its joins would read their inputs in another order, so no input
+     * may have an order that the query uses. If they can fail, the query must be able to start again.
      */
     public static boolean canReplan(RelNode query) {
-        return !failsInJoin(query) && !joinsOrderedRows(query, true);
+        return (!failsInJoin(query) || canRestart(query)) && !joinsOrderedRows(query, true);
     }
 
-    private static boolean failsInJoin(RelNode rel) {
+    /** Returns whether another plan might fail for rows that the joins of this one never read. */
+    public static boolean failsInJoin(RelNode rel) {
         return rel instanceof BiRel
                 ? Rels.canFailForSomeRows(rel)
                 : Lists.anyMatch(rel.getInputs(), RuleGuards::failsInJoin);
     }
 
+    /** Returns whether a failed run leaves no trace. Subqueries and common tables would keep their state. */
+    private static boolean canRestart(RelNode query) {
+        return Rels.isRepeatable(query)
+                && !Rels.contains(query, node -> node instanceof Subquery || Exprs.isStoredCall(node))
+                && readsOnlyTables(query);
+    }
+
+    private static boolean readsOnlyTables(RelNode rel) {
+        return rel instanceof TableScan
+                || (!rel.getInputs().isEmpty() && Lists.allMatch(rel.getInputs(), RuleGuards::readsOnlyTables));
+    }
+
     private static boolean joinsOrderedRows(RelNode rel, boolean isOrderUsed) {
+        // A window, DISTINCT ON or nextval() turns the order into values, which no later sort or aggregate hides.
         boolean usesInputOrder = rel instanceof AggregateRel aggregate
                 ? !Lists.allMatch(AggregateRel.calls(aggregate), call -> canSplit(call, aggregate.getInput()))
-                : rel instanceof Sort sort ? Rels.sortKeys(sort).isEmpty() : isOrderUsed;
+                : rel instanceof Sort sort
+                        ? Rels.sortKeys(sort).isEmpty()
+                        : isOrderUsed
+                                || (rel instanceof OperatorRel operator && !operator.isStreaming())
+                                || Rels.isVolatile(rel);
         return (isOrderUsed && rel instanceof Join && Rels.mayBeOrdered(rel))
                 || Lists.anyMatch(rel.getInputs(), input -> joinsOrderedRows(input, usesInputOrder));
     }

@@ -53,8 +53,8 @@ public final class RowEstimator {
     private final TableStatistics statistics;
     private final KeyRangeEstimator keys;
     private final Selectivity selectivity;
-    /** Null unless the query is costly. */
-    private final @Nullable SampledStatistics samples;
+    /** Whether the query justifies a large sample of each table. */
+    private final boolean isCostly;
 
     private final Map<ReadView, RowEstimator> partitionEstimators = new HashMap<>(0);
     private final RelMap<Double> cache = new RelMap<>();
@@ -69,21 +69,20 @@ public final class RowEstimator {
      * @param joins whether the query has a join. Only the choice of a join order justifies sampling a condition.
      */
     public RowEstimator(TableStatistics statistics, boolean joins) {
-        this(statistics, joins, null);
+        this(statistics, joins, false);
     }
 
     /** Returns an estimator that samples each table with a condition or a column that no key describes. */
     public static RowEstimator sampling(TableStatistics statistics) {
-        return new RowEstimator(statistics, false, new SampledStatistics(statistics));
+        return new RowEstimator(statistics, false, true);
     }
 
-    @Nullable
-    SampledStatistics samples() {
-        return samples;
+    boolean usesLargeSample(TableDef table) {
+        return isCostly && statistics.allowsLargeSample(table);
     }
 
-    private RowEstimator(TableStatistics statistics, boolean joins, @Nullable SampledStatistics samples) {
-        this.samples = samples;
+    private RowEstimator(TableStatistics statistics, boolean joins, boolean isCostly) {
+        this.isCostly = isCostly;
         this.statistics = statistics;
         this.keys = new KeyRangeEstimator(statistics);
         this.selectivity = new Selectivity(this, statistics, joins);
@@ -207,7 +206,7 @@ public final class RowEstimator {
     public double groups(RelNode rel, List<Integer> columns) {
         return columns.isEmpty()
                 ? 1
-                : Math.max(1, Math.min(rows(rel), samples == null ? product(rel, columns) : groupsBelow(rel, columns)));
+                : Math.max(1, Math.min(rows(rel), isCostly ? groupsBelow(rel, columns) : product(rel, columns)));
     }
 
     private double product(RelNode rel, List<Integer> columns) {
@@ -260,8 +259,9 @@ public final class RowEstimator {
         if (origin.table != null) {
             // The sample has more groups of a composite primary key than the first stage looks at.
             List<Integer> key = origin.table.primaryKey();
-            OptionalDouble sampled =
-                    key.size() > 1 && key.get(0) == origin.term ? sampledValues(origin) : OptionalDouble.empty();
+            OptionalDouble sampled = key.size() > 1 && key.get(0) == origin.term && usesLargeSample(origin.table)
+                    ? statistics.sampleKeyValues(origin.table)
+                    : OptionalDouble.empty();
             return sampled.isPresent() ? sampled : statistics.distinctValues(origin.table, origin.term);
         }
         return OptionalDouble.of(origin.view().distinctValues(origin.term));
@@ -273,15 +273,14 @@ public final class RowEstimator {
         if (origin == null || origin.table == null) {
             return fallback;
         }
-        OptionalDouble sampled = sampledValues(origin);
-        return (sampled.isPresent() ? sampled : statistics.sampleDistinctValues(origin.table, origin.term))
-                .orElse(fallback);
+        TableSample.Size size = usesLargeSample(origin.table) ? TableSample.Size.LARGE : TableSample.Size.SMALL;
+        return statistics.sampleDistinctValues(origin.table, origin.term, size).orElse(fallback);
     }
 
     private OptionalDouble sampledValues(Origin origin) {
-        return samples == null || origin.table == null
-                ? OptionalDouble.empty()
-                : samples.distinctValues(origin.table, origin.term);
+        return origin.table != null && usesLargeSample(origin.table)
+                ? statistics.sampleDistinctValues(origin.table, origin.term, TableSample.Size.LARGE)
+                : OptionalDouble.empty();
     }
 
     /** Returns whether a field comes from a column or expression that is part of a key or an index. */

@@ -81,15 +81,13 @@ final class Selectivity {
                     ? found
                     : found * withoutSamples().ofScan(scan, table, inverted.unused());
         }
-        SampledStatistics sample = estimator.samples();
-        List<Expr> testable = sample == null || !sample.supports(table)
-                ? List.of()
-                : Lists.filter(conjuncts, PlanGuards::isObservableForRow);
-        if (sample == null || testable.isEmpty()) {
+        List<Expr> testable =
+                estimator.usesLargeSample(table) ? Lists.filter(conjuncts, PlanGuards::isObservableForRow) : List.of();
+        if (testable.isEmpty()) {
             return guess(scan, table, conjuncts);
         }
         // One test of all conjuncts accounts for their correlation, as between the two ends of a range.
-        return sample.selectivity(table, Logical.and(testable), guess(scan, table, testable))
+        return statistics.measureSelectivity(table, Logical.and(testable), guess(scan, table, testable))
                 * guess(scan, table, Lists.filter(conjuncts, conjunct -> !testable.contains(conjunct)));
     }
 

@@ -1,22 +1,18 @@
 package org.tarndb.planner.optimizer.statistics;
 
 import java.lang.ref.WeakReference;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalDouble;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.DoubleSupplier;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.ToDoubleBiFunction;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.algebra.AsOfVersion;
@@ -46,12 +42,9 @@ import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.codec.KeyCodec;
-import org.tarndb.storage.codec.LargeValue;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.tree.KeyRange;
-import org.tarndb.storage.type.SqlType;
-import org.tarndb.storage.type.TypeOids;
 import org.tarndb.storage.version.LargeValues;
 import org.tarndb.txn.view.ReadView;
 import org.tarndb.txn.view.RowCursor;
@@ -64,8 +57,7 @@ import org.tarndb.txn.view.TableView;
  */
 public final class TableStatistics {
     private static final int SAMPLES = 9;
-    private static final int ROWS_PER_SAMPLE = 32;
-    private static final int TOAST_POINTER_BYTES = 18;
+    private static final int MAX_UNSPLIT_ROWS = 32;
 
     /** The number of conditions for which a table definition remembers its searches. */
     private static final int MAX_SHARED_SEARCHES = 32;
@@ -79,7 +71,7 @@ public final class TableStatistics {
     /** The part of a table that a search of an inverted index for unknown values is assumed to find. */
     private static final double UNKNOWN_KEY_FRACTION = 0.002;
 
-    /** The part of a table that a condition is assumed to select if no row of a sample satisfies it. */
+    /** The part of a table that a condition is assumed to select if at most one row of a sample satisfies it. */
     private static final double RARE_FRACTION = 0.002;
 
     /** The relative change of a count at which a sample is taken again. */
@@ -92,8 +84,6 @@ public final class TableStatistics {
     private final Map<TableDef, TableFacts> tables = new HashMap<>();
     private final Map<PrefixKey, Double> rowsPerValue = new HashMap<>();
 
-    private final Map<Map.Entry<TableDef, Integer>, Double> sampledValues = new HashMap<>();
-
     /** The facts about one table, which are null or negative until they are needed. */
     private static final class TableFacts {
         final Map<List<Expr>, Searches> searches = new HashMap<>();
@@ -103,6 +93,9 @@ public final class TableStatistics {
 
         @Nullable
         TableView view;
+
+        @Nullable
+        TableSample sample;
 
         double rows = -1;
         double rowBytes = -1;
@@ -121,8 +114,6 @@ public final class TableStatistics {
     /** An estimate, and two counts that reveal whether it is still current: the table's and its largest group's. */
     private record Sample(
             double rowsPerValue, double tableRows, KeyRange group, double groupRows, WeakReference<?> content) {}
-
-    private record DistinctValues(double count, WeakReference<?> content) {}
 
     /**
      * Creates statistics for a read snapshot.
@@ -493,28 +484,64 @@ public final class TableStatistics {
         return OptionalDouble.empty();
     }
 
-    /**
-     * Estimates the distinct values of a column from a sample of rows, with the Duj1 estimator of Haas and Stokes
-     * ("Estimating the Number of Classes in a Finite Population", JASA 1998).
-     */
-    OptionalDouble sampleDistinctValues(TableDef table, int column) {
+    /** Estimates the distinct values of a column from a sample of rows. */
+    OptionalDouble sampleDistinctValues(TableDef table, int column, TableSample.Size size) {
         if (table.isPartitioned()) {
-            return distinctInPartitions(table, column, this::sampleDistinctValues);
+            return distinctInPartitions(table, column, (part, ordinal) -> sampleDistinctValues(part, ordinal, size));
         }
-        if (column >= table.columns().size()) {
-            return OptionalDouble.empty();
+        return column >= table.columns().size()
+                ? OptionalDouble.empty()
+                : OptionalDouble.of(Math.max(1, rowSample(table, size).distinctValues(column)));
+    }
+
+    /** See {@link TableSample#leadingKeyValues}. */
+    OptionalDouble sampleKeyValues(TableDef table) {
+        return rowSample(table, TableSample.Size.LARGE).leadingKeyValues();
+    }
+
+    private TableSample rowSample(TableDef table, TableSample.Size size) {
+        TableFacts known = facts(table);
+        if (known.sample == null || known.sample.effort() != size) {
+            known.sample = TableSample.of(table, view(table), size, false);
         }
-        Double estimate = sampledValues.get(Map.entry(table, column));
-        if (estimate == null) {
-            estimate = unlessCorrupted(() -> currentDistinctValues(table, column));
-            sampledValues.put(Map.entry(table, column), estimate);
-        }
-        return OptionalDouble.of(estimate);
+        return known.sample;
+    }
+
+    /** Returns whether a large sample may be used. A plan must not reveal the rows that a policy hides. */
+    boolean allowsLargeSample(TableDef table) {
+        return !table.isPartitioned() && isCurrent(table) && !guards.hidesRows();
+    }
+
+    /**
+     * Estimates the fraction of rows that satisfy an {@linkplain PlanGuards#isObservableForRow observable} condition from
+     * a large sample. A guard repeats the test if the condition depends on the execution.
+     *
+     * @param guess the result if the condition cannot be evaluated, and an upper bound if no row satisfies it
+     */
+    double measureSelectivity(TableDef table, Expr condition, double guess) {
+        rowSample(table, TableSample.Size.LARGE); // Replaces a stale sample.
+        double rows = Math.max(1, rows(table));
+        CompiledExpr test = ExprCompiler.compile(condition);
+        boolean usesParameters = PlanGuards.usesParameters(condition);
+        double matches = guards.estimate(
+                List.of(TableSample.class, table, condition),
+                PlanGuards.Kind.ROWS,
+                Exprs.dependsOnSession(condition),
+                (view, values) -> {
+                    TableView now = view.statistics(table);
+                    return usesParameters && PlanGuards.isPreparing(values)
+                            ? Double.NaN
+                            : now.estimate()
+                                    * TableSample.of(table, now, TableSample.Size.LARGE, true)
+                                            .matchingFraction(test, values, Integer.MAX_VALUE, guess);
+                },
+                () -> rows * guess);
+        return Math.min(1, matches / rows);
     }
 
     /**
      * Returns a guessed selectivity, unless a sample shows that a condition is rare. There are only these two outcomes,
-     * so that a statement needs few plans. Each execution repeats the test, which ends at the first match.
+     * so that a statement needs few plans. Each execution repeats the test, which ends at the second match.
      */
     double sampleSelectivity(TableDef table, Expr condition, double guess) {
         if (table.isPartitioned()
@@ -535,35 +562,8 @@ public final class TableStatistics {
     }
 
     private static boolean isRare(TableView rows, TableDef table, CompiledExpr test, EvaluationContext context) {
-        @Nullable Object[] values = new @Nullable Object[table.columns().size()];
-        Predicate<RowCursor> lacksMatch = cursor -> {
-            for (int row = 0; row < ROWS_PER_SAMPLE && cursor.next(); row++) {
-                for (int column : test.inputColumns()) {
-                    if (column >= values.length || table.layout().largeValue(cursor.row(), column) != null) {
-                        return false;
-                    }
-                    values[column] = table.layout().get(cursor.row(), column);
-                }
-                if (Boolean.TRUE.equals(context.bounded(inner -> test.value(values, inner)))) {
-                    return false;
-                }
-            }
-            return true;
-        };
-        // Often only the newest rows match.
-        return lacksMatch.test(rows.scan(KeyRange.all(), true)) && Lists.allMatch(split(rows, SAMPLES), lacksMatch);
-    }
-
-    /** Returns the estimate of an earlier statement if no row has changed since. */
-    private double currentDistinctValues(TableDef table, int column) {
-        Map<Integer, DistinctValues> samples = table.derive(DistinctValues.class, same -> new ConcurrentHashMap<>());
-        DistinctValues sample = samples.get(column);
-        if (sample == null || !hasContent(table, sample.content)) {
-            double count = sampleColumn(view(table), table, column, false).distinctValues;
-            sample = new DistinctValues(Math.max(1, count), content(table));
-            samples.put(column, sample);
-        }
-        return sample.count;
+        return TableSample.of(table, rows, TableSample.Size.SMALL, true).matchingFraction(test, context, 2, 0)
+                < 2 * RARE_FRACTION;
     }
 
     /** Identifies the current rows of a table without retaining them. */
@@ -592,61 +592,10 @@ public final class TableStatistics {
                 .findFirst();
     }
 
-    /**
-     * Estimates for one column.
-     *
-     * @param width the average size in bytes that PostgreSQL would need for a value other than null
-     */
-    public record ColumnSample(double nullFraction, double distinctValues, int width) {}
-
-    /** Samples a column. Counts hash codes instead of the values, which may be large. */
-    public static ColumnSample sampleColumn(TableView rows, TableDef table, int column) {
-        return sampleColumn(rows, table, column, true);
-    }
-
-    private static ColumnSample sampleColumn(TableView rows, TableDef table, int column, boolean needsWidth) {
-        SqlType type = table.columns().get(column).type();
-        Set<Integer> seen = new HashSet<>();
-        Set<Integer> repeated = new HashSet<>();
-        double sampled = 0;
-        double nulls = 0;
-        long bytes = 0;
-        for (RowCursor cursor : split(rows, SAMPLES)) {
-            for (int row = 0; row < ROWS_PER_SAMPLE && cursor.next(); row++) {
-                byte[] encoded = cursor.row();
-                LargeValue large = table.layout().largeValue(encoded, column);
-                Object value = large == null ? table.layout().get(encoded, column) : null;
-                int hash;
-                if (large != null) {
-                    hash = large.checksum();
-                    bytes += Math.min(TOAST_POINTER_BYTES, 1L + large.sizeBytes());
-                } else if (value != null) {
-                    hash = type.hashKey(value).hashCode();
-                    bytes += needsWidth ? width(type, value) : 0;
-                } else {
-                    nulls++;
-                    continue;
-                }
-                sampled++;
-                if (!seen.add(hash)) {
-                    repeated.add(hash);
-                }
-            }
-        }
-        if (sampled == 0) {
-            return new ColumnSample(1, 0, 0);
-        }
-        double singletons = seen.size() - repeated.size();
-        double nullFraction = nulls / (nulls + sampled);
-        double values = Math.max(sampled, rows.estimate() * (1 - nullFraction));
-        double distinct = sampled * seen.size() / (sampled - singletons + singletons * sampled / values);
-        return new ColumnSample(nullFraction, distinct, (int) (bytes / sampled));
-    }
-
     /** Returns cursors over at most {@code parts} evenly spaced key ranges, which together cover a table. */
     public static List<RowCursor> split(TableView rows, int parts) {
         List<byte[]> starts = List.of(new byte[0]);
-        if (rows.estimate() > ROWS_PER_SAMPLE) {
+        if (rows.estimate() > MAX_UNSPLIT_ROWS) {
             RowCursor first = rows.scan(KeyRange.all(), false);
             RowCursor last = rows.scan(KeyRange.all(), true);
             starts = first.next() && last.next() ? sampleKeys(first.key(), last.key(), parts) : starts;
@@ -658,16 +607,6 @@ public final class TableStatistics {
             cursors.add(rows.scan(new KeyRange(i == 0 ? null : starts.get(i), true, end, false), false));
         }
         return cursors;
-    }
-
-    private static long width(SqlType type, Object value) {
-        if (TypeOids.length(type) > 0) {
-            return TypeOids.length(type);
-        }
-        return 1L
-                + (value instanceof byte[] bytes
-                        ? bytes.length
-                        : value.toString().getBytes(StandardCharsets.UTF_8).length);
     }
 
     /**

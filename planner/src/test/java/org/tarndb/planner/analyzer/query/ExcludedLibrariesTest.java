@@ -33,7 +33,6 @@ class ExcludedLibrariesTest {
     private static final List<String> SECOND_STAGE_CLASSES = List.of(
             "org.tarndb.planner.optimizer.SecondStage ",
             "org.tarndb.planner.optimizer.rules.",
-            "org.tarndb.planner.optimizer.statistics.SampledStatistics ",
             "org.apache.calcite.plan.hep.HepPlanner ",
             "org.apache.calcite.rel.rules.DpHyp ",
             "org.apache.calcite.rel.rules.AggregateJoinTransposeRule ",
