@@ -78,6 +78,7 @@ public final class ExecutionContext implements PooledContext {
         private long lastRecheck;
         private boolean orderSensitive;
         private boolean onDemand;
+        private boolean drained;
         private Predicate<CompiledExpr> deferred = CompiledExpr::canFail;
         private @Nullable Map<Plan, Object> shared;
         private final List<Runnable> sharedCleanup = new ArrayList<>();
@@ -133,13 +134,13 @@ public final class ExecutionContext implements PooledContext {
         this.leader = null;
     }
 
-    private ExecutionContext(ExecutionContext leader, Cancellation cancellation) {
+    private ExecutionContext(ExecutionContext leader, Cancellation cancellation, QueryMemory memory) {
         SessionInfo info = leader.session().withServices(NoServices.INSTANCE);
         this.view = leader.view;
         this.parameters = leader.parameters.copy();
         this.cancellation = cancellation;
         this.statementTime = leader.statementTime;
-        this.memory = leader.memory.newPart();
+        this.memory = memory;
         this.session = () -> isDetached ? info : leader.session();
         this.entropy = leader.entropy;
         this.versions = leader.versions;
@@ -205,8 +206,8 @@ public final class ExecutionContext implements PooledContext {
     }
 
     /** Creates the context for one morsel. It shares only immutable or thread-safe state with this one. */
-    ExecutionContext newWorker(Cancellation workerCancellation) {
-        return new ExecutionContext(this, workerCancellation);
+    ExecutionContext newWorker(Cancellation workerCancellation, QueryMemory.Part part) {
+        return new ExecutionContext(this, workerCancellation, part);
     }
 
     /**
@@ -215,14 +216,12 @@ public final class ExecutionContext implements PooledContext {
      */
     void runDetached(long memoryLimitBytes, Runnable task) {
         isDetached = true;
-        QueryMemory.Part part = (QueryMemory.Part) memory;
-        part.setWorkerLimit(memoryLimitBytes);
+
         try (Profile own = bindings.profile == null ? null : bindings.profile.forWorker()) {
             bindings.profile = own;
             Speculation.run(memoryLimitBytes / COPIES_PER_VALUE, task);
         } finally {
             isDetached = false;
-            part.setWorkerLimit(0);
         }
     }
 
@@ -249,7 +248,7 @@ public final class ExecutionContext implements PooledContext {
     void reportStatistics() {
         Bindings target = requireLeader().bindings;
         target.activity.addPart(bindings.activity);
-        if (target.profile != null && bindings.profile != null) {
+        if (target.profile != null && bindings.profile != null && bindings.profile != target.profile) {
             target.profile.add(bindings.profile);
         }
     }
@@ -462,6 +461,15 @@ public final class ExecutionContext implements PooledContext {
 
     void setOnDemand(boolean onDemand) {
         bindings.onDemand = onDemand;
+    }
+
+    /** Returns whether an operator that opens now is read to its end before the statement returns a row. */
+    boolean isDrained() {
+        return bindings.drained;
+    }
+
+    void setDrained(boolean drained) {
+        bindings.drained = drained;
     }
 
     /** Returns whether some operator works row by row, so that others must not read ahead to fill a batch. */

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.RuntimeFilter.Offer;
 import org.tarndb.planner.vector.Batch;
@@ -15,7 +16,7 @@ import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
-import org.tarndb.txn.memory.Reservation;
+import org.tarndb.txn.memory.QueryMemory;
 
 /**
  * An operator that returns the rows of another one morsel by morsel, while workers compute the following morsels. See
@@ -25,7 +26,8 @@ import org.tarndb.txn.memory.Reservation;
  * rows are returned in order. If a worker fails for any reason, its work is discarded, and the statement's own thread
  * runs that morsel when its turn comes. Only that thread therefore raises errors, spills, or changes the session.
  *
- * <p>A task ends when its output reaches a limit, and the reader computes the rest. Only reading submits new tasks.
+ * <p>A task ends when its output reaches a limit, and the reader computes the rest. Only reading submits new tasks. Each
+ * morsel has its own {@link QueryMemory.Part}, whichever thread runs it, so workers do not change when operators spill.
  */
 final class Gather implements Operator {
     private static final long MIN_TASK_BYTES = 256 << 10;
@@ -44,6 +46,11 @@ final class Gather implements Operator {
 
     /** The submitted morsels, oldest first. */
     private final Deque<Task> pending = new ArrayDeque<>();
+
+    private final boolean mayIdle;
+
+    /** The memory of all pending tasks if the pool can spare it. It does not depend on the workers. */
+    private long maxBufferBytes;
 
     private @Nullable Reducer reducer;
     private boolean isStarted;
@@ -65,6 +72,7 @@ final class Gather implements Operator {
         this.parallelism = parallelism;
         this.context = context;
         this.cancellation = context.cancellation().newChild();
+        this.mayIdle = !context.isDrained();
     }
 
     @Override
@@ -114,13 +122,18 @@ final class Gather implements Operator {
             current = operator;
         } else {
             morsels = parts;
+            maxBufferBytes = context.memory().shareBytes() / MEMORY_DIVISOR;
             context.prepareWorkers();
         }
     }
 
     /** Opens the next morsel. The first has no worker, and so prepares the tables and subqueries that they need. */
     private Operator advance() {
-        long bufferBytes = context.memory().shareBytes() / MEMORY_DIVISOR;
+        if (morsels.size() == 1) {
+            // Only the statement's own context lets the subqueries of a morsel use workers.
+            return context.openInBulk(morsels.get(nextMorsel++));
+        }
+        long bufferBytes = Math.min(maxBufferBytes, context.memory().freeReadAheadBytes(mayIdle));
         if (tasks == null && nextMorsel > 0) {
             tasks = parallelism.pool().newTasks(parallelism.maxWorkers());
         }
@@ -128,23 +141,20 @@ final class Gather implements Operator {
         long window =
                 queue == null ? 0 : Math.min(Math.min(queue.window(), maxPending++), bufferBytes / MIN_TASK_BYTES);
         while (queue != null && window > 1 && pending.size() < window && nextMorsel < morsels.size()) {
-            Task task = new Task(morsels.get(nextMorsel++), bufferBytes / window);
+            Task task = new Task(morsels.get(nextMorsel++));
             pending.add(task);
-            queue.submit(task::run);
+            queue.submit(task.ahead(bufferBytes / window));
         }
         if (queue == null || pending.isEmpty()) {
-            return context.openInBulk(morsels.get(nextMorsel++));
+            return new Task(morsels.get(nextMorsel++));
         }
         Task task = queue.take();
-        boolean isAccepted = task.isUsable && (task.summary == null || task.summary.merge());
-        if (isAccepted) {
-            task.worker.reportRowsRead();
+        if (task.accept()) {
             return pending.remove();
         }
         maxPending = Math.min(maxPending, window) / 2;
-        pending.remove();
-        task.discard();
-        return context.openInBulk(task.morsel);
+        pending.remove().discard();
+        return new Task(task.morsel);
     }
 
     private void closeCurrent() {
@@ -178,33 +188,53 @@ final class Gather implements Operator {
     /** The work on one morsel. As an operator, it returns the rows that it has stored, and then any remaining ones. */
     private final class Task implements Operator {
         private final Morsel morsel;
-        private final long maxBytes;
-        private final ExecutionContext worker = context.newWorker(cancellation);
-        private final Reducer.@Nullable Summary summary = reducer == null ? null : reducer.newSummary(worker);
+        private final QueryMemory.Part memory = context.memory().newPart(maxBufferBytes / 2);
+        private final ExecutionContext worker = context.newWorker(cancellation, memory);
         private final Deque<Batch> stored = new ArrayDeque<>();
+        private Reducer.@Nullable Summary summary;
+        private boolean isOpen;
         private @Nullable Operator rest;
         private boolean isUsable;
 
-        Task(Morsel morsel, long maxBytes) {
+        Task(Morsel morsel) {
             this.morsel = morsel;
-            this.maxBytes = maxBytes;
         }
 
-        Task run() {
-            try {
-                worker.runDetached(maxBytes, this::compute);
-                isUsable = true;
-            } catch (RuntimeException | VirtualMachineError e) {
-                stored.clear(); // The statement's thread repeats the morsel, and reports the error if it recurs.
+        /** Returns the work that any thread may do ahead of the morsel's turn. */
+        Supplier<Task> ahead(long maxBytes) {
+            memory.runAhead(maxBytes, mayIdle);
+            summary = reducer == null ? null : reducer.newSummary(worker);
+            return () -> {
+                try {
+                    worker.runDetached(maxBytes, () -> compute(maxBytes));
+                    isUsable = true;
+                } catch (RuntimeException | VirtualMachineError e) {
+                    stored.clear(); // The statement's thread repeats the morsel, and reports the error if it recurs.
+                }
+                return this;
+            };
+        }
+
+        /** Takes over the work that was done ahead. Returns false if the morsel must be repeated. */
+        boolean accept() {
+            if (!isUsable || (summary != null && !summary.merge())) {
+                return false;
             }
-            return this;
+            memory.takeTurn();
+            worker.reportRowsRead();
+            return true;
         }
 
-        private void compute() {
-            Operator rows = morsel.open(worker);
-            rest = rows;
+        private Operator open() {
+            isOpen = true;
+            rest = morsel.open(worker);
+            return rest;
+        }
+
+        private void compute(long maxBytes) {
+            Operator rows = open();
             List<SqlType> types = plan.outputTypes();
-            Reservation memory = worker.memory().newReservation();
+
             for (long bytes = 0; bytes < Math.min(MAX_OUTPUT_BYTES, maxBytes / 2); ) {
                 Batch batch = rows.next();
                 if (batch == null) {
@@ -220,14 +250,18 @@ final class Gather implements Operator {
                 if (batch.size() > 0) {
                     batch = batch.size() < batch.positions() / 2 ? compact(batch) : batch;
                     stored.add(batch);
-                    bytes += heapBytes(batch, types);
-                    memory.resize(bytes);
+                    long added = heapBytes(batch, types);
+                    memory.addRows(added);
+                    bytes += added;
                 }
             }
         }
 
         @Override
         public @Nullable Batch next() {
+            if (!isOpen) {
+                return open().next();
+            }
             Batch batch = stored.poll();
             return batch != null || rest == null ? batch : rest.next();
         }
@@ -243,7 +277,7 @@ final class Gather implements Operator {
                 rest.close();
                 rest = null;
             }
-            worker.memory().close();
+            memory.close();
         }
     }
 

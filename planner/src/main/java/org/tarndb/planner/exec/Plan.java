@@ -51,7 +51,13 @@ public interface Plan {
 
     /** Opens this node for a reader that needs all of its rows, whatever limit that reader has itself. */
     default Operator openForAllRows(ExecutionContext context) {
-        return openFor(Long.MAX_VALUE, context);
+        boolean wasDrained = context.isDrained();
+        context.setDrained(true);
+        try {
+            return openFor(Long.MAX_VALUE, context);
+        } finally {
+            context.setDrained(wasDrained);
+        }
     }
 
     /** Opens this node with a {@linkplain ExecutionContext#rowGoal row goal}. */

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.storage.env.Env;
@@ -265,6 +266,72 @@ class ParallelQueryTest {
     }
 
     @Test
+    void idleResultsLeaveMemoryAndWorkersToOtherQueries() {
+        Client client = open(true, 32 << 20);
+        client.run("SET debug_parallel_query = on");
+        String other = "EXPLAIN ANALYZE SELECT t.id, d.id, count(*) FROM t, d WHERE d.id < 16 GROUP BY 1, 2";
+
+        List<Rows> idle = new ArrayList<>();
+        for (int i = 0; i < 30; i++) {
+            Rows rows = Objects.requireNonNull(
+                    client.execute("SELECT t.id, t.s, d.name FROM t, d").rows());
+            for (int row = 0; row < 20_000; row++) {
+                assertTrue(rows.next());
+            }
+            idle.add(rows);
+            scheduler.runUntilIdle();
+        }
+        assertTrue(queryBytes() > 1 << 20 && queryBytes() < 5 << 20, queryBytes() + " bytes");
+        String plan = client.text(other);
+        assertTrue(USES_WORKERS.matcher(plan).find() && plan.contains("spilled=0 KB"), plan);
+        idle.forEach(Rows::close);
+        assertEquals(0, queryBytes());
+    }
+
+    /** The groups that fit in memory come first, so the order shows exactly when an operator has spilled. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "SELECT repeat(t.s, 20) || t.id || '.' || d.id % 16, count(*) FROM t, d WHERE d.id < 19 GROUP BY 1",
+                "SELECT t.id * 100 + d.id % 12, count(*), max(t.s), sum(t.g) FROM t, d GROUP BY 1",
+                "SELECT repeat(t.s, 40) || t.id, d.id FROM t, d WHERE d.id < 19 UNION SELECT NULL, 0"
+            })
+    void spillsTheSameRowsWithAnyNumberOfWorkers(String query) {
+        Client client = open(true, 12 << 20);
+        client.run("SET debug_parallel_query = on");
+        String plan = client.text("EXPLAIN ANALYZE " + query);
+        assertTrue(USES_WORKERS.matcher(plan).find() && !plan.contains("spilled=0 KB"), plan);
+        client.run("SET max_parallel_workers_per_gather = 0");
+        String expected = client.text(query);
+        for (int workers : new int[] {1, 15}) {
+            client.run("SET max_parallel_workers_per_gather = " + workers);
+            assertTrue(expected.equals(client.text(query)), workers + " workers");
+        }
+        assertEquals(0, queryBytes());
+    }
+
+    /** Neither input can be split, so only the hash table needs workers. Matches keep the order of their input. */
+    @ParameterizedTest
+    @ValueSource(strings = {"$", "$ * 1000003::bigint", "'k' || $", "$ * 1.0"})
+    void buildsLargeHashTablesWithWorkers(String key) {
+        Client client = open(false, 256 << 20);
+        client.run("SET max_parallel_workers_per_gather = 15");
+        scheduler.runUntilIdle();
+        long threads = scheduler.backgroundCount();
+        String side = "(SELECT i, " + key.replace("$", "nullif(i % 30000, 7)") + " k FROM generate_series(1, ";
+        List<List<@Nullable Object>> rows =
+                client.rows("SELECT l.i, r.i FROM " + side + "70000) i) l JOIN " + side + "70000) i) r USING (k)");
+        assertTrue(scheduler.backgroundCount() > threads + 1);
+        List<List<Long>> expected = new ArrayList<>();
+        for (long left = 1; left <= 70_000; left++) {
+            for (long right = (left - 1) % 30_000 + 1; right <= 70_000 && right % 30_000 != 7; right += 30_000) {
+                expected.add(List.of(left, right));
+            }
+        }
+        assertTrue(expected.equals(rows));
+    }
+
+    @Test
     void continuesTheMorselsThatExceedTheirMemory() {
         Client client = open(true, 16 << 20);
         List<String> queries = List.of(
@@ -392,6 +459,25 @@ class ParallelQueryTest {
                 "SELECT r.id, c FROM (SELECT k, sum(id) c FROM l GROUP BY k) x RIGHT JOIN r ON x.k$ = r.k$")) {
             String sql = query + " ORDER BY 1, 2";
             assertEquals(client.text(sql.replace("$", "::text")), client.text(sql.replace("$", "")), sql);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = ';',
+            value = {
+                "i % 5; md5((i % 97)::text)",
+                "(i % 5 - 2) * 10000000000000000; i * 31 % 97",
+                "i % 3; nullif(i * 31 % 97, 5)",
+                "i % 3; (i * 31 % 97 - 48) * 190000000000000000",
+                "i * 0; (i % 19 - 9) / 7::float8"
+            })
+    void sortsByTwoKeysInOnePrefix(String first, String second) {
+        Client client = open(false, 256 << 20);
+        for (String direction : List.of("", " DESC")) {
+            String sql = "SELECT i FROM generate_series(1, 3000) i ORDER BY (%s)$%s, %s DESC"
+                    .formatted(first, direction, second);
+            assertEquals(client.text(sql.replace("$", "::float8")), client.text(sql.replace("$", "")));
         }
     }
 

@@ -28,7 +28,13 @@ public final class MemoryAccount {
     /** The work memory, which is that of queries and index sorts, of all open databases in this class loader. */
     private static final AtomicLong ALL_WORK_BYTES = new AtomicLong();
 
+    /** The rows that workers compute ahead may take this fraction of the pool. */
+    private static final int READ_AHEAD_DIVISOR = 4;
+
+    private static final AtomicLong ALL_READ_AHEAD_BYTES = new AtomicLong();
+
     private final long limitBytes;
+    private final AtomicLong readAheadBytes;
     private final AtomicLong queryBytes;
     private final AtomicLong spilledBytes = new AtomicLong();
     private final AtomicLong spilledFiles = new AtomicLong();
@@ -44,6 +50,9 @@ public final class MemoryAccount {
     private long workBytes;
 
     @GuardedBy("this")
+    private long ownReadAheadBytes;
+
+    @GuardedBy("this")
     private boolean closed;
 
     public MemoryAccount(long limitBytes) {
@@ -52,6 +61,7 @@ public final class MemoryAccount {
         }
         this.limitBytes = limitBytes;
         this.queryBytes = new AtomicLong();
+        this.readAheadBytes = new AtomicLong();
         this.transactionBytes = new AtomicLong();
         this.allHistoryBytes = new AtomicLong();
         this.accounts = new CopyOnWriteArrayList<>(List.of(this));
@@ -61,6 +71,7 @@ public final class MemoryAccount {
     public MemoryAccount(MemoryAccount pool) {
         this.limitBytes = pool.limitBytes;
         this.queryBytes = pool.queryBytes;
+        this.readAheadBytes = pool.readAheadBytes;
         this.transactionBytes = pool.transactionBytes;
         this.allHistoryBytes = pool.allHistoryBytes;
         this.accounts = pool.accounts;
@@ -72,6 +83,7 @@ public final class MemoryAccount {
         accounts.remove(this);
         setHistoryBytes(0);
         addWorkBytes(-workBytes);
+        addReadAheadBytes(-ownReadAheadBytes);
         closed = true;
     }
 
@@ -85,6 +97,28 @@ public final class MemoryAccount {
     /** Returns the work memory that all pools have left. It only decides when to spill, and never causes an error. */
     long freeWorkBytes() {
         return Math.max(limitBytes, SHARED_WORK_LIMIT_BYTES) - ALL_WORK_BYTES.get();
+    }
+
+    synchronized void addReadAheadBytes(long change) {
+        if (!closed) {
+            ownReadAheadBytes += change;
+            readAheadBytes.addAndGet(change);
+            ALL_READ_AHEAD_BYTES.addAndGet(change);
+        }
+    }
+
+    /**
+     * Returns the memory that workers may still take. Their use depends on timing, so it has its own budget, and never
+     * decides when an operator spills or fails.
+     *
+     * @param mayIdle whether the reader may pause indefinitely. Such readers leave half of the budget to the others.
+     */
+    long freeReadAheadBytes(boolean mayIdle) {
+        int divisor = mayIdle ? 2 * READ_AHEAD_DIVISOR : READ_AHEAD_DIVISOR;
+        long budget = Math.min(limitBytes / divisor, limitBytes - transactionBytes.get() - queryBytes.get());
+        return Math.min(
+                budget - readAheadBytes.get(),
+                Math.max(limitBytes, SHARED_WORK_LIMIT_BYTES) / divisor - ALL_READ_AHEAD_BYTES.get());
     }
 
     /** Evicts from the largest history, so that an idle database cannot displace the history of an active one. */
@@ -170,9 +204,9 @@ public final class MemoryAccount {
         }
     }
 
-    /** Returns the memory held by query operators and stored results. */
+    /** Returns the memory held by query operators, their workers and stored results. */
     public long queryBytes() {
-        return queryBytes.get();
+        return queryBytes.get() + readAheadBytes.get();
     }
     /** Returns the number of bytes that statements have written to temporary files since the database opened. */
     public long spilledBytes() {
@@ -198,15 +232,12 @@ public final class MemoryAccount {
     /**
      * Returns the size up to which an operator may grow: twice the memory that is still free for queries. An operator
      * therefore leaves a third of what it found to the operators that start later.
+     *
+     * @param ignoredBytes query memory that counts as free
      */
-    long operatorShareBytes() {
-        return Math.max(MIN_OPERATOR_BYTES, 2 * freeQueryBytes());
-    }
-
-    /** Returns the memory that queries may still take without exceeding their half of the pool. It can be negative. */
-    long freeQueryBytes() {
+    long operatorShareBytes(long ignoredBytes) {
         long free = Math.min(limitBytes / 2, limitBytes - transactionBytes.get()) - queryBytes.get();
-        return Math.min(free, freeWorkBytes());
+        return Math.max(MIN_OPERATOR_BYTES, 2 * (Math.min(free, freeWorkBytes()) + ignoredBytes));
     }
 
     /**

@@ -1,6 +1,7 @@
 package org.tarndb.txn.memory;
 
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.error.Speculation;
 import org.tarndb.storage.run.Pin;
 import org.tarndb.storage.sort.SortFiles;
 
@@ -19,9 +20,24 @@ public sealed class QueryMemory implements AutoCloseable {
         this.account = account;
         this.operatorLimitBytes = operatorLimitBytes;
     }
-    /** Creates a part of this memory for another thread. Closing it releases only its own reservations. */
-    public Part newPart() {
-        return new Part(this);
+
+    /**
+     * Creates the memory of one morsel.
+     *
+     * @param safeBytes the size up to which the pool exhausts none of its reservations
+     */
+    public Part newPart(long safeBytes) {
+        return new Part(this, safeBytes);
+    }
+
+    /** See {@link MemoryAccount#freeReadAheadBytes}. */
+    public long freeReadAheadBytes(boolean mayIdle) {
+        return account.freeReadAheadBytes(mayIdle);
+    }
+
+    /** Ignores the statement's morsels, which are in the pool only if no worker has computed them. */
+    long poolShareBytes() {
+        return account.operatorShareBytes(usage == null ? 0 : usage.morselBytes);
     }
 
     void add(long change) {
@@ -30,7 +46,7 @@ public sealed class QueryMemory implements AutoCloseable {
 
     /** Creates an empty reservation for one data structure. */
     public Reservation newReservation() {
-        return new Reservation(this, account);
+        return new Reservation(this);
     }
     /** Returns the size above which a reservation is always exhausted. */
     public long operatorLimitBytes() {
@@ -38,7 +54,7 @@ public sealed class QueryMemory implements AutoCloseable {
     }
     /** Returns the size at which a new reservation would now be exhausted. */
     public long shareBytes() {
-        return Math.min(operatorLimitBytes, account.operatorShareBytes());
+        return Math.min(operatorLimitBytes, poolShareBytes());
     }
 
     /** Returns the location for the statement's temporary files. */
@@ -77,60 +93,98 @@ public sealed class QueryMemory implements AutoCloseable {
         }
     }
 
-    /** The share of a statement's memory that one worker's task uses. */
+    /**
+     * The memory of one morsel. Closing it releases only its own reservations.
+     *
+     * <p><b>Invariant: no reservation behaves differently because a morsel ran ahead.</b> A morsel that runs ahead uses
+     * a separate budget, and fails before it outgrows the size at which it could spill in its turn.
+     */
     public static final class Part extends QueryMemory {
         /** The reference keeps the statement's memory from counting as abandoned. */
         private final QueryMemory whole;
 
-        private long partBytes;
+        private final long safeBytes;
+        private long reservedBytes;
+        private long rowBytes;
+        private boolean isAhead;
+        private long aheadLimitBytes;
+        private boolean mayIdle;
 
-        /** The limit while a worker uses this part, and otherwise 0. */
-        private long workerLimitBytes;
-
-        private Part(QueryMemory whole) {
+        private Part(QueryMemory whole, long safeBytes) {
             super(whole.session, whole.account, whole.operatorLimitBytes);
             super.usage = whole.usage();
             this.whole = whole;
+            this.safeBytes = safeBytes;
         }
 
         /**
-         * Restricts this part while a worker uses it, so that the worker cannot make any statement run out of memory.
-         * Spilling, exceeding the limit, or using memory that the pool cannot spare then throws {@link
-         * IllegalStateException}.
-         *
-         * @param bytes the limit, or 0 to lift the restrictions
+         * Prepares this empty part for a worker. Until {@link #takeTurn}, spilling or exceeding the limit or the
+         * workers' budget {@linkplain Speculation#abandon fails the task}.
          */
-        public void setWorkerLimit(long bytes) {
-            workerLimitBytes = bytes;
+        public void runAhead(long limitBytes, boolean readerMayIdle) {
+            isAhead = true;
+            aheadLimitBytes = Math.min(limitBytes, safeBytes);
+            mayIdle = readerMayIdle;
+        }
+
+        /** Records rows that a worker has stored. They stay in the workers' budget until this part is closed. */
+        public void addRows(long bytes) {
+            addAhead(bytes);
+            rowBytes += bytes;
+        }
+
+        /** Moves the reservations to the pool, so that the statement's thread can continue the morsel. */
+        public void takeTurn() {
+            addInTurn(reservedBytes);
+            usage().addReadAhead(-reservedBytes);
+            isAhead = false;
         }
 
         @Override
         void add(long change) {
-            if (workerLimitBytes > 0
-                    && change > 0
-                    && change > Math.min(workerLimitBytes - partBytes, whole.account.freeQueryBytes())) {
-                throw new IllegalStateException("a worker needs too much memory");
+            if (isAhead) {
+                addAhead(change);
+            } else {
+                addInTurn(change);
             }
+            reservedBytes += change;
+        }
+
+        private void addAhead(long change) {
+            if (change > 0
+                    && change > Math.min(aheadLimitBytes - reservedBytes - rowBytes, freeReadAheadBytes(mayIdle))) {
+                throw Speculation.abandon();
+            }
+            usage().addReadAhead(change);
+        }
+
+        private void addInTurn(long change) {
             super.add(change);
-            partBytes += change;
+            usage().morselBytes += change;
+        }
+
+        @Override
+        long poolShareBytes() {
+            return isAhead ? safeBytes : Math.max(safeBytes, whole.account.operatorShareBytes(0));
         }
 
         @Override
         public SortFiles files() {
-            if (workerLimitBytes > 0) {
-                throw new IllegalStateException("a worker cannot spill");
+            if (isAhead) {
+                throw Speculation.abandon();
             }
             return super.files();
         }
 
         @Override
         public long spilledBytes() {
-            return 0;
+            return isAhead ? 0 : super.spilledBytes();
         }
 
         @Override
         public void close() {
-            add(-partBytes);
+            add(-reservedBytes);
+            addRows(-rowBytes);
         }
     }
 }

@@ -5,18 +5,17 @@ package org.tarndb.txn.memory;
  * reservation is exhausted. Not thread-safe.
  */
 public final class Reservation {
-    /** The pool is updated only after a change of this size, to limit contention. */
+    /** The pool sees only multiples of this size, which limits contention and depends on no earlier size. */
     private static final long STEP_BYTES = 16 << 10;
 
     private final QueryMemory query;
-    private final MemoryAccount account;
+
     private long bytes;
     private long reportedBytes;
     private boolean exceedsShare;
 
-    Reservation(QueryMemory query, MemoryAccount account) {
+    Reservation(QueryMemory query) {
         this.query = query;
-        this.account = account;
     }
 
     public long bytes() {
@@ -30,17 +29,25 @@ public final class Reservation {
      *
      * @throws org.tarndb.storage.error.TarnException OUT_OF_MEMORY if queries would hold more than the whole pool */
     public void resize(long newBytes) {
-        long change = newBytes - reportedBytes;
-        if (Math.abs(change) >= STEP_BYTES || (newBytes == 0 && change != 0)) {
-            query.add(change);
-            reportedBytes = newBytes;
-            exceedsShare = newBytes > account.operatorShareBytes();
+        long rounded = newBytes - newBytes % STEP_BYTES;
+        if (rounded != reportedBytes) {
+            query.add(rounded - reportedBytes);
+            reportedBytes = rounded;
+            exceedsShare = rounded > query.poolShareBytes();
         }
         bytes = newBytes;
     }
     /** Returns the amount that the owner may add before it must check {@link #isExhausted} again. */
     public long stepBytes() {
         return Math.min(STEP_BYTES, query.operatorLimitBytes() - bytes);
+    }
+
+    /** Returns whether this reservation stays unexhausted while it and others of its statement grow by some bytes. */
+    public boolean hasRoomFor(long totalBytes) {
+        // Each byte also lowers the share by two.
+        return !exceedsShare
+                && bytes + totalBytes <= query.operatorLimitBytes()
+                && bytes + 3 * (totalBytes + STEP_BYTES) <= query.poolShareBytes();
     }
 
     /** Returns whether the owner must stop growing and spill. */

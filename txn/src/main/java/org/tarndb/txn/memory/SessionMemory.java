@@ -56,6 +56,11 @@ public final class SessionMemory implements AutoCloseable {
         final SortFiles group = files.newGroup(this::onSpill);
         long bytes;
         long peakBytes;
+
+        /** The part of {@link #bytes} that belongs to morsels. */
+        long morselBytes;
+
+        private long readAheadBytes;
         Pin pin = Pin.NONE;
         long spilledBytes;
         private boolean released;
@@ -65,6 +70,13 @@ public final class SessionMemory implements AutoCloseable {
         }
 
         /** Thread-safe, for the workers of the statement. */
+        synchronized void addReadAhead(long change) {
+            if (!released) {
+                account.addReadAheadBytes(change);
+                readAheadBytes += change;
+            }
+        }
+
         synchronized void add(long change) {
             if (!released) {
                 account.addQueryBytes(change);
@@ -81,6 +93,7 @@ public final class SessionMemory implements AutoCloseable {
         void release() {
             synchronized (this) {
                 add(-bytes);
+                addReadAhead(-readAheadBytes);
                 released = true;
             }
             pin.close();

@@ -114,8 +114,8 @@ public record Aggregate(
 
         private boolean inputConsumed;
 
-        /** Whether the morsels have had so few groups that merging them is cheaper than adding their rows. */
-        private boolean hasFewGroups = true;
+        /** Whether there is memory for merging the groups of morsels, and that has been cheaper than adding rows. */
+        private boolean mergesMorsels = true;
 
         AggregateOperator(Aggregate plan, Supplier<Operator> input, ExecutionContext context) {
             this.plan = plan;
@@ -187,7 +187,10 @@ public record Aggregate(
 
             @Override
             public boolean merge() {
-                if (!canMerge()) {
+                // Near the limit, only the rows themselves determine which groups spill.
+                long bytes = parts.stream().mapToLong(GroupTable::bytes).sum();
+                if (!canMerge() || !tables.stream().allMatch(table -> table.hasRoomFor(bytes))) {
+                    mergesMorsels = false;
                     return false;
                 }
                 int set = 0;
@@ -196,13 +199,14 @@ public record Aggregate(
                     groups += parts.get(set).groups();
                     table.merge(parts.get(set++));
                 }
-                hasFewGroups &= groups <= Batch.CAPACITY || groups < rows * set / 2;
+                parts.forEach(GroupTable::close);
+                mergesMorsels &= groups <= Batch.CAPACITY || groups < rows * set / 2;
                 return true;
             }
         }
 
         private void readInput() {
-            input.offerReducer(worker -> hasFewGroups && canMerge() ? new PartialGroups(worker) : null);
+            input.offerReducer(worker -> mergesMorsels && canMerge() ? new PartialGroups(worker) : null);
             for (Batch batch; (batch = input.next()) != null; ) {
                 Batch kept = Offer.applyAll(offers, batch);
                 for (GroupTable table : tables) {

@@ -74,6 +74,10 @@ final class GroupTable implements AutoCloseable {
         return memory.bytes();
     }
 
+    boolean hasRoomFor(long bytes) {
+        return memory.hasRoomFor(bytes);
+    }
+
     /** Creates an empty table for the same groups, which a worker fills for {@link #merge}. It never spills. */
     GroupTable newPart(ExecutionContext worker) {
         GroupTable part = new GroupTable(plan, set, worker);
