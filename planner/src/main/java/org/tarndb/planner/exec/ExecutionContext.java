@@ -290,7 +290,10 @@ public final class ExecutionContext implements PooledContext {
     public Instant transactionTime() {
         Instant time = bindings.transactionTime;
         if (time == null || !isDetached) {
-            time = PooledContext.super.transactionTime();
+            // The leader passes the time on to later workers.
+            time = leader == null
+                    ? PooledContext.super.transactionTime()
+                    : requireLeader().transactionTime();
             bindings.transactionTime = time;
         }
         return time;

@@ -379,6 +379,20 @@ class ParallelQueryTest {
     }
 
     @Test
+    void firstMorselPreparesTheTransactionTimeForWorkers() {
+        Client client = openForced();
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        Map<Long, Long> allocatedBefore = new HashMap<>();
+        onSchedule =
+                () -> allocatedBefore.computeIfAbsent(Thread.currentThread().getId(), threads::getThreadAllocatedBytes);
+        client.run("SELECT sum(length(repeat(s, 10000))) FROM t WHERE now() > '2001-01-01'::date + id * 0 OR id > 0");
+        onSchedule = () -> {};
+        allocatedBefore.remove(Thread.currentThread().getId());
+        assertTrue(allocatedBefore.entrySet().stream()
+                .anyMatch(worker -> threads.getThreadAllocatedBytes(worker.getKey()) - worker.getValue() > 5 << 20));
+    }
+
+    @Test
     void taskReadsButNeverComputesTheIndexEntriesOfOwnWrites() {
         Client client = open(false, 256 << 20);
         String query = "SELECT id FROM t WHERE g = 99";
