@@ -285,8 +285,8 @@ public final class MigrationRunner {
     }
 
     /**
-     * Undoes the statements after a position, even after a conflict, and makes the transaction a migration. The caller
-     * must run them again, and compare their results.
+     * Undoes the statements after a position, even after a conflict, and makes the transaction a migration if {@link
+     * #setOnlineDdl} is on. The caller must run them again, and compare their results.
      *
      * @param keptLocks the number of locks to keep, if that exceeds the position's
      */

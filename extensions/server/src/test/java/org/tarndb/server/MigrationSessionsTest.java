@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -26,8 +27,10 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.postgresql.PGConnection;
 
 /** Runs interleavings of a migration and a writer that once lost writes, embedded and over the network. */
 class MigrationSessionsTest {
@@ -140,6 +143,10 @@ class MigrationSessionsTest {
                         + " UPDATE t SET updated = now() FROM c WHERE c.v = t.u",
                 "DO $$ BEGIN IF NOT EXISTS (SELECT FROM history) THEN INSERT INTO history VALUES (now()); END IF; END $$;"
                         + " UPDATE t SET updated = now()",
+                "CREATE TABLE a AS SELECT created, now() FROM t; CREATE TABLE b AS SELECT created, now() FROM t;"
+                        + " UPDATE t SET updated = created",
+                "CREATE TABLE a (c timestamptz, at timestamptz DEFAULT now()); INSERT INTO a SELECT created FROM t;"
+                        + " UPDATE t SET updated = coalesce(updated, now())",
                 "CREATE SEQUENCE s; UPDATE t SET n = nextval('s'), updated = CURRENT_TIMESTAMP"
             })
     void usualClockAndSequenceStayOnline(String sql) throws SQLException {
@@ -165,12 +172,20 @@ class MigrationSessionsTest {
         }
     }
 
-    /** A row that expires between two times would be neither archived nor kept. */
+    /** A row that expires between two times would be neither archived nor kept, and its intervals would overlap. */
     @ParameterizedTest
     @ValueSource(
             strings = {
                 "CREATE TABLE old AS SELECT * FROM t WHERE expires <= now(); DELETE FROM u WHERE expires <= now()",
-                "UPDATE t SET n = CASE WHEN expires <= now() THEN 1 END; DELETE FROM t WHERE n IS NOT NULL"
+                "UPDATE t SET n = CASE WHEN expires <= now() THEN 1 END; DELETE FROM t WHERE n IS NOT NULL",
+                "CREATE TABLE old AS SELECT expires > now() AS live FROM u; DELETE FROM t WHERE expires <= now()",
+                "DELETE FROM u WHERE expires <= now(); UPDATE t SET n = CASE WHEN expires <= now() THEN 1 END",
+                "DELETE FROM u WHERE expires <= now(); ALTER TABLE t ALTER n TYPE bool USING expires > now()",
+                "CREATE TABLE a (k int PRIMARY KEY, at timestamptz); INSERT INTO a VALUES (1, '2000-01-01Z');"
+                        + " INSERT INTO a VALUES (1) ON CONFLICT (k) DO UPDATE SET at = NULL WHERE a.at <= now();"
+                        + " DELETE FROM t WHERE expires <= now()",
+                "DELETE FROM t WHERE expires > now(); UPDATE t SET expires = now()",
+                "CREATE TABLE next AS SELECT expires, now() AS opened FROM t; UPDATE t SET expires = now()"
             })
     void secondSelectionByTimeNeedsOneTime(String sql) throws SQLException {
         try (TestServer server = new TestServer();
@@ -250,6 +265,79 @@ class MigrationSessionsTest {
             assertTrue(statement.getWarnings().getMessage().contains("blocks writers: "));
             assertNull(statement.getWarnings().getNextWarning());
             TestServer.assertState("55P03", () -> server.run("INSERT INTO t VALUES (3)"));
+        }
+    }
+
+    @Test
+    void warnsWhenAnEarlierReadLocksTheAlteredTable() throws SQLException {
+        try (TestServer server = new TestServer();
+                Connection migration = server.connect("options=-c%20online_ddl=prefer");
+                Statement statement = migration.createStatement()) {
+            server.run("CREATE TABLE t (id int)");
+            statement.execute("BEGIN; SELECT count(*) FROM t; ALTER TABLE t ADD n int");
+            assertTrue(statement.getWarnings().getMessage().contains("has already read the table"));
+        }
+    }
+
+    /** The migration cannot follow the writer, so it blocks, unless it would then discard the writer's row. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            prefer  | ALTER TABLE t ADD n int                   |
+            prefer  | ALTER TABLE t ALTER v TYPE text           |
+            prefer  | DO 'BEGIN ALTER TABLE t ADD n int; END'   |
+            prefer  | UPDATE t SET v = 0; CREATE INDEX ON t (v) |
+            prefer  | DROP TABLE t                              | 40001
+            prefer  | TRUNCATE t                                | 40001
+            prefer  | ALTER TABLE t DROP v                      | 40001
+            prefer  | ALTER TABLE t RENAME TO old               | 40001
+            require | ALTER TABLE t ADD n int                   | 0A000
+            """)
+    void staleReadBeforeCopy(String setting, String ddl, @Nullable String error) throws SQLException, IOException {
+        try (TestServer server = new TestServer();
+                Connection migration = server.connect("options=-c%20online_ddl=" + setting);
+                Statement statement = migration.createStatement()) {
+            server.run("CREATE TABLE t (id int, v int); CREATE TABLE copy (id int, v int)");
+            statement.execute("BEGIN; INSERT INTO copy TABLE t");
+            migration
+                    .unwrap(PGConnection.class)
+                    .getCopyAPI()
+                    .copyIn("COPY copy FROM STDIN", new StringReader("1\t1\n"));
+            server.run("INSERT INTO t VALUES (2, 2); SET lock_timeout = '1ms'");
+            if (error == null) {
+                statement.execute(ddl);
+                assertTrue(statement.getWarnings().getMessage().contains("cannot be repeated"));
+                TestServer.assertState("55P03", () -> server.run("INSERT INTO t VALUES (3)"));
+                statement.execute("COMMIT");
+            } else {
+                TestServer.assertState(error, () -> statement.execute(ddl + "; COMMIT"));
+                statement.execute("ROLLBACK");
+            }
+            assertEquals("2", server.run("SELECT id FROM t"));
+            assertEquals(error == null ? "1" : "0", server.run("SELECT count(*) FROM copy"));
+        }
+    }
+
+    /** Each routine reaches the changed object in another way, and both rows must show its new meaning. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            BEGIN RETURN g(i); END                              | CREATE FUNCTION g(int) RETURNS int RETURN 2
+            BEGIN RETURN (SELECT g(i)); END                     | CREATE FUNCTION g(int) RETURNS int RETURN 2
+            BEGIN EXECUTE 'SELECT g(1)' INTO i; RETURN i; END | CREATE FUNCTION g(int) RETURNS int RETURN 2
+            BEGIN RETURN cardinality(enum_range(NULL::e)); END  | ALTER TYPE e ADD VALUE 'b'
+            DECLARE r o%ROWTYPE; BEGIN r := jsonb_populate_record(r, '{}'); RETURN length(r::text) - 1; END | ALTER TABLE o ADD b int
+            """)
+    void allRowsUseOneMeaningOfAName(String body, String change) throws SQLException {
+        try (TestServer server = new TestServer();
+                Connection migration = server.connect("options=-c%20online_ddl=require")) {
+            server.run("""
+                    CREATE TABLE t AS SELECT 1 AS id; CREATE TABLE o (a int); CREATE TYPE e AS ENUM ('a');
+                    CREATE FUNCTION g(bigint) RETURNS int RETURN 1;
+                    CREATE FUNCTION f(i int) RETURNS int LANGUAGE plpgsql AS $$""" + body + "$$");
+            TestServer.run(migration, "BEGIN; ALTER TABLE t ADD n int; UPDATE t SET n = f(id)");
+            server.run(change);
+            server.run("INSERT INTO t VALUES (2)");
+            TestServer.run(migration, "COMMIT");
+            assertEquals("2,2", server.run("SELECT n FROM t"));
         }
     }
 

@@ -443,6 +443,11 @@ public final class BindContext {
         }
     }
 
+    /** Records a lookup, so that a migration can tell whether another transaction has changed the name's meaning. */
+    void recordName(List<String> parts) {
+        root.privileges.addName(parts);
+    }
+
     /** Records a call that runs nested statements. They may write even below a stable function, so it is not lazy. */
     public void recordCall(Routine routine) {
         sideEffects += routine.isReadOnly() ? 0 : 1;
@@ -609,6 +614,7 @@ public final class BindContext {
     }
 
     Collation collation(QualifiedName name) {
+        recordName(name.texts());
         Collation found = names.requireCollation(name);
         if (found.isUserDefined()) {
             privileges.dependOnCatalog();
@@ -624,6 +630,7 @@ public final class BindContext {
 
     private NameResolver namesFor(TypeName type) {
         if (!BuiltinTypes.hasName(type.builtinName())) {
+            recordName(TypeNames.expandArrayName(type, names).name().texts());
             SearchPath path = names.path();
             boolean builtIn = TypeNames.find(TypeNames.expandArrayName(type, names), names) == null;
             privileges.addBuiltIn(catalog -> builtIn && new NameResolver(catalog, path).find(type.name()) == null);

@@ -30,6 +30,7 @@ public final class PrivilegeCollector {
     private final List<Requirement> requirements = new ArrayList<>(2);
     private final List<Predicate<Catalog>> builtIns = new ArrayList<>(0);
     private final Set<String> schemas = new HashSet<>(0);
+    private final List<String> names = new ArrayList<>(0);
     /** The IDs of the tables whose policies have led to the subquery that is being analyzed. */
     private List<Long> expanding = List.of();
 
@@ -127,6 +128,15 @@ public final class PrivilegeCollector {
         schemas.add(schema);
     }
 
+    /** Records the parts of a name that has been looked up, whether or not the catalog has such an object. */
+    void addName(List<String> parts) {
+        for (String part : parts) {
+            if (!names.contains(part)) {
+                names.add(part);
+            }
+        }
+    }
+
     /** Records the call of a routine. Even in a view, it is the current user who needs the privilege. */
     void addCall(RoutineDef routine) {
         Requirement required = new Requirement(routine, Privilege.EXECUTE, null, false, List.of(), null, null);
@@ -180,6 +190,7 @@ public final class PrivilegeCollector {
         return new RequiredPrivileges(
                 List.copyOf(requirements),
                 List.copyOf(schemas),
+                List.copyOf(names),
                 requirements.isEmpty() && readsSystemView ? List.copyOf(builtIns) : List.of(),
                 Lists.allMatch(
                         requirements,

@@ -23,6 +23,7 @@ import org.tarndb.storage.catalog.ViewDef;
  * The privileges that a plan needs. Plans are shared between users, so each execution checks them. Immutable.
  *
  * @param schemas the schemas that literals name, on which the user needs USAGE if they exist
+ * @param names the parts of the names of the routines, operators, types and collations that the binder has looked up
  * @param builtIns if the statement reads only system views, a test for each name that a catalog does not hide it
  * @param usesOnlyPlainTables whether each requirement is for a table, without a view or policies. An execution by the
  *     built-in user then has nothing to check.
@@ -30,9 +31,11 @@ import org.tarndb.storage.catalog.ViewDef;
 public record RequiredPrivileges(
         List<Requirement> requirements,
         List<String> schemas,
+        List<String> names,
         List<Predicate<Catalog>> builtIns,
         boolean usesOnlyPlainTables) {
-    public static final RequiredPrivileges NONE = new RequiredPrivileges(List.of(), List.of(), List.of(), true);
+    public static final RequiredPrivileges NONE =
+            new RequiredPrivileges(List.of(), List.of(), List.of(), List.of(), true);
 
     /**
      * One privilege on one object.

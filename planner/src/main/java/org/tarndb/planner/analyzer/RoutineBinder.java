@@ -116,6 +116,7 @@ public final class RoutineBinder {
         if (name.parts().size() > 2) {
             names.resolve(name); // Checks the name of the database.
         }
+        context.recordName(name.texts());
         List<String> schemas = PgRoutines.schemasFor(name.texts(), names.path(), names.catalog());
         boolean isDeclared = Lists.anyMatch(
                 schemas,
@@ -180,6 +181,7 @@ public final class RoutineBinder {
         int dot = operator.lastIndexOf('.');
         String symbol = operator.substring(dot + 1);
         List<String> parts = dot < 0 ? List.of(symbol) : List.of(operator.substring(0, dot), symbol);
+        context.recordName(parts);
         SearchPath searched = context.names().path();
         Catalog catalog = context.names().catalog();
         if (!hasOperator(parts, searched, catalog)) {

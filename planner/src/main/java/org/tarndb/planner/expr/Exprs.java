@@ -185,6 +185,14 @@ public final class Exprs {
                                 || (isStoredCall(call) && volatility(call) != Volatility.IMMUTABLE)));
     }
 
+    /** Returns whether a condition or a stored function in an expression may depend on the time. */
+    public static boolean mayDecideByTime(Expr expr, boolean inputsMayHoldTime) {
+        return contains(
+                expr,
+                part -> (part.type().equals(SqlType.BOOLEAN) || (part instanceof Call call && isStoredCall(call)))
+                        && (inputsMayHoldTime || mayReadTime(part)));
+    }
+
     /** Returns whether an expression is a condition that only asks which values are equal or null. */
     public static boolean onlyTestsEquality(Expr expr) {
         return expr.type().equals(SqlType.BOOLEAN)

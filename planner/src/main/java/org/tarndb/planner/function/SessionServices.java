@@ -261,6 +261,9 @@ public interface SessionServices {
     /** Reports a view or routine that the transaction uses, or will use after another lookup. A migration locks it. */
     default void openDefinition(SchemaObject object, boolean isUsed, Cancellation cancellation) {}
 
+    /** Reports the parts of the names that a running routine has resolved. A migration watches their meanings. */
+    default void onLookup(List<String> names) {}
+
     /** Reports a warning to the client. */
     default void warn(String message) {
         notice(new Notice(Notice.Severity.WARNING, message));

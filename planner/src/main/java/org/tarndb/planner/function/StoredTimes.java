@@ -21,6 +21,9 @@ public interface StoredTimes {
     /** Reports that DDL has filled a column, which is the only use of the reads after the given number of them. */
     default void onFilled(TableDef table, int ordinal, long earlierReads) {}
 
+    /** Reports that DDL computes a column from both the rows of its table and the time that it has just read. */
+    default void onConverted(TableDef table) {}
+
     /** A data statement. */
     interface Write {
         /** Returns whether a column's value may derive from the clock, given whether parameters or source rows may. */

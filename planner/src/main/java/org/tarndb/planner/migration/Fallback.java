@@ -1,14 +1,19 @@
 package org.tarndb.planner.migration;
 
 import java.util.HashSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.LongPredicate;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Passwords;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.migration.StatementLog.Position;
 import org.tarndb.storage.catalog.RowConversion;
+import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -17,6 +22,7 @@ import org.tarndb.txn.migration.DataStatement;
 import org.tarndb.txn.migration.Migration;
 import org.tarndb.txn.migration.MigrationGuard;
 import org.tarndb.txn.schema.OnlineDdl;
+import org.tarndb.txn.statement.OpenedObjects;
 
 /**
  * The one fallback of a migration (invariant M4): if online work meets something that it cannot repair, the transaction
@@ -26,6 +32,9 @@ final class Fallback {
     private static final System.Logger LOGGER = System.getLogger("org.tarndb.migration");
     private static final int MAX_ATTEMPTS = 4;
     private static final int MAX_QUOTED_CHARACTERS = 200;
+
+    private static final String CANNOT_REPEAT = "Another transaction has changed something that this one has read,"
+            + " and a later statement, such as COPY or FETCH, cannot be repeated.";
 
     private static final Set<ErrorCode> CONFLICTS = Set.of(
             ErrorCode.BACKFILL_OUTDATED,
@@ -41,7 +50,9 @@ final class Fallback {
         /** All statements run again, as stages where possible. */
         ONLINE,
         /** All statements run again in their blocking form. */
-        BLOCKING
+        BLOCKING,
+        /** The same, and the transaction continues as without {@code online_ddl}. */
+        ORDINARY
     }
 
     private final MigrationHost host;
@@ -57,6 +68,9 @@ final class Fallback {
     /** Whether a command has run under an exception handler, which could catch an error that a round finds later. */
     private boolean hasHandledCommand;
 
+    /** The objects that have changed after a read that no replay can reach. If there are any, no migration starts. */
+    private List<SchemaObject> staleReads = List.of();
+
     // The client's running statement or commit
 
     private boolean isRetrying;
@@ -66,8 +80,10 @@ final class Fallback {
     private boolean isRewound;
 
     private boolean isBlocking;
-    /** Whether the migration has started or been replayed. */
-    private boolean hasStarted;
+    /** Whether it has started the migration. */
+    private boolean startsMigration;
+    /** Whether it has caused a replay. */
+    private boolean hasReplayed;
 
     private boolean wantsRestage;
 
@@ -99,19 +115,21 @@ final class Fallback {
         if (replaying == Replay.RESTAGE && setting == OnlineDdl.REQUIRE) {
             return OnlineDdl.PREFER; // These statements have already been admitted in their ordinary form.
         }
-        return setting == OnlineDdl.PREFER && (isBlocking || log.isEnding()) ? OnlineDdl.OFF : setting;
+        boolean blocks = isBlocking || log.isEnding() || !staleReads.isEmpty();
+        return setting == OnlineDdl.PREFER && blocks ? OnlineDdl.OFF : setting;
     }
 
     boolean canReplay() {
-        return isRetrying
-                && !log.isEnding()
-                && log.start() != null
-                && (hasStarted || wantsRestage || host.isMigration());
+        return isRetrying && !log.isEnding() && log.start() != null && (hasStarted() || host.isMigration());
+    }
+
+    private boolean hasStarted() {
+        return startsMigration || hasReplayed;
     }
 
     /** Reports that the running statement starts the migration. */
     void onStart() {
-        hasStarted = isRetrying;
+        startsMigration = isRetrying;
     }
 
     void onHandledCommand() {
@@ -121,14 +139,64 @@ final class Fallback {
     void onEnd() {
         hasHandledCommand = false;
         warnings.clear();
+        staleReads = List.of();
     }
 
     /** Undoes the running statement and the writes before it, and runs them as a migration. Returns if it cannot. */
     void restage() {
-        if (isRetrying && !log.isEnding() && !hasStarted && log.recent() != null) {
+        if (isRetrying
+                && !log.isEnding()
+                && !hasStarted()
+                && log.recent() != null
+                && staleBefore(log.start()).isEmpty()) {
             wantsRestage = true;
+            startsMigration = true;
             throw Migration.outdated("earlier writes must run again as stages");
         }
+    }
+
+    /** Returns the objects that others have changed since the transaction read them, up to a position or until now. */
+    List<SchemaObject> staleBefore(@Nullable Position position) {
+        Transaction open = host.open();
+        if (open == null) {
+            return List.of();
+        }
+        OpenedObjects opened = open.state().opened();
+        return (position == null ? opened.mark() : position.transaction().reads())
+                .reads()
+                .filter(read -> opened.isStale(read, host.database().confirmedVersion()))
+                .map(read -> read.object)
+                .toList();
+    }
+
+    /** Returns whether a conflict comes from the start of a migration that cannot follow the writers of its reads. */
+    private boolean cannotStart(TarnException error) {
+        return startsMigration
+                && error.code() == ErrorCode.SERIALIZATION_FAILURE
+                && log.start() != null
+                && !staleBefore(log.start()).isEmpty();
+    }
+
+    /** Throws SERIALIZATION_FAILURE if the commit would discard values that a stale read, such as a copy, has missed. */
+    void requireNoLoss(Transaction open) {
+        for (SchemaObject read : staleReads) {
+            if (read instanceof TableDef table && discards(open, table)) {
+                throw conflict(
+                        null,
+                        "Another transaction has changed " + table.describe()
+                                + " after this one read it, and this one discards it or a column.");
+            }
+        }
+    }
+
+    private static boolean discards(Transaction open, TableDef table) {
+        TableDef own = open.catalog().table(table.id());
+        return own == null
+                || !own.name().equals(table.name())
+                || IntStream.range(0, table.columns().size())
+                        .anyMatch(i -> own.ordinalOfNumber(table.columnNumber(i)) < 0)
+                || (own.columns().equals(table.columns()) // A rewrite also truncates.
+                        && open.state().changes().writeSet().isTruncated(table.id()));
     }
 
     /**
@@ -153,7 +221,7 @@ final class Fallback {
                     cause = open == null ? e : Objects.requireNonNullElse(open.pendingConflict(), e);
                     boolean isAlive = open != null && open.migrations().canRewind();
                     boolean mayReplay = number < MAX_ATTEMPTS
-                            && (isAlive ? canReplay() : autoCommits && !log.isEnding() && (hasStarted || wantsRestage));
+                            && (isAlive ? canReplay() : autoCommits && !log.isEnding() && hasStarted());
                     replay = mayReplay ? replayFor(cause, isAlive ? open : null, replay) : null;
                     if (replay == null) {
                         throw giveUp(cause, context.cancellation());
@@ -173,7 +241,8 @@ final class Fallback {
             isRetrying = false;
             isRewound = false;
             isBlocking = false;
-            hasStarted = false;
+            startsMigration = false;
+            hasReplayed = false;
             wantsRestage = false;
         }
     }
@@ -184,6 +253,9 @@ final class Fallback {
             return Replay.RESTAGE;
         }
         boolean mayBlock = host.onlineDdl() != OnlineDdl.REQUIRE;
+        if (cannotStart(error)) {
+            return mayBlock ? Replay.ORDINARY : null;
+        }
         if (CONFLICTS.contains(error.code()) || (error.isDeferred() && names.findChanged() != null)) {
             return mayBlock && (isBlocking || previous == Replay.ONLINE) ? Replay.BLOCKING : Replay.ONLINE;
         }
@@ -224,7 +296,9 @@ final class Fallback {
         TarnException abort = open == null ? null : open.state().abortSignal().reason();
         boolean isRequired = host.onlineDdl() == OnlineDdl.REQUIRE;
         TarnException error = cause;
-        if (isRequired && host.isMigration() && isDoubtful(cause, open)) {
+        if (isRequired && cannotStart(cause)) {
+            error = Migration.mustBlock(CANNOT_REPEAT);
+        } else if (isRequired && host.isMigration() && isDoubtful(cause, open)) {
             error = Migration.mustBlock(
                     "Only a run while writers wait can confirm this error: " + cause.primaryMessage() + ".");
         } else if (!isRequired && needsLocks(cause)) { // Report why the replay is impossible instead.
@@ -248,16 +322,21 @@ final class Fallback {
         int keptLocks = yields ? 0 : kind == Replay.ONLINE ? migration.guard().earlierLocks() : Integer.MAX_VALUE;
         // After a conflict at its start, it locks only what it cannot read in a stage.
         boolean releasesReads = yields
+                || kind == Replay.ORDINARY
                 || (kind == Replay.ONLINE
-                        && hasStarted
+                        && startsMigration
                         && !isRewound
                         && !transaction.migrations().hasChangedSchema());
         wantsRestage = false;
-        if (kind == Replay.BLOCKING) {
-            StatementLog.Entry entry = log.running();
-            String sql = cause.isDeferred() ? migration.stages().failedSql() : null;
+        StatementLog.Entry entry = log.running();
+        String running = entry == null ? "COMMIT" : entry.sql;
+        if (kind == Replay.ORDINARY) {
+            warn(running, CANNOT_REPEAT);
+            staleReads = staleBefore(from);
+        } else if (kind == Replay.BLOCKING) {
             warn(
-                    sql != null ? sql : entry != null ? entry.sql : "COMMIT",
+                    Objects.requireNonNullElse(
+                            cause.isDeferred() ? migration.stages().failedSql() : null, running),
                     cause.code() == ErrorCode.FEATURE_NOT_SUPPORTED || CONFLICTS.contains(cause.code())
                             ? Objects.requireNonNullElse(cause.detail(), cause.primaryMessage())
                             : "It has failed online with SQLSTATE " + cause.sqlState() + ".");
@@ -265,14 +344,14 @@ final class Fallback {
             if (!yields) {
                 migration.lockDeferred(cancellation);
             }
-        } else if (kind == Replay.RESTAGE && !host.onlineDml()) {
+        } else if (kind == Replay.RESTAGE && !host.settings().onlineDml()) {
             log.writtenIds().forEach(counts::tolerate);
         }
         if (migration.hasDrawsOutOfOrder()) {
             log.forgetDraws();
         }
         isRewound = true;
-        hasStarted = true;
+        hasReplayed = true;
         names.clear();
         drawnColumns.clear();
         times.truncate(from.timeUses());
@@ -280,11 +359,14 @@ final class Fallback {
         if (releasesReads) {
             migration.guard().release();
         }
+        migration.setEnabled(kind != Replay.ORDINARY);
         transaction.migrations().rewind(from.transaction(), keptLocks, cancellation);
+        // Only the commit of a migration checks that it has redefined the tables whose counts have changed.
+        LongPredicate toleratesCount = id -> kind != Replay.ORDINARY && counts.tolerate(id);
         String[] changed = {null};
         replaying = kind;
         try {
-            host.replay(() -> changed[0] = log.replay(from, transaction, counts::tolerate, cancellation));
+            host.replay(() -> changed[0] = log.replay(from, transaction, toleratesCount, cancellation));
         } finally {
             replaying = null;
         }
@@ -297,7 +379,7 @@ final class Fallback {
         isRewound = false;
     }
 
-    private static TarnException conflict(TarnException cause, String detail) {
+    private static TarnException conflict(@Nullable TarnException cause, String detail) {
         return new TarnException(
                         ErrorCode.SERIALIZATION_FAILURE, "could not serialize access due to concurrent update", cause)
                 .withDetail(detail)

@@ -13,9 +13,8 @@ import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.optimizer.statistics.PlanGuards;
 import org.tarndb.planner.prepare.PlannedStatement;
-import org.tarndb.storage.catalog.Authorizer;
+import org.tarndb.planner.settings.SessionSettings;
 import org.tarndb.storage.catalog.Catalog;
-import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.Database;
@@ -30,15 +29,11 @@ import org.tarndb.txn.view.ReadView;
 public interface MigrationHost {
     Database database();
 
-    OnlineDdl onlineDdl();
+    SessionSettings settings();
 
-    boolean onlineDml();
-
-    boolean isReplica();
-
-    SearchPath searchPath();
-
-    Authorizer authorizer();
+    default OnlineDdl onlineDdl() {
+        return settings().onlineDdl();
+    }
 
     void authorize(PlannedStatement planned, Catalog catalog);
 
@@ -135,9 +130,6 @@ public interface MigrationHost {
     Rows materialize(Rows rows);
 
     // Replays
-
-    /** Returns an action that undoes the transaction's later changes to the settings. */
-    Runnable markSettings();
 
     /** Sets a savepoint again, and returns the action that rolls back to it. */
     Runnable repeatSavepoint(int id);

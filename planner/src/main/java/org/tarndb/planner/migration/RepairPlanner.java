@@ -1,5 +1,7 @@
 package org.tarndb.planner.migration;
 
+import static org.tarndb.planner.migration.StagePlanner.blockIf;
+
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -136,16 +138,14 @@ final class RepairPlanner {
      * @throws BlockingRequiredException if a change to one row can affect an unknown part of the result
      */
     DataStatement plan(DataStatement.Body body, boolean isPruned) {
-        if (plan.operation() == Operation.MERGE) {
-            throw new BlockingRequiredException("MERGE does not run online. Use UPDATE, DELETE and INSERT instead.");
-        }
+        blockIf(
+                plan.operation() == Operation.MERGE,
+                "MERGE does not run online. Use UPDATE, DELETE and INSERT instead.");
         analyzeValues();
-        if (links.blockingReason() != null) {
-            throw new BlockingRequiredException(links.blockingReason());
-        }
-        if (isApproximate(plan.operators(), Collections.newSetFromMap(new IdentityHashMap<>()))) {
-            throw new BlockingRequiredException("It searches an approximate index, whose result depends on all rows.");
-        }
+        blockIf(links.blockingReason());
+        blockIf(
+                isApproximate(plan.operators(), Collections.newSetFromMap(new IdentityHashMap<>())),
+                "It searches an approximate index, whose result depends on all rows.");
         groupLinks();
         if (plan.operation() == Operation.INSERT) {
             planInsert();
@@ -185,15 +185,17 @@ final class RepairPlanner {
     }
 
     private boolean isDeterministic() {
-        TableModify.OnConflict conflict = plan.onConflict();
         return values.values().stream().noneMatch(Column::isVolatile)
                 && (plan.operation() != Operation.INSERT || target.hasPrimaryKey())
-                && (conflict == null || expressionsOf(conflict.action()).noneMatch(Exprs::isVolatile));
+                && conflictExpressions(plan).noneMatch(Exprs::isVolatile);
     }
 
-    private static Stream<Expr> expressionsOf(TableModify.Action action) {
-        return Stream.concat(
-                        Stream.of(action.condition()), action.values().stream().map(ColumnValue::value))
+    /** Returns the condition and the values of ON CONFLICT, which the links do not describe. */
+    static Stream<Expr> conflictExpressions(TableModify plan) {
+        return Stream.ofNullable(plan.onConflict())
+                .map(TableModify.OnConflict::action)
+                .flatMap(action -> Stream.concat(
+                        Stream.of(action.condition()), action.values().stream().map(ColumnValue::value)))
                 .map(compiled -> compiled.source());
     }
 
@@ -219,11 +221,11 @@ final class RepairPlanner {
         for (Source source : sources.subList(1, sources.size())) {
             links.throwIfCancelled();
             TableDef table = source.table();
-            if (plan.operation() != Operation.INSERT
-                    && table.isPartitioned()
-                    && catalog.withAncestors(target).contains(table)) {
-                throw new BlockingRequiredException("It also reads the partitioned table whose rows it changes.");
-            }
+            blockIf(
+                    plan.operation() != Operation.INSERT
+                            && table.isPartitioned()
+                            && catalog.withAncestors(target).contains(table),
+                    "It also reads the partitioned table whose rows it changes.");
             List<Integer> own = new ArrayList<>();
             for (TableDef level : catalog.withPartitions(table)) {
                 if (level.isPartitioned()) {
@@ -243,9 +245,7 @@ final class RepairPlanner {
                             linkIn(expanded.get(Math.max(0, parent)).table(), source.inParent()),
                             source.extent()));
                 }
-                if (expanded.size() > MAX_SOURCES) {
-                    throw new BlockingRequiredException("It joins tables that have too many partitions.");
-                }
+                blockIf(expanded.size() > MAX_SOURCES, "It joins tables that have too many partitions.");
             }
             positions.add(own);
         }
@@ -278,30 +278,25 @@ final class RepairPlanner {
                 values.merge(value.ordinal(), column, (first, second) -> first.isVolatile() ? first : second);
             }
         }
-        if (plan.checks().stream()
-                .anyMatch(check -> hasSubquery(check.condition().source()))) {
-            throw new BlockingRequiredException("A check option or policy tests its new rows with a subquery.");
-        }
-        TableModify.OnConflict conflict = plan.onConflict();
-        if (conflict != null) {
-            TableModify.Action update = conflict.action();
-            if (expressionsOf(update).anyMatch(RepairPlanner::hasSubquery)) {
-                throw new BlockingRequiredException("Its ON CONFLICT clause has a subquery.");
-            }
-            if (update.values().stream()
-                    .anyMatch(value -> target.isKeyColumn(value.ordinal()) && isUnique(value.ordinal()))) {
-                throw new BlockingRequiredException("Its ON CONFLICT clause changes a key.");
-            }
-        }
+        blockIf(
+                plan.checks().stream()
+                        .anyMatch(check -> hasSubquery(check.condition().source())),
+                "A check option or policy tests its new rows with a subquery.");
+        blockIf(
+                conflictExpressions(plan).anyMatch(RepairPlanner::hasSubquery),
+                "Its ON CONFLICT clause has a subquery.");
+        blockIf(
+                plan.onConflict() != null
+                        && Lists.anyMatch(plan.onConflict().action().values(), value -> isUniqueKey(value.ordinal())),
+                "Its ON CONFLICT clause changes a key.");
     }
 
     private static boolean hasSubquery(Expr expr) {
         return Exprs.contains(expr, Subquery.class::isInstance);
     }
 
-    private boolean isUnique(int ordinal) {
-        return target.primaryKey().contains(ordinal)
-                || target.entries().stream().anyMatch(index -> index.index().unique() && index.usesColumn(ordinal));
+    private boolean isUniqueKey(int ordinal) {
+        return target.isKeyColumn(ordinal) && TimeUses.keysOf(target).anyMatch(key -> key.test(ordinal));
     }
 
     private void add(@Nullable Reference reference, Source source) {
@@ -381,9 +376,9 @@ final class RepairPlanner {
         }
         for (IndexDef index : target.indexes()) {
             if (index.unique() && (arbiters == null || arbiters.indexIds().contains(index.id()))) {
-                if (conflict != null && index.shape().hasUnequalConflicts()) {
-                    throw new BlockingRequiredException("Its ON CONFLICT clause depends on an exclusion constraint.");
-                }
+                blockIf(
+                        conflict != null && index.shape().hasUnequalConflicts(),
+                        "Its ON CONFLICT clause depends on an exclusion constraint.");
                 keys.add(index.columns().stream().map(target::orderedColumn).toList());
             }
         }

@@ -1,17 +1,14 @@
 package org.tarndb.planner.migration;
 
 import java.time.Instant;
+import java.util.List;
+import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
-import java.util.function.Function;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.ast.statement.Explain;
 import org.tarndb.parser.ast.statement.LockTables;
-import org.tarndb.parser.ast.statement.ShowVariable;
-import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.Result;
 import org.tarndb.planner.api.Rows;
@@ -100,33 +97,74 @@ public final class SessionMigration implements MigrationSession {
 
     /** Returns whether a statement is a whole transaction that cannot become a migration, as most of an application's are. */
     public boolean staysOrdinary(HostStatement statement) {
-        if (log.start() != null || host.open() != null || !host.commitsEachStatement()) {
-            return false;
-        }
-        StatementTraits traits = statement.traits();
-        return traits.isPlain && !(traits.mayStore && host.onlineDml());
+        return log.start() == null && host.open() == null && host.commitsEachStatement() && isPlain(statement.traits());
     }
 
-    /**
-     * Runs a statement of the client, and adds it to the log.
-     *
-     * @param attempt runs the statement's plan, also after a replay of the earlier statements
-     * @param repetition returns the action that runs the statement in a later replay
-     */
-    public Result run(
-            HostStatement statement,
-            StatementContext context,
-            Supplier<Result> attempt,
-            Supplier<Function<Cancellation, Result>> repetition) {
-        Statement node = statement.parsed().statement();
+    /** Returns whether a statement cannot start a migration. */
+    private boolean isPlain(StatementTraits traits) {
+        return traits.isPlain && !(traits.mayStore && host.settings().onlineDml());
+    }
+
+    /** Runs a statement of the client, and adds it to the log. */
+    public Result run(HostStatement statement, StatementContext context, ClientCall call) {
         StatementTraits traits = statement.traits();
         if (fallback.isReplaying()) {
-            return attempt(statement, attempt);
+            return attempt(traits, context, call, this);
         }
-        if (host.isJob() || (log.start() == null && host.readOnly()) || traits.isOutsideLog) {
-            return attempt.get();
+        if (traits.isOutsideLog || host.isJob() || (log.start() == null && host.readOnly())) {
+            return call.attempt(context, this);
         }
-        Cancellation cancellation = context.cancellation();
+        followUnloggedTime();
+        if (log.isFull()) {
+            fallback.retry(context, false, () -> seal(statement.sql(), context.cancellation()));
+        }
+        boolean autoCommits = host.commitsEachStatement();
+        Transaction before = host.open();
+        long progress = before == null ? 0 : before.migrations().progress();
+        boolean isOrdinary = isPlain(traits) && rules.withDdl() == null;
+        log.markPosition(before, traits.isQuery, times.size());
+        StatementLog.Entry entry = new StatementLog.Entry(statement.sql(), call);
+        entry.returnsTime = traits.values == ResultValues.ANY;
+        hasTimeQuery |= traits.cannotRepeat;
+        log.setRunning(entry);
+        Result result = null;
+        try {
+            if (isOrdinary && !traits.cannotRepeat) { // The application's statements need only the log.
+                followPlan(traits, context);
+                beforeWrite(traits, true);
+                result = attempt(traits, context, call, null);
+            } else {
+                result = runWithFallback(statement, context, call, autoCommits);
+            }
+            return record(entry, statement, progress, context.parameters(), result);
+        } catch (TarnException e) {
+            if (log.start() != null
+                    && !e.isDeferred()
+                    && !ErrorCategory.of(e)
+                            .isOneOf(ErrorCategory.ENVIRONMENT, ErrorCategory.UNSUPPORTED, ErrorCategory.OBJECT_STATE)
+                    && e.code() != ErrorCode.READ_ONLY_TRANSACTION) {
+                log.addFailure(entry, context.parameters().heapBytes(), e);
+            }
+            throw e;
+        } finally {
+            log.setRunning(null);
+            log.continuesWrites = result != null && (result.rows() == null || traits.isShow);
+            Transaction open = host.open();
+            if (open == null && (autoCommits || !times.hasAny())) {
+                onEnd();
+            } else if (open == null
+                    || (entry.isUnrepeatable
+                            && !(entry.locks
+                                    && traits.isQuery
+                                    && !hasEffects
+                                    && open.migrations().progress() == progress))) {
+                restartLog(); // A replay can only skip a query that has done nothing but lock.
+            }
+        }
+    }
+
+    /** Accounts for a time that has been read since the last statement, as by a fetch, or before the log has started. */
+    private void followUnloggedTime() {
         Instant unlogged = host.takeUnloggedTime();
         if (unlogged != null) {
             times.onRead(unlogged, false, false, false);
@@ -134,101 +172,98 @@ public final class SessionMigration implements MigrationSession {
             isTimeFixed |=
                     (hasTimeQuery || timeRows != null || log.start() == null) && host.onlineDdl() != OnlineDdl.REQUIRE;
         }
-        timeRows = timeRows != null && timeRows.isOpen() ? timeRows : null;
-        if (log.isFull()) {
-            fallback.retry(context, false, () -> seal(statement.sql(), cancellation));
+        if (timeRows != null && !timeRows.isOpen()) {
+            timeRows = null;
         }
-        boolean autoCommits = host.commitsEachStatement();
+    }
+
+    private Result runWithFallback(
+            HostStatement statement, StatementContext context, ClientCall call, boolean autoCommits) {
+        StatementTraits traits = statement.traits();
         Transaction before = host.open();
         boolean hasDdl = before != null && before.migrations().hasChangedSchema();
         Set<Long> blocked = hasDdl || traits.isCommand ? host.blockedTableIds() : Set.of();
         Set<Long> deferred = before != null && hasDdl ? before.migrations().deferredObjectIds() : Set.of();
-        long progress = before == null ? 0 : before.migrations().progress();
-        if (log.start() != null && traits.isQuery && !host.isMigration()) {
-            log.forgetRecent(); // No replay starts at such a query.
-        } else {
-            log.markPosition(before, times.size());
+        Result result = fallback.retry(context, autoCommits, () -> {
+            if (traits.cannotRepeat) {
+                beforeEffect(true, context.cancellation());
+            }
+            return attempt(traits, context, call, this);
+        });
+        Transaction open = host.open();
+        if (open == null
+                || !open.migrations().hasChangedSchema()
+                || statement.parsed().statement() instanceof LockTables
+                || fallback.hasWarned()
+                || host.onlineDdl() == OnlineDdl.OFF) {
+            return result;
         }
-        StatementLog.Entry entry = new StatementLog.Entry(statement.sql());
-        entry.isQuery = traits.isQuery;
-        entry.returnsTime = traits.values == ResultValues.ANY;
-        hasTimeQuery |= traits.cannotRepeat;
-        log.setRunning(entry);
-        Result result = null;
-        try {
-            result = fallback.retry(context, autoCommits, () -> {
-                if (traits.cannotRepeat) {
-                    beforeEffect(true, cancellation);
-                }
-                return attempt(statement, attempt);
-            });
-            Transaction open = host.open();
-            if (open != null && open.migrations().hasChangedSchema() && !(node instanceof LockTables)) {
-                Migration migration = open.migrations().migration();
-                warnIfBlocking(
-                        statement.sql(),
-                        id -> !blocked.contains(id) && (deferred.contains(id) || migration.redefines(id)));
-            }
-            entry.readsSetting = hasEffects;
-            if (open == null
-                    || entry.isUnrepeatable
-                    || (traits.isCommand
-                            && open.migrations().progress() == progress
-                            && !traits.runsCode
-                            && !(hasEffects && node instanceof ShowVariable))) {
-                return result;
-            }
-            boolean hasCount = !host.onlineDml() && (entry.tableId != null || !traits.isCommand);
-            if (node instanceof Explain) {
-                log.add(entry, repetition.get(), context.parameters().heapBytes(), Result.ofCount(0), false);
-                return result;
-            }
-            Result logged =
-                    log.add(entry, repetition.get(), context.parameters().heapBytes(), result, hasCount);
-            if (entry.returnsTime && logged.rows() instanceof DigestedRows rows) {
-                hasTimeQuery |= timeRows != null;
-                timeRows = rows;
-            }
-            return logged;
-        } catch (TarnException e) {
-            if (log.start() != null
-                    && !e.isDeferred()
-                    && !ErrorCategory.of(e)
-                            .isOneOf(ErrorCategory.ENVIRONMENT, ErrorCategory.UNSUPPORTED, ErrorCategory.OBJECT_STATE)
-                    && e.code() != ErrorCode.READ_ONLY_TRANSACTION) {
-                log.addFailure(entry, repetition.get(), context.parameters().heapBytes(), e);
-            }
-            throw e;
-        } finally {
-            log.setRunning(null);
-            log.continuesWrites = result != null && (result.rows() == null || node instanceof ShowVariable);
-            Transaction open = host.open();
-            if (open == null && (autoCommits || !times.hasAny())) {
-                onEnd();
-            } else if (open == null
-                    || (entry.isUnrepeatable
-                            && !(entry.locks && !hasEffects && open.migrations().progress() == progress))) {
-                restartLog(); // A replay can only skip a statement that has done nothing but lock.
-            }
+        Migration migration = open.migrations().migration();
+        if (host.blockedTableIds().stream()
+                .anyMatch(id -> !blocked.contains(id) && (deferred.contains(id) || migration.redefines(id)))) {
+            onFallback(
+                    statement.sql(),
+                    isTimeFixed
+                            ? "The transaction has already used now(), so it needs that time for all rows."
+                            : "The transaction now holds the locks of its changes until it commits.");
+        } else if (open.migrations().deferredObjectIds().stream()
+                .anyMatch(id -> !deferred.contains(id) && migration.guard().hasLocked(id) && migration.redefines(id))) {
+            onFallback(statement.sql(), "The transaction has already read the table. Read it in another transaction.");
         }
+        return result;
     }
 
-    private Result attempt(HostStatement statement, Supplier<Result> plan) {
+    /**
+     * Logs a statement that has succeeded unless a replay can skip it, and returns the result for the client.
+     *
+     * @param progress the transaction's progress before the statement
+     */
+    private Result record(
+            StatementLog.Entry entry, HostStatement statement, long progress, Parameters parameters, Result result) {
+        StatementTraits traits = statement.traits();
+        Transaction open = host.open();
+        if (open == null
+                || entry.isUnrepeatable
+                || (traits.isCommand
+                        && open.migrations().progress() == progress
+                        && !traits.runsCode
+                        && !(hasEffects && traits.isShow))) {
+            return result;
+        }
+        entry.readsSetting = hasEffects;
+        if (traits.isExplain) {
+            log.add(entry, parameters.heapBytes(), Result.ofCount(0), false);
+            return result;
+        }
+        boolean hasCount = !host.settings().onlineDml() && (entry.tableId != null || !traits.isCommand);
+        Result logged = log.add(entry, parameters.heapBytes(), result, hasCount);
+        if (entry.returnsTime && logged.rows() instanceof DigestedRows rows) {
+            hasTimeQuery |= timeRows != null;
+            timeRows = rows;
+        }
+        return logged;
+    }
+
+    /** Runs a statement once. See {@link ClientCall#attempt}. */
+    private Result attempt(
+            StatementTraits traits, StatementContext context, ClientCall call, @Nullable SessionMigration hooks) {
         boolean readsStored;
         Result result = null;
         try {
-            result = plan.get();
+            result = call.attempt(context, hooks);
             Rows rows = result.rows();
-            if (rows != null && rows.isStreaming() && host.isMigration()) {
+            if (rows != null && host.isMigration() && rows.isStreaming()) {
                 result = Result.ofRows(host.materialize(rows)); // A later fetch could not fall back.
             }
         } finally {
             readsStored = times.afterStatement();
         }
         try {
-            requireNoConflict();
-            if (readsStored && statement.traits().values != ResultValues.COUNTS) {
-                fixTime(host.currentContext().cancellation());
+            if (hooks != null) {
+                requireNoConflict();
+            }
+            if (readsStored && traits.values != ResultValues.COUNTS) {
+                fixTime(context.cancellation());
             }
             return result;
         } catch (TarnException e) {
@@ -239,7 +274,7 @@ public final class SessionMigration implements MigrationSession {
 
     /** Reports a new savepoint. */
     public void afterSavepoint(int id) {
-        log.markPosition(host.open(), times.size());
+        log.markPosition(host.open(), false, times.size());
         log.addSavepoint(id);
         log.continuesWrites = false;
     }
@@ -283,7 +318,7 @@ public final class SessionMigration implements MigrationSession {
         beforeEffect(true, cancellation);
         StatementLog.Entry entry = log.running();
         if (entry != null) {
-            entry.locks = entry.isQuery && !host.isMigration();
+            entry.locks = !host.isMigration();
         }
     }
 
@@ -359,6 +394,8 @@ public final class SessionMigration implements MigrationSession {
                 counts.requireTrue(open.migrations().migration());
                 open.migrations().cutOver(cancellation); // Its repairs run statements in this session.
                 requireNoConflict();
+            } else if (open != null) {
+                fallback.requireNoLoss(open);
             }
             return true;
         };
@@ -380,19 +417,6 @@ public final class SessionMigration implements MigrationSession {
     /** Tells the client and the administrator that a statement makes writers wait. */
     public void onFallback(String sql, String reason) {
         fallback.warn(sql, reason);
-    }
-
-    /** Warns if writers wait for one of some tables, unless the transaction has already been warned. */
-    private void warnIfBlocking(String sql, Predicate<Long> tableIds) {
-        if (!fallback.hasWarned()
-                && host.onlineDdl() != OnlineDdl.OFF
-                && host.blockedTableIds().stream().anyMatch(tableIds)) {
-            onFallback(
-                    sql,
-                    isTimeFixed
-                            ? "The transaction has already used now(), so it needs that time for all rows."
-                            : "The transaction now holds the locks of its changes until it commits.");
-        }
     }
 
     /** Throws if the migration needs a replay, even though no statement has failed. */
@@ -427,20 +451,21 @@ public final class SessionMigration implements MigrationSession {
 
     /** Returns whether the update count of a statement on a table need not be true at the commit. */
     boolean mayIgnoreCount(TableDef table) {
-        return host.onlineDml() || counts.mayIgnore(table.id(), host.open());
+        return host.settings().onlineDml() || counts.mayIgnore(table.id(), host.open());
     }
 
     /** Reports a data statement, which runs as a stage unless {@code isOrdinary}. */
-    void beforeWrite(TableDef target, boolean isOrdinary) {
+    void beforeWrite(StatementTraits write, boolean isOrdinary) {
         StatementLog.Entry entry = log.running();
-        if (entry != null && !host.isInRoutine()) {
-            entry.tableId = target.id();
+        Long tableId = write.sharedTargetId;
+        if (entry != null && write.targetId != null && !host.isInRoutine()) {
+            entry.tableId = write.targetId;
         }
         if (isOrdinary
+                && tableId != null
                 && !host.isMigration()
-                && !target.name().isTemporary()
-                && !log.writtenIds().contains(target.id())) {
-            log.writtenIds().add(target.id());
+                && !log.writtenIds().contains(tableId)) {
+            log.writtenIds().add(tableId);
         }
     }
 
@@ -466,7 +491,7 @@ public final class SessionMigration implements MigrationSession {
         return open != null
                 && log.recent() != null
                 && !log.writtenIds().isEmpty()
-                && (host.onlineDml() || objectIds.containsAll(log.writtenIds()))
+                && (host.settings().onlineDml() || objectIds.containsAll(log.writtenIds()))
                 && log.writtenIds().stream()
                         .map(open.catalog()::table)
                         .noneMatch(table -> table != null && open.migrations().hasDeferredReferences(table));
@@ -480,23 +505,9 @@ public final class SessionMigration implements MigrationSession {
                 : open.state().opened().mark();
     }
 
-    /** Returns an object that has changed since a statement before the latest writes has read it, or null. */
-    @Nullable
-    SchemaObject findStaleRead() {
-        Transaction open = host.open();
-        Position recent = log.recent();
-        return open == null
-                ? null
-                : (recent == null
-                                ? open.state().opened().mark()
-                                : recent.transaction().reads())
-                        .reads()
-                        .filter(read -> open.state()
-                                .opened()
-                                .isStale(read, host.database().confirmedVersion()))
-                        .map(read -> read.object)
-                        .findFirst()
-                        .orElse(null);
+    /** Returns the objects that have changed since a statement before the latest writes has read them. */
+    List<SchemaObject> staleReads() {
+        return fallback.staleBefore(log.recent());
     }
 
     // The events of statements and functions
@@ -506,28 +517,29 @@ public final class SessionMigration implements MigrationSession {
         return open != null && open.state().isInSandbox();
     }
 
-    /** Reports SQL, or the name of a sequence, that is resolved while a statement runs. Null stands for any name. */
-    public void onLookup(@Nullable String text) {
+    /** See {@link UsedNames#add}. */
+    public void onLookup(@Nullable List<String> parts) {
         if (isInSandbox()) {
-            names.add(text, host.searchPath());
+            names.add(parts, host.settings().searchPath());
         }
     }
 
     /** Takes the locks that a migration needs to run a statement in its ordinary form. */
     public void beforeOrdinary(HostStatement statement, StatementContext context) {
-        onLookup(statement.sql());
-        if (fallback.isRetrying() && !isInSandbox()) {
-            times.beforeOrdinary(statement.traits());
-            plainWrite = statement.traits().isPlain
-                            && statement.planned().plan().columns().isEmpty()
-                    ? context
-                    : null;
+        onLookup(statement.planned().privileges().names());
+        if ((fallback.isRetrying() || log.running() != null) && !isInSandbox()) {
+            followPlan(statement.traits(), context);
             drawnColumns.beforeOrdinary(statement.planned());
             if (statement.traits().isCommand && host.dependsOnOutcome()) {
                 fallback.onHandledCommand();
             }
         }
         rules.openTables(statement, context);
+    }
+
+    private void followPlan(StatementTraits statement, StatementContext context) {
+        times.beforeOrdinary(statement);
+        plainWrite = statement.isPlainWrite ? context : null;
     }
 
     /** Returns whether a round is running an earlier statement again. */
@@ -578,7 +590,7 @@ public final class SessionMigration implements MigrationSession {
             return log.draw(sequence, false, next);
         }
         choice.stages().beforeDraw();
-        onLookup(sequence.name().toString());
+        onLookup(List.of(sequence.name().schema(), sequence.name().name()));
         return sandbox.listener().draw(sequence, isRepairing() ? next : () -> log.draw(sequence, true, next));
     }
 
@@ -590,6 +602,13 @@ public final class SessionMigration implements MigrationSession {
     /** Returns a random UUID, which a replay takes from the statement's earlier run, since the client may have it. */
     public UUID drawUuid(Supplier<UUID> next) {
         return isInSandbox() ? next.get() : log.drawUuid(next);
+    }
+
+    /** See {@link StatementLog#seed}. */
+    public void beforeRandom(Random generator) {
+        if (!isInSandbox()) {
+            log.seed(generator);
+        }
     }
 
     private boolean mayReturnTime() {

@@ -73,7 +73,7 @@ public final class StageChoice {
 
     /** Returns whether a data statement may run as a stage, which analyzes its syntax tree again. */
     public boolean mayStage() {
-        return migration.mode() != OnlineDdl.OFF && (session.onlineDml() || session.isMigration());
+        return (session.settings().onlineDml() || session.isMigration()) && migration.mode() != OnlineDdl.OFF;
     }
 
     /** Runs INSERT, UPDATE, DELETE or MERGE, as a stage or with {@code ordinary}. */
@@ -96,9 +96,8 @@ public final class StageChoice {
         planned = prepared.planned();
         try {
             if (planned.executable() instanceof TableModify plan && needsStage(planned)) {
-                TableDef target = plan.table();
-                StagePlanner.blockIf(excludingReason(target));
-                migration.beforeWrite(target, false);
+                StagePlanner.blockIf(excludingReason(plan.table()));
+                migration.beforeWrite(prepared.traits(), false);
                 return Result.ofCount(stage(prepared.parsed().statement(), prepared, context));
             }
         } catch (BlockingRequiredException e) {
@@ -117,9 +116,7 @@ public final class StageChoice {
 
     private Result writeOrdinary(HostStatement prepared, StatementContext context, Supplier<Result> ordinary) {
         migration.beforeOrdinary(prepared, context);
-        if (prepared.planned().executable() instanceof TableModify plan) {
-            migration.beforeWrite(plan.table(), true);
-        }
+        migration.beforeWrite(prepared.traits(), true);
         return ordinary.get();
     }
 
@@ -128,10 +125,10 @@ public final class StageChoice {
         if (!migration.mayIgnoreCount(target)) {
             return "The transaction does not alter " + target.describe() + ", and online_dml is off.";
         }
-        SchemaObject stale = session.isMigration() ? null : migration.findStaleRead();
-        return stale == null
+        List<SchemaObject> stale = session.isMigration() ? List.of() : migration.staleReads();
+        return stale.isEmpty()
                 ? null
-                : "The transaction has already read " + stale.describe()
+                : "The transaction has already read " + stale.get(0).describe()
                         + ". Run the statement first, or in its own transaction.";
     }
 
@@ -172,12 +169,13 @@ public final class StageChoice {
     /** Runs a statement again as a stage, once its actual row counts have shown a backfill. */
     private void afterManyRows(HostStatement prepared, StatementContext context, boolean isLarge) {
         if (isLarge || canBeLarge(prepared.planned())) {
-            String reason = excludingReason(((TableModify) prepared.planned().executable()).table());
-            reason = reason != null ? reason : stages.blockingReason(prepared, context.parameters(), context);
-            if (reason == null) {
+            try {
+                StagePlanner.blockIf(
+                        excludingReason(((TableModify) prepared.planned().executable()).table()));
+                requirePlans(stages.split(prepared.parsed().statement(), prepared, session.view()), prepared, context);
                 migration.restage();
-            } else {
-                block(prepared, reason);
+            } catch (BlockingRequiredException e) {
+                block(prepared, e.reason());
             }
         }
     }
@@ -239,7 +237,7 @@ public final class StageChoice {
                                                 .hasLocked(table.id())));
     }
 
-    private static Stream<TableDef> tablesOf(PlannedStatement planned) {
+    static Stream<TableDef> tablesOf(PlannedStatement planned) {
         return Stream.concat(
                         planned.targets().stream(),
                         planned.sources().stream()
@@ -263,35 +261,41 @@ public final class StageChoice {
 
     /** Runs CREATE TABLE AS or CREATE MATERIALIZED VIEW as a stage that fills the new table, or returns null. */
     public @Nullable Result createTableAs(HostStatement prepared, StatementContext context, CreateTableAsPlan plan) {
-
         if (!locksSources(plan, prepared.planned()) || !isRepeatable() || !needsStage(prepared.planned())) {
             return null;
         }
-        Transaction current = session.join(context);
-        Savepoint start = current.savepoint();
-        boolean done = false;
         try {
-            SessionControl command = session.control(prepared, context, Set.of());
-            AtomicReference<@Nullable Fill> created = new AtomicReference<>();
-            command.writeProvisionally(
-                    JobSettings.DEFAULT, scope -> created.set(plan.createEmpty(command, scope, tableIds(prepared))));
-            Fill fill = created.get();
-            prepared.followSearchPath(context.cancellation()); // The temporary schema may be new.
-            Result result = plan.resultOf(
-                    fill == null
-                            ? CreateTableAsPlan.NOT_FILLED
-                            : fill.run(command, () -> stage(List.of(fill::plan), prepared, context)));
-            done = true;
-            return result;
+            return atomically(session.join(context), () -> {
+                SessionControl command = session.control(prepared, context, Set.of());
+                AtomicReference<@Nullable Fill> created = new AtomicReference<>();
+                command.writeProvisionally(
+                        JobSettings.DEFAULT,
+                        scope -> created.set(plan.createEmpty(command, scope, tableIds(prepared))));
+                Fill fill = created.get();
+                prepared.followSearchPath(context.cancellation()); // The temporary schema may be new.
+                return plan.resultOf(
+                        fill == null
+                                ? CreateTableAsPlan.NOT_FILLED
+                                : fill.run(command, () -> stage(List.of(fill::plan), prepared, context)));
+            });
         } catch (BlockingRequiredException e) {
             if (isLarge(prepared.planned())) {
                 block(prepared, e.reason());
             }
             return null;
-        } finally {
-            if (!done && current.isActive()) {
+        }
+    }
+
+    /** Runs several statements of a transaction, and undoes all of them if one fails. */
+    private static <T> T atomically(Transaction current, Supplier<T> statements) {
+        Savepoint start = current.savepoint();
+        try {
+            return statements.get();
+        } catch (RuntimeException | Error e) {
+            if (current.isActive()) {
                 current.rollbackTo(start);
             }
+            throw e;
         }
     }
 
@@ -315,8 +319,7 @@ public final class StageChoice {
         }
         requireStages(parts, prepared, context);
         Transaction current = session.join(context);
-        Savepoint start = current.savepoint();
-        try {
+        return atomically(current, () -> {
             current.migrations()
                     .executeProvisional(
                             prepared.sql(), context.cancellation(), JobSettings.DEFAULT, status -> {}, scope -> {
@@ -326,12 +329,7 @@ public final class StageChoice {
                                 return true;
                             });
             return stage(stages.split(statement, prepared, session.view()), prepared, context);
-        } catch (RuntimeException e) {
-            if (current.isActive()) {
-                current.rollbackTo(start);
-            }
-            throw e;
-        }
+        });
     }
 
     private long stage(List<Analysis> parts, HostStatement prepared, StatementContext context) {
@@ -360,6 +358,10 @@ public final class StageChoice {
                 parts.size() == 1 || session.isJob()
                         ? null
                         : Stages.limitReason(session.database().memory(), parts.size()));
+        requirePlans(parts, prepared, context);
+    }
+
+    private void requirePlans(List<Analysis> parts, HostStatement prepared, StatementContext context) {
         try (Pin pin = session.database().stores().pin()) {
             parts.forEach(part -> stages.plan(part, prepared, context.parameters(), session.view(), context, false));
         }
@@ -403,7 +405,7 @@ public final class StageChoice {
                 && (plan.explained() instanceof DdlCommand ddl
                         ? ddl.startsMigration(command)
                         : plan.explained() instanceof TableModify
-                                && session.onlineDml()
+                                && session.settings().onlineDml()
                                 && changesManyRows(prepared.planned())
                                 && isLarge(prepared.planned()));
     }

@@ -37,7 +37,6 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TriggerDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
-import org.tarndb.storage.run.Pin;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.Transaction;
 import org.tarndb.txn.ddl.BlockingRequiredException;
@@ -86,7 +85,8 @@ final class StagePlanner {
         return bodyOf(statement) instanceof DmlStatement node
                         && (node instanceof Update || node instanceof Delete)
                         && !node.only()
-                        && new NameResolver(catalog, session.searchPath()).find(node.table()) instanceof TableDef table
+                        && new NameResolver(catalog, session.settings().searchPath()).find(node.table())
+                                instanceof TableDef table
                         && table.isPartitioned()
                 ? table
                 : null;
@@ -141,7 +141,9 @@ final class StagePlanner {
             blockIf(
                     !level.triggers().stream().allMatch(TriggerDef::forEachRow) || level.rowSecurity() != null,
                     "The table or a partition has a statement trigger or row-level security.");
-            blockIf(!session.authorizer().owns(ObjectAddress.of(level)), "The user does not own all partitions.");
+            blockIf(
+                    !session.settings().identity().authorizer().owns(ObjectAddress.of(level)),
+                    "The user does not own all partitions.");
         }
         return Lists.map(catalog.leavesOf(table), leaf -> new InPartition(statement, table, leaf.id()));
     }
@@ -157,7 +159,7 @@ final class StagePlanner {
         }
     }
 
-    private static void blockIf(boolean condition, String reason) {
+    static void blockIf(boolean condition, String reason) {
         if (condition) {
             throw new BlockingRequiredException(reason);
         }
@@ -173,19 +175,6 @@ final class StagePlanner {
         return data == null || table.name().isTemporary() ? -1 : data.rows().size();
     }
 
-    /** Returns why a statement's plan cannot be a stage, or null. */
-    @Nullable
-    String blockingReason(HostStatement prepared, Parameters parameters, StatementContext context) {
-        try (Pin pin = session.database().stores().pin()) {
-            for (Analysis part : split(prepared.parsed().statement(), prepared, session.view())) {
-                plan(part, prepared, parameters, session.view(), context, false);
-            }
-            return null;
-        } catch (BlockingRequiredException e) {
-            return e.reason();
-        }
-    }
-
     /**
      * Plans a statement as a stage.
      *
@@ -199,9 +188,7 @@ final class StagePlanner {
             ReadView read,
             StatementContext caller,
             boolean runs) {
-        if (parameters.isBatch()) {
-            throw new BlockingRequiredException("It is part of a batch.");
-        }
+        blockIf(parameters.isBatch(), "It is part of a batch.");
         StatementContext context = session.newContext(parameters, caller.cancellation());
         try {
             ReadView view = session.forPlanning(read);
@@ -292,7 +279,7 @@ final class StagePlanner {
         @Override
         public DataStatement.Counts execute() {
             long readBefore = session.rowsRead();
-            migration.onLookup(sql);
+            migration.onLookup(planned.privileges().names());
             running = this;
             try {
                 long count = times.runStage(use, () -> session.run(plan, sql, parameters));
@@ -306,22 +293,18 @@ final class StagePlanner {
 
     /** Rejects the statements that have another effect than to write their target. */
     private void requireNoOtherEffects(TableModify plan, PlannedStatement planned) {
-        if (!plan.returning().isEmpty()) {
-            throw new BlockingRequiredException("It returns rows. Remove RETURNING.");
-        }
-        if (planned.targets().size() != 1
-                || planned.written().size() != 1
-                || !planned.asOfNodes().isEmpty()
-                || !planned.snapshotScans().isEmpty()) {
-            throw new BlockingRequiredException(
-                    "It has a data-modifying WITH query, locks rows, writes through a view's trigger,"
-                            + " or reads another version.");
-        }
-        if (plan.table().isPartitioned()
-                && (plan.operation() != TableModify.Operation.INSERT || plan.onConflict() != null)) {
-            throw new BlockingRequiredException(
-                    "It matches the rows of a partitioned table. Use a statement for each partition.");
-        }
+        blockIf(!plan.returning().isEmpty(), "It returns rows. Remove RETURNING.");
+        blockIf(
+                planned.targets().size() != 1
+                        || planned.written().size() != 1
+                        || !planned.asOfNodes().isEmpty()
+                        || !planned.snapshotScans().isEmpty(),
+                "It has a data-modifying WITH query, locks rows, writes through a view's trigger,"
+                        + " or reads another version.");
+        blockIf(
+                plan.table().isPartitioned()
+                        && (plan.operation() != TableModify.Operation.INSERT || plan.onConflict() != null),
+                "It matches the rows of a partitioned table. Use a statement for each partition.");
         for (TriggerDef trigger : triggersOf(plan)) {
             blockIf(
                     trigger.timing() != TriggerDef.Timing.BEFORE || !trigger.forEachRow(),
@@ -333,7 +316,8 @@ final class StagePlanner {
     /** Returns the triggers that a statement can fire. */
     List<TriggerDef> triggersOf(TableModify plan) {
         return Lists.filter(
-                plan.table().triggers(), trigger -> trigger.isEnabled(session.isReplica()) && canFire(trigger, plan));
+                plan.table().triggers(),
+                trigger -> trigger.isEnabled(session.settings().isReplica()) && canFire(trigger, plan));
     }
 
     private static boolean canFire(TriggerDef trigger, TableModify plan) {

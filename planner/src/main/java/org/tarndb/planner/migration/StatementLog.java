@@ -10,9 +10,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
-import java.util.function.Function;
 import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.Result;
 import org.tarndb.planner.api.Rows;
+import org.tarndb.planner.settings.SettingChanges;
 import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
@@ -48,7 +49,7 @@ final class StatementLog {
     private static final int MAX_RESTAGED = 200;
 
     /** The state of the session and its transaction before an entry. */
-    record Position(int index, MigrationRunner.Position transaction, Runnable restoreSettings, int timeUses) {}
+    record Position(int index, MigrationRunner.Position transaction, SettingChanges.Snapshot settings, int timeUses) {}
 
     /**
      * The values that a statement has drawn from a shared counter, and the counter's number of rewinds until then.
@@ -70,18 +71,19 @@ final class StatementLog {
         /** Whether it may read a setting that a function or routine has computed. */
         boolean readsSetting;
 
-        boolean isQuery;
-
         /** Whether its result may tell the client any time that it reads. */
         boolean returnsTime;
 
         /** Whether it has an effect that a rollback keeps, or has ended the transaction, so that no replay may pass it. */
         boolean isUnrepeatable;
 
-        /** Whether it is a query before the migration that has taken or released a session's advisory lock. */
+        /** Whether it has taken or released a session's advisory lock before the migration. */
         boolean locks;
 
-        private Function<Cancellation, Result> action = cancellation -> Result.ofCount(0);
+        /** The statement, or null for another change, which {@link #redo} repeats. */
+        private final @Nullable ClientCall call;
+
+        private @Nullable Runnable redo;
         private @Nullable DigestedRows rows;
         /** The update count, or -1 if the client ignores it. */
         private long count = -1;
@@ -97,8 +99,14 @@ final class StatementLog {
         /** The number of {@link #uuids} that the current run has returned. */
         private int usedUuids;
 
-        Entry(String sql) {
+        /** The seed of its random numbers, or 0 until it draws one, and whether the current run has set that. */
+        private long seed;
+
+        private boolean isSeeded;
+
+        Entry(String sql, @Nullable ClientCall call) {
             this.sql = sql;
+            this.call = call;
         }
     }
 
@@ -160,16 +168,22 @@ final class StatementLog {
     }
 
     /** Records the position before the next entry, if a replay may have to start there. */
-    void markPosition(@Nullable Transaction open, int timeUses) {
-        if (start == null
-                || (!host.isMigration()
-                        && (!continuesWrites || recent == null || entries.size() - recent.index() >= MAX_RESTAGED))) {
+    void markPosition(@Nullable Transaction open, boolean isQuery, int timeUses) {
+        if (start != null && open != null && open.migrations().isMigration()) {
+            return;
+        }
+        if (start != null && isQuery) {
+            recent = null; // No replay starts at such a query.
+        } else if (start == null
+                || !continuesWrites
+                || recent == null
+                || entries.size() - recent.index() >= MAX_RESTAGED) {
             recent = new Position(
                     entries.size(),
                     open == null
                             ? MigrationRunner.Position.START
                             : open.migrations().position(),
-                    host.markSettings(),
+                    host.settings().changes().snapshot(),
                     timeUses);
             start = start == null ? recent : start;
             writtenIds.clear();
@@ -212,11 +226,10 @@ final class StatementLog {
     }
 
     /** Adds a statement that has succeeded, and returns the result for the client. */
-    Result add(
-            Entry entry, Function<Cancellation, Result> action, long parameterBytes, Result result, boolean hasCount) {
+    Result add(Entry entry, long parameterBytes, Result result, boolean hasCount) {
         Rows rows = result.rows();
         entry.count = hasCount ? result.updateCount() : -1;
-        add(entry, action, parameterBytes);
+        add(entry, parameterBytes);
         if (rows == null) {
             return result;
         }
@@ -225,33 +238,29 @@ final class StatementLog {
     }
 
     /** Adds a statement whose error tells the client something about the data. */
-    void addFailure(Entry entry, Function<Cancellation, Result> action, long parameterBytes, TarnException error) {
+    void addFailure(Entry entry, long parameterBytes, TarnException error) {
         entry.sqlState = error.sqlState();
-        add(entry, action, parameterBytes);
+        add(entry, parameterBytes);
     }
 
-    private void add(Entry entry, Function<Cancellation, Result> action, long parameterBytes) {
+    private void add(Entry entry, long parameterBytes) {
         // The executions of a prepared statement share its text and its plan.
         boolean isRepeated =
                 !entries.isEmpty() && entries.get(entries.size() - 1).sql.equals(entry.sql);
         bytes += ENTRY_BYTES + parameterBytes + (isRepeated ? 0 : BYTES_PER_CHARACTER * entry.sql.length());
-        entry.action = action;
         entry.reusable = Map.of();
         entries.add(entry);
     }
 
     /** Adds a change to the session that is not a statement. */
     void addChange(Runnable redo, Runnable undo) {
-        Entry entry = new Entry("");
+        Entry entry = new Entry("", null);
         entry.undo = Map.of(0L, undo);
-        add(
-                entry,
-                cancellation -> {
-                    redo.run();
-                    entry.undo = Map.of(0L, undo);
-                    return Result.ofCount(0);
-                },
-                0);
+        entry.redo = () -> {
+            redo.run();
+            entry.undo = Map.of(0L, undo);
+        };
+        add(entry, 0);
     }
 
     void addSavepoint(int id) {
@@ -375,6 +384,16 @@ final class StatementLog {
         return entry.uuids.get(entry.usedUuids++);
     }
 
+    /** Makes the session's generator return the same numbers in each run of the running statement. */
+    void seed(Random generator) {
+        Entry entry = running;
+        if (entry != null && !entry.isSeeded) {
+            entry.seed = entry.seed == 0 ? generator.nextLong() : entry.seed;
+            entry.isSeeded = true;
+            generator.setSeed(entry.seed);
+        }
+    }
+
     /** Undoes the effects from a position on that a rollback does not undo. The locks must still be held. */
     void rewind(Position from) {
         recent = from == recent ? recent : null;
@@ -385,6 +404,7 @@ final class StatementLog {
             undo.addAll(entry.undo.values());
             entry.undo = Map.of();
             entry.usedUuids = 0;
+            entry.isSeeded = false;
             if (!entry.drawn.isEmpty()) {
                 entry.drawn
                         .values()
@@ -409,7 +429,7 @@ final class StatementLog {
     String replay(Position from, Transaction transaction, LongPredicate toleratesCount, Cancellation cancellation) {
         interrupted = running;
         try {
-            from.restoreSettings.run();
+            host.settings().changes().rollbackTo(from.settings);
             for (Entry entry : entries.subList(from.index, entries.size())) {
                 running = entry;
                 if (!repeat(entry, transaction, toleratesCount, cancellation)) {
@@ -427,11 +447,15 @@ final class StatementLog {
     /** Runs an entry, and returns whether the client would have received the same result. */
     private boolean repeat(
             Entry entry, Transaction transaction, LongPredicate toleratesCount, Cancellation cancellation) {
+        if (entry.call == null) {
+            Objects.requireNonNull(entry.redo).run();
+            return true;
+        }
         long progress = transaction.migrations().progress();
         String sqlState = entry.rows == null ? entry.sqlState : entry.rows.failure;
         Result result;
         try {
-            result = entry.action.apply(cancellation);
+            result = entry.call.repeat(cancellation);
             // A query fails in its execution or in a fetch, depending on whether it is streamed.
             try (Rows unread = sqlState == null ? null : result.rows()) {
                 while (unread != null && unread.next()) {}

@@ -1,5 +1,6 @@
 package org.tarndb.planner.migration;
 
+import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.statement.CallProcedure;
 import org.tarndb.parser.ast.statement.Commit;
@@ -13,6 +14,7 @@ import org.tarndb.parser.ast.statement.SessionStatement;
 import org.tarndb.parser.ast.statement.SetSchema;
 import org.tarndb.parser.ast.statement.SetTransaction;
 import org.tarndb.parser.ast.statement.SetVariable;
+import org.tarndb.parser.ast.statement.ShowVariable;
 import org.tarndb.parser.ast.statement.StartTransaction;
 import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.planner.collect.Lists;
@@ -32,7 +34,15 @@ public final class StatementTraits {
 
     final boolean isQuery;
     final boolean isCommand;
+    final boolean isExplain;
+    final boolean isShow;
     final boolean readsTable;
+    final boolean selectsOnConflict;
+
+    /** The table that it changes, and the same unless that is temporary. Null unless it is a data statement. */
+    final @Nullable Long targetId;
+
+    final @Nullable Long sharedTargetId;
 
     /** Whether it may put a value anywhere, unlike a query, or a DO block apart from its statements. */
     final boolean mayStore;
@@ -49,6 +59,9 @@ public final class StatementTraits {
     /** Whether it is a query or a write that runs no other statement, and so cannot contain DDL. */
     final boolean isPlain;
 
+    /** Whether it is such a write without a result, and so can pass a time only to its target. */
+    final boolean isPlainWrite;
+
     /** Whether it is a data statement whose source rows and variables cannot pass it a time. */
     final boolean hasTimelessInputs;
 
@@ -61,7 +74,13 @@ public final class StatementTraits {
                 planned.plan() instanceof QueryPlan && planned.targets().isEmpty();
         isQuery = node instanceof Query;
         isCommand = planned.plan() instanceof CommandPlan;
+        isExplain = node instanceof Explain;
+        isShow = node instanceof ShowVariable;
+        TableDef target = planned.executable() instanceof TableModify plan ? plan.table() : null;
+        targetId = target == null ? null : target.id();
+        sharedTargetId = target == null || target.name().isTemporary() ? null : targetId;
         readsTable = !planned.sizes().isEmpty() || Lists.anyMatch(planned.sources(), TableDef.class::isInstance);
+        selectsOnConflict = planned.executable() instanceof TableModify plan && TimeUses.selectsOnConflict(plan);
         mayStore = !onlyReads && !(node instanceof DoBlock);
         isOutsideLog = node instanceof StartTransaction
                 || node instanceof Commit
@@ -82,13 +101,14 @@ public final class StatementTraits {
                 || node instanceof SessionStatement.Execute;
         isPlain = !planned.privileges().callsRoutines()
                 && (planned.plan() instanceof TableModify plan ? firesNoTriggers(plan) : onlyReads);
+        isPlainWrite = isPlain && planned.plan().columns().isEmpty();
         hasTimelessInputs = planned.plan() instanceof TableModify plan
                 && (parsed.variables() == null || !mayStoreVariable(plan))
                 && (plan.operators() == null || ResultValues.of(plan.operators()) != ResultValues.ANY);
         // A replay does not compare the result of a query that uses no table.
         boolean isVoid =
                 Lists.allMatch(planned.plan().columns(), column -> column.type().equals(SqlType.VOID));
-        values = isVoid || node instanceof Explain
+        values = isVoid || isExplain
                 ? ResultValues.COUNTS
                 : isQuery && !readsTable ? ResultValues.ANY : ResultValues.of(planned.plan());
     }

@@ -2,6 +2,8 @@ package org.tarndb.planner.migration;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -23,6 +25,7 @@ import org.tarndb.planner.collect.Lists;
 import org.tarndb.planner.exec.modify.ColumnValue;
 import org.tarndb.planner.exec.modify.TableModify;
 import org.tarndb.planner.expr.ColumnRef;
+import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.function.StoredTimes;
 import org.tarndb.planner.prepare.PlannedStatement;
 import org.tarndb.storage.catalog.Catalog;
@@ -35,10 +38,10 @@ import org.tarndb.storage.type.TypeKind;
 
 /**
  * The uses of {@code now()} in a transaction. A migration takes a new time whenever it meets newer rows, so different
- * rows and statements may see different times. That is harmless unless the migration compares a stored time, or several
- * references select rows by time (invariant M6). A time counts as compared unless it is known to have gone only into
- * certain columns, and those are known to be only copied. {@link #addStage}, {@link #afterStatement} and {@link
- * #onTriggerRead} have these proofs. Not thread-safe.
+ * rows and statements may see different times. That is harmless unless the migration compares a stored time, several
+ * references select rows by time, or one row meets two times (invariant M6). A time counts as compared unless it is
+ * known to have gone only into certain columns, and those are known to be only copied. {@link #addStage}, {@link
+ * #afterStatement} and {@link #onTriggerRead} have these proofs. Not thread-safe.
  */
 final class TimeUses implements StoredTimes {
     /** The reads of one stage, or of other statements at one time. */
@@ -54,6 +57,12 @@ final class TimeUses implements StoredTimes {
         private boolean dependsOnRows;
         /** The most references to one table through which it selects rows by time. */
         private long selections;
+        /** Whether it has read the time outside a trigger. */
+        private boolean isDirect;
+        /** The tables to whose rows its own expressions apply the time, as opposed to triggers and defaults. */
+        private final Set<Long> tableIds = new HashSet<>();
+        /** Whether it does so only to put the time into the rows that it inserts. */
+        private boolean onlyInserts;
         /** The position in the transaction. */
         private int index;
     }
@@ -142,6 +151,10 @@ final class TimeUses implements StoredTimes {
         isChanged = null;
     }
 
+    private long rootId(TableDef table) {
+        return rootOf(catalog.get(), table).id();
+    }
+
     private static TableDef rootOf(Catalog catalog, TableDef table) {
         List<TableDef> levels = catalog.withAncestors(table);
         return levels.get(levels.size() - 1);
@@ -190,7 +203,7 @@ final class TimeUses implements StoredTimes {
     }
 
     /** Returns the columns that each unique key or exclusion constraint uses, also in an expression or its predicate. */
-    private static Stream<IntPredicate> keysOf(TableDef table) {
+    static Stream<IntPredicate> keysOf(TableDef table) {
         return Stream.concat(
                 Stream.of(table.primaryKey()::contains),
                 table.entries().stream().filter(key -> key.index().unique()).<IntPredicate>map(key -> key::usesColumn));
@@ -239,12 +252,14 @@ final class TimeUses implements StoredTimes {
         if (stage != null) {
             stage.time = stage.time == null ? now : stage.time;
             stage.hasSeveralTimes |= !now.equals(stage.time);
+            stage.isDirect |= !isInTrigger;
         } else if (!isInSandbox) {
             if (ordinary == null || !now.equals(ordinary.time)) {
                 ordinary = add();
                 ordinary.time = now;
             }
             hasRead |= !isInTrigger;
+            ordinary.isDirect |= !isInTrigger;
             ordinary.isCompared |= isInTrigger && isChanged == null; // Nobody reports what this trigger assigns.
             hasReadInWrite |= isInWrite;
             firstLooseRead = firstLooseRead < 0 && !isInWrite ? reads - 1 : firstLooseRead;
@@ -265,6 +280,14 @@ final class TimeUses implements StoredTimes {
     public void onFilled(TableDef table, int ordinal, long earlierReads) {
         onStored(table, ordinal);
         firstLooseRead = firstLooseRead >= earlierReads ? -1 : firstLooseRead;
+    }
+
+    @Override
+    public void onConverted(TableDef table) {
+        if (ordinary != null) {
+            ordinary.selections++;
+            ordinary.tableIds.add(rootId(table));
+        }
     }
 
     @Override
@@ -375,9 +398,12 @@ final class TimeUses implements StoredTimes {
                 if (statement.planned().executable() instanceof TableModify plan) {
                     compareKeys(plan);
                 }
-                if (hasRead && ordinary != null && statement.readsTable) {
-                    ordinary.selections = 1;
+                if (hasRead && ordinary != null && (statement.readsTable || statement.selectsOnConflict)) {
+                    ordinary.selections = Math.max(1, ordinary.selections);
                     ordinary.dependsOnRows = true;
+                    ordinary.tableIds.addAll(StageChoice.tablesOf(statement.planned())
+                            .map(this::rootId)
+                            .toList());
                 }
             }
         }
@@ -394,13 +420,8 @@ final class TimeUses implements StoredTimes {
         Use use = add();
         markComparedIf(
                 firstLooseRead >= 0); // A variable, an argument or dynamic SQL may have passed a time to the stage.
-        Map<Long, Long> references = new HashMap<>();
+        recordRows(use, plan, links, values.values());
         for (Reference reference : links.references()) {
-            if (links.selectsByTime()) {
-                use.selections = Math.max(
-                        use.selections,
-                        references.merge(rootOf(catalog.get(), reference.table).id(), 1L, Long::sum));
-            }
             for (int ordinal = 0; ordinal < reference.table.columns().size(); ordinal++) {
                 if (reference.reads(ordinal)) {
                     columnsOf(reference.table, ordinal).forEach(column -> lastReaders.put(column, use));
@@ -455,6 +476,30 @@ final class TimeUses implements StoredTimes {
         return use;
     }
 
+    /** Returns whether a condition in ON CONFLICT may depend on the time. */
+    static boolean selectsOnConflict(TableModify plan) {
+        return RepairPlanner.conflictExpressions(plan).anyMatch(expr -> Exprs.mayDecideByTime(expr, false));
+    }
+
+    /** Records how a stage's own expressions apply the time to rows. */
+    private void recordRows(Use use, TableModify plan, TableLinks links, Collection<Column> values) {
+        List<Long> tableIds = new ArrayList<>(Lists.map(links.references(), reference -> rootId(reference.table)));
+        boolean inserts = plan.operation() == TableModify.Operation.INSERT;
+        if (links.selectsByTime()) {
+            tableIds.forEach(id -> use.selections = Math.max(use.selections, Collections.frequency(tableIds, id)));
+        }
+        if (selectsOnConflict(plan)) {
+            tableIds.add(rootId(plan.table()));
+            use.selections = Math.max(1, use.selections);
+        }
+        // The values of an INSERT include defaults, but the output of its query does not.
+        List<Column> times = Lists.filter(inserts ? links.output() : List.copyOf(values), Column::readsTime);
+        if (use.selections > 0 || !times.isEmpty()) {
+            use.tableIds.addAll(tableIds);
+            use.onlyInserts = inserts && use.selections == 0 && Lists.noneMatch(times, Column::readsRows);
+        }
+    }
+
     /** Runs the plan of a stage. */
     long runStage(Use use, LongSupplier plan) {
         stage = use;
@@ -505,14 +550,21 @@ final class TimeUses implements StoredTimes {
 
     /** Returns whether the result may differ from one with a single time. */
     boolean areMixed(@Nullable Instant now) {
-        return Lists.anyMatch(uses, use -> use.isCompared && isStale(use, now))
+        List<Use> direct = Lists.filter(uses, use -> use.isDirect);
+        long selections = direct.stream().mapToLong(use -> use.selections).sum();
+        return Lists.anyMatch(
+                        uses,
+                        use -> isStale(use, now)
+                                && (use.isCompared
+                                        || (use.isDirect && use.selections > 0 && selections > 1)
+                                        || (use.isDirect && Lists.anyMatch(direct, other -> shareRows(use, other)))))
                 || stored.entrySet().stream()
-                        .anyMatch(column -> isMixedInConstraint(column.getKey(), column.getValue(), now))
-                || (Lists.anyMatch(uses, use -> use.selections > 0 && isStale(use, now))
-                        && uses.stream()
-                                        .filter(use -> use.time != null)
-                                        .mapToLong(use -> use.selections)
-                                        .sum()
-                                > 1);
+                        .anyMatch(column -> isMixedInConstraint(column.getKey(), column.getValue(), now));
+    }
+
+    private static boolean shareRows(Use first, Use second) {
+        return first != second
+                && !(first.onlyInserts && second.onlyInserts)
+                && !Collections.disjoint(first.tableIds, second.tableIds);
     }
 }

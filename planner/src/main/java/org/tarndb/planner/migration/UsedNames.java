@@ -1,29 +1,23 @@
 package org.tarndb.planner.migration;
 
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.Identifiers;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.job.StatementJob;
 
 /**
- * The names that stages have looked up while they ran: each word in their statements and routines, and their
- * sequences. No lock
- * protects the meaning of a name, so the migration checks after each round that all rows have used the same one. Not
- * thread-safe.
+ * The names that the binder has looked up for stages and their routines, and those of the sequences that they have
+ * drawn from. No lock protects the meaning of a name, so the migration checks after each round that all rows have used
+ * the same one. Not thread-safe.
  */
 final class UsedNames {
-
-    /** The number of texts above which all names count as used. */
-    private static final int MAX_TEXTS = 1_000;
-
     private final Database database;
-    private final Set<String> texts = new HashSet<>();
     private final Set<String> names = new HashSet<>();
     private final Set<SearchPath> paths = new HashSet<>();
     private boolean usesAll;
@@ -34,12 +28,12 @@ final class UsedNames {
         this.database = database;
     }
 
-    /** Reports SQL or a name. Null stands for a function that may read any part of the catalog. */
-    void add(@Nullable String text, SearchPath path) {
+    /** Reports the parts of names. Null stands for a function that may read any part of the catalog. */
+    void add(@Nullable List<String> parts, SearchPath path) {
         checked = checked == null ? database.confirmedVersion().catalog() : checked;
-        usesAll |= text == null || texts.size() == MAX_TEXTS;
-        if (text != null && !usesAll && texts.add(text)) {
-            names.addAll(Identifiers.mentionedIn(text));
+        usesAll |= parts == null;
+        if (parts != null) {
+            names.addAll(parts);
         }
         paths.add(path);
     }
@@ -48,7 +42,6 @@ final class UsedNames {
         if (checked != null) {
             checked = null;
             usesAll = false;
-            texts.clear();
             names.clear();
             paths.clear();
         }

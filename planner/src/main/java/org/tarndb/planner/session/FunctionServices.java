@@ -98,6 +98,14 @@ class FunctionServices implements SessionServices {
     }
 
     @Override
+    public void onLookup(List<String> names) {
+        SessionMigration migration = session.transaction().migration();
+        if (migration != null) {
+            migration.onLookup(names);
+        }
+    }
+
+    @Override
     public int triggerDepth() {
         return session.triggers().depth();
     }
@@ -377,6 +385,10 @@ class FunctionServices implements SessionServices {
     public Random random() {
         if (random == null) {
             random = new Random(env().entropy().nextLong());
+        }
+        SessionMigration migration = session.transaction().migration();
+        if (migration != null && !seeded) {
+            migration.beforeRandom(random);
         }
         return random;
     }

@@ -18,10 +18,9 @@ import org.tarndb.planner.migration.HostStatement;
 import org.tarndb.planner.migration.MigrationHost;
 import org.tarndb.planner.optimizer.statistics.PlanGuards;
 import org.tarndb.planner.prepare.PlannedStatement;
+import org.tarndb.planner.settings.SessionSettings;
 import org.tarndb.planner.settings.SettingChanges;
-import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Catalog;
-import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.run.Pin;
@@ -30,7 +29,6 @@ import org.tarndb.txn.StatementBody;
 import org.tarndb.txn.Transaction;
 import org.tarndb.txn.migration.DataStatement;
 import org.tarndb.txn.migration.MigrationSession;
-import org.tarndb.txn.schema.OnlineDdl;
 import org.tarndb.txn.view.ReadView;
 
 /** The adapter through which migrations access their session. */
@@ -42,28 +40,8 @@ record MigrationAdapter(DefaultSession session) implements MigrationHost {
     }
 
     @Override
-    public OnlineDdl onlineDdl() {
-        return session.settings().onlineDdl();
-    }
-
-    @Override
-    public boolean onlineDml() {
-        return session.settings().onlineDml();
-    }
-
-    @Override
-    public boolean isReplica() {
-        return session.settings().isReplica();
-    }
-
-    @Override
-    public SearchPath searchPath() {
-        return session.searchPath();
-    }
-
-    @Override
-    public Authorizer authorizer() {
-        return session.identity().authorizer();
+    public SessionSettings settings() {
+        return session.settings();
     }
 
     @Override
@@ -246,18 +224,12 @@ record MigrationAdapter(DefaultSession session) implements MigrationHost {
     }
 
     @Override
-    public Runnable markSettings() {
-        SettingChanges.Snapshot before = session.settings().changes().snapshot();
-        return () -> session.settings().changes().rollbackTo(before);
-    }
-
-    @Override
     public Runnable repeatSavepoint(int id) {
-        Runnable settings = markSettings();
+        SettingChanges.Snapshot before = settings().changes().snapshot();
         Runnable changes = session.transaction().savepoints().repeat(id);
         return () -> {
             changes.run();
-            settings.run();
+            settings().changes().rollbackTo(before);
         };
     }
 

@@ -28,7 +28,6 @@ import org.tarndb.planner.function.RoutineLanguage.Invocation;
 import org.tarndb.planner.function.RoutineLanguage.PendingRows;
 import org.tarndb.planner.function.RoutineLanguage.TriggerData;
 import org.tarndb.planner.function.builtin.OidCasts;
-import org.tarndb.planner.migration.SessionMigration;
 import org.tarndb.planner.settings.SessionSettings;
 import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Catalog;
@@ -181,10 +180,6 @@ final class RoutineCalls {
             }
         }
         transaction.views().openDefinition(current.definition(), true, caller.cancellation());
-        SessionMigration migration = transaction.migration();
-        if (migration != null) {
-            migration.onLookup(current.definition().body().text());
-        }
         return current;
     }
 

@@ -12,6 +12,7 @@ import org.tarndb.planner.exec.ResultBuffer;
 import org.tarndb.planner.exec.modify.TableModify;
 import org.tarndb.planner.exec.statement.QueryPlan;
 import org.tarndb.planner.exec.statement.StatementContext;
+import org.tarndb.planner.migration.ClientCall;
 import org.tarndb.planner.migration.SessionMigration;
 import org.tarndb.planner.prepare.PlannedStatement;
 import org.tarndb.planner.settings.SessionSettings;
@@ -202,25 +203,44 @@ final class StatementExecutor {
             StatementContext context,
             Mode mode,
             SessionMigration migration) {
-        long wantedRows = maxRows;
-        int notices = runner.sentNotices().position();
-        Supplier<Result> attempt = () -> {
-            stack.beforeAttempt(notices);
-            context.setView(null);
-            context.setStartCatalog(transaction.views().sharedCatalog());
-            return runner.run(prepared, context, mode, wantedRows, migration);
-        };
+        Call call = new Call(statement, prepared, parameters.copy(), mode);
         runner.sentNotices().enter();
         try {
-            return migration.run(prepared, context, attempt, () -> {
-                Parameters values = parameters.copy();
-                return cancellation -> {
-                    maxRows = wantedRows;
-                    return execute(statement, values, NO_TIMEOUT, cancellation, mode, null, 0);
-                };
-            });
+            return migration.run(prepared, context, call);
         } finally {
             runner.sentNotices().exit();
+        }
+    }
+
+    private final class Call implements ClientCall {
+        private final DefaultPreparedSql statement;
+        private final DefaultPreparedSql prepared;
+        private final Parameters values;
+        private final Mode mode;
+        private final long wantedRows = maxRows;
+        private final int notices = runner.sentNotices().position();
+
+        Call(DefaultPreparedSql statement, DefaultPreparedSql prepared, Parameters values, Mode mode) {
+            this.statement = statement;
+            this.prepared = prepared;
+            this.values = values;
+            this.mode = mode;
+        }
+
+        @Override
+        public Result attempt(StatementContext context, @Nullable SessionMigration hooks) {
+            if (hooks != null) {
+                stack.beforeAttempt(notices);
+                context.setView(null);
+                context.setStartCatalog(transaction.views().sharedCatalog());
+            }
+            return runner.run(prepared, context, mode, wantedRows, hooks);
+        }
+
+        @Override
+        public Result repeat(Cancellation cancellation) {
+            maxRows = wantedRows;
+            return execute(statement, values, NO_TIMEOUT, cancellation, mode, null, 0);
         }
     }
 

@@ -311,10 +311,11 @@ final class DataMigrationWorkload implements MigrationSchedule.Workload {
             statements.addAll(step(List.of(online ? REDIRECT : "ALTER TABLE users ADD c$v int | " + REDIRECT)));
         }
         if (online && statements.stream().noneMatch(sql -> sql.matches("(ALTER|CREATE|DROP).*"))) {
-            statements.add(
-                    ++lastValue % 2 == 0
-                            ? "DROP TABLE IF EXISTS missing"
-                            : "CREATE TABLE empty" + lastValue + " (id int)");
+            if (++lastValue % 2 == 0) {
+                statements.add(0, "DROP TABLE IF EXISTS missing"); // After a read, it would start no migration.
+            } else {
+                statements.add("CREATE TABLE empty" + lastValue + " (id int)");
+            }
         }
         if (!backfills && random.nextInt(8) == 0) {
             statements.addAll(

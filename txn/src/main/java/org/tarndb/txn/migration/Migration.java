@@ -283,8 +283,12 @@ public final class Migration implements MigrationHooks {
     @Override
     public void runDdl(RunningStatement statement, Runnable work) {
         history.run(statement, () -> {
+            int earlierChanges = transaction.changes().catalogChanges().size();
             work.run();
-            if (!statement.definesTemporaryObject()) {
+            // DDL that does nothing must not make earlier reads fail.
+            if (!statement.definesTemporaryObject()
+                    && (transaction.changes().catalogChanges().size() != earlierChanges
+                            || transaction.opened().mark().newest() == null)) {
                 beforeLock(CatalogChange.NO_TABLE, statement.cancellation());
             }
         });
@@ -378,14 +382,15 @@ public final class Migration implements MigrationHooks {
 
     /**
      * Prepares a replay of the statements from a number on, whose changes and reads have been undone, and makes the
-     * migration active. Throws SERIALIZATION_FAILURE if an earlier read is stale.
+     * migration active if it is enabled. Throws SERIALIZATION_FAILURE if an earlier read is stale.
      */
     public void rewind(long statementNumber, Cancellation cancellation) {
         history.rewind(statementNumber);
         draws.rewind();
         onUndo(false);
         jobs.awaitUndone(newStatement(cancellation));
-        enabled = true;
-        guard.begin(cancellation);
+        if (enabled) {
+            guard.begin(cancellation);
+        }
     }
 }

@@ -687,6 +687,10 @@ public final class TableLinks {
         boolean isOuter = used.stream().anyMatch(Column::isOuter);
         List<Reference> origins = used.isEmpty() ? List.of() : originsOf(used.get(0));
         boolean readsTime = Exprs.mayReadTime(expr) || used.stream().anyMatch(Column::readsTime);
+        // A value such as "expires > now()" classifies its row just as a condition does.
+        selectsByTime |= readsTime
+                && Lists.anyMatch(used, Column::readsRows)
+                && Exprs.mayDecideByTime(expr, Lists.anyMatch(used, Column::readsTime));
         boolean hasTerms = !isVolatile
                 && !Subqueries.occurIn(expr)
                 && (used.isEmpty() || !Exprs.contains(expr, this::mayChange))

@@ -458,7 +458,11 @@ final class AlterTableExecutor {
                                 context.session().services().storedTimes().onCompared(current, input));
             }
             if (needsStage) {
-                onTimeStored(column, context.session().services().storedTimes().reads());
+                StoredTimes times = context.session().services().storedTimes();
+                onTimeStored(column, times.reads());
+                if (!conversion.columns().isEmpty() && !ddl.schema().explains()) {
+                    times.onConverted(current);
+                }
             }
             using = new TableAlteration.Using(
                     column.type(),

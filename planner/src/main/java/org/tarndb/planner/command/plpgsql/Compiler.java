@@ -175,7 +175,9 @@ final class Compiler {
         if (node.source() != Declaration.TypeSource.NAME
                 || declared.domain() != null
                 || !TypeDef.addressesOf(declared.type()).isEmpty()) {
-            unit.namedTypes().add(new NamedType(declared.type(), unit.names().path(), lookup));
+            unit.namedTypes()
+                    .add(new NamedType(
+                            declared.type(), type.name().texts(), unit.names().path(), lookup));
         }
         if (node.source() == Declaration.TypeSource.NAME) {
             return type.collation() != null

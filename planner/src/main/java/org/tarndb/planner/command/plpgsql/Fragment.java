@@ -224,6 +224,7 @@ final class Fragment {
             bound.privileges.check(frame.session().services().authorizer());
             openDefinitions(bound, frame, true);
         }
+        frame.session().services().onLookup(bound.privileges.names());
         reportReads(frame, bound.isTest);
         frame.arguments = arguments;
         Object value = bound.simple.value(frame);

@@ -219,6 +219,9 @@ final class Frame implements PooledContext, NestedStatements.Activation {
 
     /** Throws MIGRATION_CONFLICT if the type of a declaration or of a value has become outdated during the call. */
     private void requireCurrentTypes(@Nullable TarnException failure) {
+        for (int i = 0; i < unit.namedTypes().size(); i++) {
+            session().services().onLookup(unit.namedTypes().get(i).name());
+        }
         ConcurrentDdl ddl = statements.concurrentDdl();
         if (ddl != null) {
             unit.namedTypes().forEach(declared -> declared.requireCurrent(ddl, failure));

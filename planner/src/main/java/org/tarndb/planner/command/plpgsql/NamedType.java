@@ -1,5 +1,6 @@
 package org.tarndb.planner.command.plpgsql;
 
+import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.analyzer.NameResolver;
@@ -13,9 +14,10 @@ import org.tarndb.storage.type.SqlType;
 /**
  * The type of a variable whose declaration names a schema object, such as {@code orders%ROWTYPE}.
  *
+ * @param name the parts of the name in the declaration
  * @param lookup resolves the declaration
  */
-record NamedType(SqlType type, SearchPath path, Function<NameResolver, ColumnDef> lookup) {
+record NamedType(SqlType type, List<String> name, SearchPath path, Function<NameResolver, ColumnDef> lookup) {
     /** Throws MIGRATION_CONFLICT if the declaration is outdated. A new row gets the current version of its type. */
     void requireCurrent(ConcurrentDdl ddl, @Nullable TarnException failure) {
         ddl.requireCurrent(type, this::resolve, failure);
