@@ -53,6 +53,11 @@ public interface Rows extends AutoCloseable {
         return row;
     }
 
+    /** Returns a second cursor on an unread result that holds no resources and at most the given bytes, or else null. */
+    default @Nullable Rows tryDuplicate(int maxBytes) {
+        return null;
+    }
+
     /** Releases the query's resources. Idempotent. */
     @Override
     void close();

@@ -36,6 +36,17 @@ final class DigestedRows extends ForwardingRows {
         row = new Object[columns.size()];
     }
 
+    /** Returns rows that already have a digest, or else reads and closes them. */
+    static DigestedRows of(Rows rows) {
+        if (rows instanceof DigestedRows digested) {
+            return digested;
+        }
+        try (DigestedRows digested = new DigestedRows(rows)) {
+            while (digested.next()) {}
+            return digested;
+        }
+    }
+
     @Override
     public boolean next() {
         boolean found;

@@ -1,9 +1,10 @@
 package org.tarndb.planner.migration;
 
+import static org.tarndb.planner.migration.TimeUses.ordinalsOf;
+
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.IntStream;
 import org.tarndb.planner.analyzer.query.TableLinks;
 import org.tarndb.planner.analyzer.query.TableLinks.Column;
 import org.tarndb.planner.analyzer.query.TableLinks.Reference;
@@ -45,10 +46,6 @@ final class DrawnColumns {
     /** Reports that any of the values may reach a place where nothing follows them. */
     void onEscape() {
         areOrdered |= !columns.isEmpty();
-    }
-
-    private static IntStream ordinalsOf(TableDef table) {
-        return IntStream.range(0, table.columns().size());
     }
 
     /**

@@ -155,8 +155,13 @@ final class Fallback {
         }
     }
 
+    /** Returns the objects that have changed since a statement that no restaging repeats has read them. */
+    List<SchemaObject> staleBeforeLatestWrites() {
+        return staleBefore(log.recent());
+    }
+
     /** Returns the objects that others have changed since the transaction read them, up to a position or until now. */
-    List<SchemaObject> staleBefore(@Nullable Position position) {
+    private List<SchemaObject> staleBefore(@Nullable Position position) {
         Transaction open = host.open();
         if (open == null) {
             return List.of();
@@ -252,7 +257,7 @@ final class Fallback {
         if (wantsRestage) {
             return Replay.RESTAGE;
         }
-        boolean mayBlock = host.onlineDdl() != OnlineDdl.REQUIRE;
+        boolean mayBlock = host.mayBlock();
         if (cannotStart(error)) {
             return mayBlock ? Replay.ORDINARY : null;
         }
@@ -294,7 +299,7 @@ final class Fallback {
         isRetrying = false;
         Transaction open = host.open();
         TarnException abort = open == null ? null : open.state().abortSignal().reason();
-        boolean isRequired = host.onlineDdl() == OnlineDdl.REQUIRE;
+        boolean isRequired = !host.mayBlock();
         TarnException error = cause;
         if (isRequired && cannotStart(cause)) {
             error = Migration.mustBlock(CANNOT_REPEAT);

@@ -21,6 +21,7 @@ import org.tarndb.txn.Database;
 import org.tarndb.txn.StatementBody;
 import org.tarndb.txn.Transaction;
 import org.tarndb.txn.migration.DataStatement;
+import org.tarndb.txn.migration.Migration;
 import org.tarndb.txn.migration.MigrationSession;
 import org.tarndb.txn.schema.OnlineDdl;
 import org.tarndb.txn.view.ReadView;
@@ -31,8 +32,9 @@ public interface MigrationHost {
 
     SessionSettings settings();
 
-    default OnlineDdl onlineDdl() {
-        return settings().onlineDdl();
+    /** Returns whether {@code online_ddl} permits making writers wait. */
+    default boolean mayBlock() {
+        return settings().onlineDdl() != OnlineDdl.REQUIRE;
     }
 
     void authorize(PlannedStatement planned, Catalog catalog);
@@ -46,9 +48,16 @@ public interface MigrationHost {
     @Nullable
     Transaction open();
 
-    default boolean isMigration() {
+    /** Returns the migration of that transaction, or null unless it is active. */
+    default @Nullable Migration active() {
         Transaction open = open();
-        return open != null && open.migrations().isMigration();
+        return open != null && open.migrations().isMigration()
+                ? open.migrations().migration()
+                : null;
+    }
+
+    default boolean isMigration() {
+        return active() != null;
     }
 
     /** Returns the transaction that the running statement would write in, or null if it has not started. */

@@ -15,7 +15,6 @@ import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.function.StoredTimes;
 import org.tarndb.planner.migration.StatementLog.Position;
-import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.Cancellation;
@@ -45,6 +44,7 @@ public final class SessionMigration implements MigrationSession {
     private final DrawnColumns drawnColumns = new DrawnColumns();
     private final Fallback fallback;
     private final BlockingChecks rules;
+    private final StagePlanner stages;
     private final StageChoice choice;
     /** Whether a function has changed the session, for example with {@code set_config}. */
     private boolean hasEffects;
@@ -67,7 +67,8 @@ public final class SessionMigration implements MigrationSession {
         this.names = new UsedNames(host.database());
         this.fallback = new Fallback(host, log, times, names, counts, drawnColumns);
         this.rules = new BlockingChecks(host, this::mode);
-        this.choice = new StageChoice(host, this, new StagePlanner(host, this, times));
+        this.stages = new StagePlanner(host, this, times, drawnColumns);
+        this.choice = new StageChoice(host, this, fallback, stages);
     }
 
     public BlockingChecks rules() {
@@ -78,18 +79,14 @@ public final class SessionMigration implements MigrationSession {
         return choice;
     }
 
-    DrawnColumns drawnColumns() {
-        return drawnColumns;
-    }
-
     /** Returns whether the session's statements must pass through {@link #run}. */
     public boolean isInUse() {
-        return host.onlineDdl() != OnlineDdl.OFF || log.start() != null || host.isMigration();
+        return host.settings().onlineDdl() != OnlineDdl.OFF || log.start() != null || host.isMigration();
     }
 
     /** Returns the mode for the running statement. One that could not fall back later blocks from the start. */
     public OnlineDdl mode() {
-        OnlineDdl mode = fallback.modeFor(host.onlineDdl());
+        OnlineDdl mode = fallback.modeFor(host.settings().onlineDdl());
         return mode == OnlineDdl.PREFER && isTimeFixed ? OnlineDdl.OFF : mode;
     }
 
@@ -169,8 +166,7 @@ public final class SessionMigration implements MigrationSession {
         if (unlogged != null) {
             times.onRead(unlogged, false, false, false);
             times.onEscape();
-            isTimeFixed |=
-                    (hasTimeQuery || timeRows != null || log.start() == null) && host.onlineDdl() != OnlineDdl.REQUIRE;
+            isTimeFixed |= (hasTimeQuery || timeRows != null || log.start() == null) && host.mayBlock();
         }
         if (timeRows != null && !timeRows.isOpen()) {
             timeRows = null;
@@ -195,7 +191,7 @@ public final class SessionMigration implements MigrationSession {
                 || !open.migrations().hasChangedSchema()
                 || statement.parsed().statement() instanceof LockTables
                 || fallback.hasWarned()
-                || host.onlineDdl() == OnlineDdl.OFF) {
+                || host.settings().onlineDdl() == OnlineDdl.OFF) {
             return result;
         }
         Migration migration = open.migrations().migration();
@@ -339,7 +335,7 @@ public final class SessionMigration implements MigrationSession {
             if (!open.migrations().deferredObjectIds().isEmpty()) {
                 onFallback(sql, reason);
             }
-            if (host.onlineDdl() != OnlineDdl.REQUIRE) {
+            if (host.mayBlock()) {
                 times.onLogEnd();
             }
             drawnColumns.onEscape();
@@ -356,7 +352,7 @@ public final class SessionMigration implements MigrationSession {
 
     private void restartLog() {
         if (times.hasAny()) {
-            isTimeFixed |= host.onlineDdl() != OnlineDdl.REQUIRE;
+            isTimeFixed |= host.mayBlock();
         } else if (!host.isMigration()) {
             times.truncate(0);
         }
@@ -426,9 +422,8 @@ public final class SessionMigration implements MigrationSession {
         if (swallowed != null) {
             throw swallowed;
         }
-        if (open != null
-                && open.migrations().isMigration()
-                && times.areMixed(open.migrations().migrationTime())) {
+        Migration active = host.active();
+        if (active != null && times.areMixed(active.time())) {
             throw Migration.mustBlock("The migration compares values of now(), so it needs one time for all rows.");
         }
         if (open != null
@@ -451,7 +446,7 @@ public final class SessionMigration implements MigrationSession {
 
     /** Returns whether the update count of a statement on a table need not be true at the commit. */
     boolean mayIgnoreCount(TableDef table) {
-        return host.settings().onlineDml() || counts.mayIgnore(table.id(), host.open());
+        return host.settings().onlineDml() || counts.mayIgnore(table.id(), host.active());
     }
 
     /** Reports a data statement, which runs as a stage unless {@code isOrdinary}. */
@@ -474,14 +469,9 @@ public final class SessionMigration implements MigrationSession {
     @Override
     public void beforeStart(long objectId) {
         if (wouldRestage(Set.of(objectId))) {
-            restage();
+            fallback.restage();
         }
         fallback.onStart();
-    }
-
-    /** See {@link Fallback#restage}. */
-    void restage() {
-        fallback.restage();
     }
 
     /** Returns whether the latest writes would run again as stages if DDL on some objects started the migration. */
@@ -503,11 +493,6 @@ public final class SessionMigration implements MigrationSession {
         return recent != null && log.continuesWrites && wouldRestage(objectIds)
                 ? recent.transaction().reads()
                 : open.state().opened().mark();
-    }
-
-    /** Returns the objects that have changed since a statement before the latest writes has read them. */
-    List<SchemaObject> staleReads() {
-        return fallback.staleBefore(log.recent());
     }
 
     // The events of statements and functions
@@ -568,7 +553,7 @@ public final class SessionMigration implements MigrationSession {
         if (log.takeEarlierMove(sequence, position)) {
             return null;
         }
-        if (open == null || !open.migrations().isMigration()) {
+        if (!host.isMigration()) {
             // Others may draw afterward, so a replay cannot undo the move.
             boolean isShared = host.database().sequences().isCommitted(sequence);
             boolean isLogged = isShared && log.tryAddLastingMove(sequence, position);
@@ -589,7 +574,7 @@ public final class SessionMigration implements MigrationSession {
         if (sandbox == null) {
             return log.draw(sequence, false, next);
         }
-        choice.stages().beforeDraw();
+        stages.beforeDraw();
         onLookup(List.of(sequence.name().schema(), sequence.name().name()));
         return sandbox.listener().draw(sequence, isRepairing() ? next : () -> log.draw(sequence, true, next));
     }
@@ -622,7 +607,7 @@ public final class SessionMigration implements MigrationSession {
             beforeEffect(true, cancellation);
         }
         times.onLogEnd();
-        isTimeFixed |= host.onlineDdl() != OnlineDdl.REQUIRE;
+        isTimeFixed |= host.mayBlock();
     }
 
     /** Reports that a statement is about to read the time, which may make the migration take a new one. */

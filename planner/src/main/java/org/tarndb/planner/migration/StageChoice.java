@@ -3,7 +3,6 @@ package org.tarndb.planner.migration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -59,16 +58,14 @@ public final class StageChoice {
 
     private final MigrationHost session;
     private final SessionMigration migration;
+    private final Fallback fallback;
     private final StagePlanner stages;
 
-    StageChoice(MigrationHost session, SessionMigration migration, StagePlanner stages) {
+    StageChoice(MigrationHost session, SessionMigration migration, Fallback fallback, StagePlanner stages) {
         this.session = session;
         this.migration = migration;
+        this.fallback = fallback;
         this.stages = stages;
-    }
-
-    StagePlanner stages() {
-        return stages;
     }
 
     /** Returns whether a data statement may run as a stage, which analyzes its syntax tree again. */
@@ -108,7 +105,7 @@ public final class StageChoice {
             } else if (isLarge || migration.rules().findBlockedScan(Objects.requireNonNull(open), planned) != null) {
                 block(prepared, e.reason());
             } else if (!isRequired() && usesDeferred(open, planned)) {
-                migration.onFallback(prepared.sql(), e.reason());
+                fallback.warn(prepared.sql(), e.reason());
             }
         }
         return writeOrdinary(prepared, context, ordinary);
@@ -125,7 +122,7 @@ public final class StageChoice {
         if (!migration.mayIgnoreCount(target)) {
             return "The transaction does not alter " + target.describe() + ", and online_dml is off.";
         }
-        List<SchemaObject> stale = session.isMigration() ? List.of() : migration.staleReads();
+        List<SchemaObject> stale = session.isMigration() ? List.of() : fallback.staleBeforeLatestWrites();
         return stale.isEmpty()
                 ? null
                 : "The transaction has already read " + stale.get(0).describe()
@@ -144,7 +141,7 @@ public final class StageChoice {
         if (isRequired()) {
             throw BlockingRequiredException.wouldBlock(reason);
         }
-        migration.onFallback(prepared.sql(), reason);
+        fallback.warn(prepared.sql(), reason);
     }
 
     /** Runs a statement, and an action once it has written many rows and has read, or is expected to read, as many. */
@@ -173,7 +170,7 @@ public final class StageChoice {
                 StagePlanner.blockIf(
                         excludingReason(((TableModify) prepared.planned().executable()).table()));
                 requirePlans(stages.split(prepared.parsed().statement(), prepared, session.view()), prepared, context);
-                migration.restage();
+                fallback.restage();
             } catch (BlockingRequiredException e) {
                 block(prepared, e.reason());
             }
@@ -188,12 +185,9 @@ public final class StageChoice {
 
     /** Returns whether a statement is expected to read many rows that other transactions can write. */
     private boolean isLarge(PlannedStatement planned) {
-        for (int i = 0; i < planned.sizes().size(); i++) {
-            if (planned.sizes().get(i).rows() > 0) {
-                return readsMany(planned.plan().operators()) && hasPermanentTargets(planned);
-            }
-        }
-        return false;
+        return Lists.anyMatch(planned.sizes(), size -> size.rows() > 0)
+                && readsMany(planned.plan().operators())
+                && hasPermanentTargets(planned);
     }
 
     /** Returns whether the tables that a statement reads have many rows that other transactions can write. */
@@ -453,22 +447,16 @@ public final class StageChoice {
         if (!locksSources(plan, prepared.planned()) || !needsStage(prepared.planned())) {
             return null;
         }
-        AtomicBoolean exists = new AtomicBoolean();
-        String reason = blockingReason(
+        return blockingReason(
                 scope -> {
                     Fill fill =
                             plan.createEmpty(session.control(prepared, context, Set.of()), scope, tableIds(prepared));
-                    if (fill == null) {
-                        exists.set(true);
-                        throw new BlockingRequiredException("There is nothing to plan.");
-                    }
                     prepared.followSearchPath(context.cancellation());
-                    return List.of(fill::plan);
+                    return fill == null ? List.of() : List.of(fill::plan);
                 },
                 false,
                 prepared,
                 context);
-        return exists.get() ? null : reason;
     }
 
     /** Returns why a data statement cannot be a stage, or null. The effects of {@code statement} are undone. */

@@ -70,13 +70,15 @@ final class StagePlanner {
     private final MigrationHost session;
     private final SessionMigration migration;
     private final TimeUses times;
+    private final DrawnColumns drawnColumns;
     /** The stage that is running, or null. */
     private @Nullable Body running;
 
-    StagePlanner(MigrationHost session, SessionMigration migration, TimeUses times) {
+    StagePlanner(MigrationHost session, SessionMigration migration, TimeUses times, DrawnColumns drawnColumns) {
         this.session = session;
         this.migration = migration;
         this.times = times;
+        this.drawnColumns = drawnColumns;
     }
 
     /** Returns the partitioned table that a statement updates or deletes from, or null. */
@@ -201,9 +203,8 @@ final class StagePlanner {
             PlannedStatement planned = PlannedStatement.of(
                     plan, Map.of(), view, List.of(), privileges.result(), List.of(), new PlanVariants<>());
             session.authorize(planned, view.catalog());
-            if (guards.hidesRows()) { // A repair would evaluate its conditions for all changed rows.
-                throw new BlockingRequiredException("Row-level security or a security barrier hides rows from it.");
-            }
+            // A repair would evaluate its conditions for all changed rows.
+            blockIf(guards.hidesRows(), "Row-level security or a security barrier hides rows from it.");
             requireNoOtherEffects(plan, planned);
             if (runs) {
                 session.openDefinitions(planned, true, caller.cancellation());
@@ -229,14 +230,8 @@ final class StagePlanner {
             body.isReproducible = !links.callsChangingFunction();
             if (runs) {
                 body.use = times.addStage(plan, links, repairs.values());
-                migration
-                        .drawnColumns()
-                        .addStage(
-                                session.catalog(),
-                                plan,
-                                links,
-                                repairs.values(),
-                                !triggersOf(plan).isEmpty());
+                boolean hasTriggers = !triggersOf(plan).isEmpty();
+                drawnColumns.addStage(session.catalog(), plan, links, repairs.values(), hasTriggers);
             }
             return data;
         } finally {

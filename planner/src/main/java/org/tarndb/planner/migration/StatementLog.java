@@ -41,6 +41,7 @@ final class StatementLog {
     private static final long ENTRY_BYTES = 256;
     private static final long BYTES_PER_CHARACTER = 16;
     private static final long DRAW_BYTES = 32;
+    private static final int MAX_RETAINED_BYTES = 512;
 
     /** The number of sequence values or UUIDs that a statement draws again in a replay. Further ones are new. */
     private static final int MAX_DRAWS = 100_000;
@@ -84,7 +85,8 @@ final class StatementLog {
         private final @Nullable ClientCall call;
 
         private @Nullable Runnable redo;
-        private @Nullable DigestedRows rows;
+        /** The {@link DigestedRows} of the client, or an unread duplicate of a small result until the first replay. */
+        private @Nullable Rows rows;
         /** The update count, or -1 if the client ignores it. */
         private long count = -1;
 
@@ -231,6 +233,11 @@ final class StatementLog {
         entry.count = hasCount ? result.updateCount() : -1;
         add(entry, parameterBytes);
         if (rows == null) {
+            return result;
+        }
+        entry.rows = rows.tryDuplicate(MAX_RETAINED_BYTES);
+        if (entry.rows != null) {
+            bytes += MAX_RETAINED_BYTES;
             return result;
         }
         entry.rows = new DigestedRows(rows);
@@ -452,7 +459,9 @@ final class StatementLog {
             return true;
         }
         long progress = transaction.migrations().progress();
-        String sqlState = entry.rows == null ? entry.sqlState : entry.rows.failure;
+        DigestedRows received = entry.rows == null ? null : DigestedRows.of(entry.rows);
+        entry.rows = received;
+        String sqlState = received == null ? entry.sqlState : received.failure;
         Result result;
         try {
             result = entry.call.repeat(cancellation);
@@ -471,9 +480,9 @@ final class StatementLog {
             return e.sqlState().equals(sqlState);
         }
         Rows rows = result.rows();
-        if (rows != null && entry.rows != null && sqlState == null) {
+        if (rows != null && received != null && sqlState == null) {
             // A query that uses no table, such as SELECT now(), sees the rows of others only through a setting.
-            return entry.rows.continueWith(rows)
+            return received.continueWith(rows)
                     || (transaction.migrations().progress() == progress && !entry.readsSetting);
         }
         result.discard();

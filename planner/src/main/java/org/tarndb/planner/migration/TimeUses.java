@@ -232,13 +232,17 @@ final class TimeUses implements StoredTimes {
 
     /** Reports the keys that ON CONFLICT compares, after the statement's own times have been stored. */
     private void compareKeys(TableModify plan) {
-        for (int ordinal = 0;
-                plan.onConflict() != null && ordinal < plan.table().columns().size();
-                ordinal++) {
-            if (isInKey(plan.table(), ordinal)) {
-                compare(plan.table(), ordinal);
-            }
+        if (plan.onConflict() != null) {
+            compareAll(plan.table(), ordinal -> isInKey(plan.table(), ordinal));
         }
+    }
+
+    private void compareAll(TableDef table, IntPredicate columns) {
+        ordinalsOf(table).filter(columns).forEach(ordinal -> compare(table, ordinal));
+    }
+
+    static IntStream ordinalsOf(TableDef table) {
+        return IntStream.range(0, table.columns().size());
     }
 
     /**
@@ -331,7 +335,7 @@ final class TimeUses implements StoredTimes {
                     || timelessWrite.planned().plan() != write
                     || (timelessWrite != firstPlan
                             && !timelessWrite.planned().plan().parameterTypes().isEmpty());
-            IntStream.range(0, table.columns().size())
+            ordinalsOf(table)
                     .filter(ordinal -> write.mayStoreTime(ordinal, viaInputs))
                     .forEach(ordinal -> onStored(table, ordinal));
         }
@@ -436,12 +440,8 @@ final class TimeUses implements StoredTimes {
         List<ColumnValue> updated =
                 conflict == null ? List.of() : conflict.action().values();
         if (!updated.isEmpty()) { // The links do not describe DO UPDATE.
-            IntStream.range(0, plan.table().columns().size()).forEach(ordinal -> compare(plan.table(), ordinal));
-            links.references()
-                    .forEach(reference -> IntStream.range(
-                                    0, reference.table.columns().size())
-                            .filter(reference::reads)
-                            .forEach(ordinal -> compare(reference.table, ordinal)));
+            compareAll(plan.table(), ordinal -> true);
+            links.references().forEach(reference -> compareAll(reference.table, reference::reads));
             updated.stream()
                     .map(ColumnValue::ordinal)
                     .filter(ordinal -> plan.mayStoreTime(ordinal, true))
@@ -540,8 +540,7 @@ final class TimeUses implements StoredTimes {
         return (isInKey && (sources.size() > 1 || sources.iterator().next().hasSeveralTimes))
                 || Stream.concat(checks, keysOf(table).filter(key -> isInKey))
                         .filter(constraint -> constraint.test(ordinal))
-                        .flatMapToInt(constraint ->
-                                IntStream.range(0, table.columns().size()).filter(constraint))
+                        .flatMapToInt(constraint -> ordinalsOf(table).filter(constraint))
                         .filter(other -> other != ordinal)
                         .mapToObj(other -> storedIn(table, other))
                         .flatMap(Set::stream)

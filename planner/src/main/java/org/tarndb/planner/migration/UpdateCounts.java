@@ -3,7 +3,6 @@ package org.tarndb.planner.migration;
 import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.txn.Transaction;
 import org.tarndb.txn.migration.Migration;
 
 /**
@@ -17,11 +16,8 @@ final class UpdateCounts {
     private final Set<Long> countedIds = new HashSet<>();
 
     /** Returns whether the update count of a statement on a table need not be true. */
-    boolean mayIgnore(long tableId, @Nullable Transaction open) {
-        return uncountedIds.contains(tableId)
-                || (open != null
-                        && open.migrations().isMigration()
-                        && open.migrations().migration().redefines(tableId));
+    boolean mayIgnore(long tableId, @Nullable Migration active) {
+        return uncountedIds.contains(tableId) || (active != null && active.redefines(tableId));
     }
 
     /** Reports that a count may have changed, and returns whether the table may still be redefined. */

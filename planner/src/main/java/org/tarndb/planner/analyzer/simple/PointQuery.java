@@ -270,6 +270,13 @@ public final class PointQuery implements QueryPlan {
             return row == null ? 0 : 1;
         }
 
+        @Override
+        public @Nullable Rows tryDuplicate(int maxBytes) {
+            return values == null && (row == null || row.length <= maxBytes)
+                    ? new SingleRowResult(columns, layout, ordinals, row, null)
+                    : null;
+        }
+
         private byte[] current() {
             byte[] bytes = row;
             if (bytes == null || !started) {
