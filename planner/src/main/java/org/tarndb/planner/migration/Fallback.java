@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Passwords;
+import org.tarndb.planner.api.Result;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.migration.StatementLog.Position;
 import org.tarndb.storage.catalog.RowConversion;
@@ -182,10 +183,12 @@ final class Fallback {
                 && !staleBefore(log.start()).isEmpty();
     }
 
-    /** Throws SERIALIZATION_FAILURE if the commit would discard values that a stale read, such as a copy, has missed. */
-    void requireNoLoss(Transaction open) {
+    /** Throws SERIALIZATION_FAILURE if a statement has discarded values that a stale read, such as a copy, has missed. */
+    void requireNoLoss(Result result) {
+        Transaction open = host.open();
         for (SchemaObject read : staleReads) {
-            if (read instanceof TableDef table && discards(open, table)) {
+            if (open != null && read instanceof TableDef table && discards(open, table)) {
+                result.discard();
                 throw conflict(
                         null,
                         "Another transaction has changed " + table.describe()

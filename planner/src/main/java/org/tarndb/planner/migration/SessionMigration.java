@@ -186,6 +186,7 @@ public final class SessionMigration implements MigrationSession {
             }
             return attempt(traits, context, call, this);
         });
+        fallback.requireNoLoss(result);
         Transaction open = host.open();
         if (open == null
                 || !open.migrations().hasChangedSchema()
@@ -390,8 +391,6 @@ public final class SessionMigration implements MigrationSession {
                 counts.requireTrue(open.migrations().migration());
                 open.migrations().cutOver(cancellation); // Its repairs run statements in this session.
                 requireNoConflict();
-            } else if (open != null) {
-                fallback.requireNoLoss(open);
             }
             return true;
         };

@@ -129,10 +129,13 @@ final class TimeUses implements StoredTimes {
 
     /** Forgets all uses but the first ones. */
     void truncate(int count) {
+        forgetStatement();
+        if (uses.isEmpty()) {
+            return;
+        }
         uses.subList(count, uses.size()).clear();
         ordinary = null;
         stored.values().forEach(sources -> sources.removeIf(use -> use.index >= count));
-        forgetStatement();
         if (count == 0) {
             stored.clear();
             lastReaders.clear();
