@@ -184,6 +184,10 @@ class MigrationSessionsTest {
                 "CREATE TABLE a (k int PRIMARY KEY, at timestamptz); INSERT INTO a VALUES (1, '2000-01-01Z');"
                         + " INSERT INTO a VALUES (1) ON CONFLICT (k) DO UPDATE SET at = NULL WHERE a.at <= now();"
                         + " DELETE FROM t WHERE expires <= now()",
+                "CREATE FUNCTION f() RETURNS trigger LANGUAGE plpgsql AS 'DECLARE at timestamptz := now(); BEGIN"
+                        + " IF NEW.expires <= at THEN NEW.n := NULL; END IF; RETURN NEW; END';"
+                        + " CREATE TRIGGER f BEFORE UPDATE ON t FOR EACH ROW EXECUTE FUNCTION f();"
+                        + " DELETE FROM u WHERE expires <= now(); UPDATE t SET n = 1",
                 "DELETE FROM t WHERE expires > now(); UPDATE t SET expires = now()",
                 "CREATE TABLE next AS SELECT expires, now() AS opened FROM t; UPDATE t SET expires = now()"
             })

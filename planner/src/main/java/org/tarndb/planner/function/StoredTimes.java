@@ -45,6 +45,13 @@ public interface StoredTimes {
     default void afterTriggers() {}
 
     /**
+     * Reports that a trigger is about to evaluate a condition that may compare its row with the time.
+     *
+     * @param readsTime whether the condition may read the time itself, and not only through a variable
+     */
+    default void onTriggerDecision(TableDef table, boolean readsTime) {}
+
+    /**
      * Reports that one expression or statement of a trigger uses columns of its rows.
      *
      * @param isTest whether it is a condition that only asks which values are equal or null

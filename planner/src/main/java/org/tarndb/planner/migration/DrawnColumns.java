@@ -9,7 +9,6 @@ import org.tarndb.planner.analyzer.query.TableLinks;
 import org.tarndb.planner.analyzer.query.TableLinks.Column;
 import org.tarndb.planner.analyzer.query.TableLinks.Reference;
 import org.tarndb.planner.exec.modify.TableModify;
-import org.tarndb.planner.exec.statement.EagerQueryPlan;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.prepare.PlannedStatement;
 import org.tarndb.storage.catalog.Catalog;
@@ -80,11 +79,9 @@ final class DrawnColumns {
     }
 
     /** Reports a statement that is not a stage. The usual {@code setval} with {@code max(id)} suits any order. */
-    void beforeOrdinary(PlannedStatement planned) {
-        if (!columns.isEmpty()
-                && !(planned.plan() instanceof EagerQueryPlan query
-                        && query.columns().size() == 1
-                        && !planned.privileges().callsRoutines())) {
+    void beforeOrdinary(StatementTraits statement) {
+        PlannedStatement planned = statement.planned();
+        if (!columns.isEmpty() && !statement.onlySetsSequence) {
             areOrdered |= planned.privileges().requirements().stream()
                     .filter(required -> required.privilege() == Privilege.SELECT)
                     .flatMap(required -> required.addresses())

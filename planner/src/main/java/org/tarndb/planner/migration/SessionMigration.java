@@ -513,7 +513,7 @@ public final class SessionMigration implements MigrationSession {
         onLookup(statement.planned().privileges().names());
         if ((fallback.isRetrying() || log.running() != null) && !isInSandbox()) {
             followPlan(statement.traits(), context);
-            drawnColumns.beforeOrdinary(statement.planned());
+            drawnColumns.beforeOrdinary(statement.traits());
             if (statement.traits().isCommand && host.dependsOnOutcome()) {
                 fallback.onHandledCommand();
             }

@@ -1,7 +1,10 @@
 package org.tarndb.planner.migration;
 
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.expression.FunctionCall;
 import org.tarndb.parser.ast.query.Query;
+import org.tarndb.parser.ast.query.Select;
+import org.tarndb.parser.ast.query.SelectItem;
 import org.tarndb.parser.ast.statement.CallProcedure;
 import org.tarndb.parser.ast.statement.Commit;
 import org.tarndb.parser.ast.statement.Copy;
@@ -65,6 +68,9 @@ public final class StatementTraits {
     /** Whether it is a data statement whose source rows and variables cannot pass it a time. */
     final boolean hasTimelessInputs;
 
+    /** Whether it is a query whose only result is that of {@code setval}. */
+    final boolean onlySetsSequence;
+
     final ResultValues values;
 
     public StatementTraits(ParsedStatement parsed, PlannedStatement planned) {
@@ -105,6 +111,12 @@ public final class StatementTraits {
         hasTimelessInputs = planned.plan() instanceof TableModify plan
                 && (parsed.variables() == null || !mayStoreVariable(plan))
                 && (plan.operators() == null || ResultValues.of(plan.operators()) != ResultValues.ANY);
+        onlySetsSequence = !planned.privileges().callsRoutines()
+                && node instanceof Select select
+                && select.items().size() == 1
+                && select.items().get(0) instanceof SelectItem.SelectExpression item
+                && item.expression() instanceof FunctionCall call
+                && call.name().last().text().equals("setval");
         // A replay does not compare the result of a query that uses no table.
         boolean isVoid =
                 Lists.allMatch(planned.plan().columns(), column -> column.type().equals(SqlType.VOID));

@@ -57,7 +57,7 @@ final class TimeUses implements StoredTimes {
         private boolean dependsOnRows;
         /** The most references to one table through which it selects rows by time. */
         private long selections;
-        /** Whether it has read the time outside a trigger. */
+        /** Whether it has read the time for more than a value that a trigger assigns. */
         private boolean isDirect;
         /** The tables to whose rows its own expressions apply the time, as opposed to triggers and defaults. */
         private final Set<Long> tableIds = new HashSet<>();
@@ -105,6 +105,9 @@ final class TimeUses implements StoredTimes {
 
     /** The columns that the statement changes in that row, or null unless these triggers are running. */
     private @Nullable IntPredicate isChanged;
+
+    /** Their table, once one of their conditions may depend on the time, or else null. */
+    private @Nullable TableDef decided;
 
     TimeUses(Supplier<Catalog> catalog, DrawnColumns drawnColumns) {
         this.drawnColumns = drawnColumns;
@@ -293,18 +296,35 @@ final class TimeUses implements StoredTimes {
     public void onConverted(TableDef table) {
         if (ordinary != null) {
             ordinary.selections++;
-            ordinary.tableIds.add(rootId(table));
+            select(ordinary, table);
         }
+    }
+
+    /** Records that a use selects rows of a table by time. */
+    private void select(Use use, TableDef table) {
+        use.isDirect = true;
+        use.selections = Math.max(1, use.selections);
+        use.tableIds.add(rootId(table));
     }
 
     @Override
     public void beforeTriggers(IntPredicate changed) {
         readsBeforeTriggers = reads;
         isChanged = changed;
+        decided = null;
+    }
+
+    @Override
+    public void onTriggerDecision(TableDef table, boolean readsTime) {
+        decided = readsTime || reads != readsBeforeTriggers ? table : decided;
     }
 
     @Override
     public void afterTriggers() {
+        Use use = stage != null ? stage : ordinary;
+        if (use != null && decided != null && reads != readsBeforeTriggers) {
+            select(use, decided);
+        }
         isChanged = null;
     }
 
@@ -408,9 +428,10 @@ final class TimeUses implements StoredTimes {
                 if (hasRead && ordinary != null && (statement.readsTable || statement.selectsOnConflict)) {
                     ordinary.selections = Math.max(1, ordinary.selections);
                     ordinary.dependsOnRows = true;
-                    ordinary.tableIds.addAll(StageChoice.tablesOf(statement.planned())
-                            .map(this::rootId)
-                            .toList());
+                    for (TableDef table :
+                            StageChoice.tablesOf(statement.planned()).toList()) {
+                        select(ordinary, table);
+                    }
                 }
             }
         }

@@ -182,6 +182,9 @@ final class SessionTriggers implements TriggerEvaluator {
                             source, part -> part instanceof ColumnRef column && column.index() % width == ordinal),
                     Exprs.onlyTestsEquality(source));
         }
+        if (times != StoredTimes.NONE && relation instanceof TableDef table && Exprs.mayReadTime(condition.source())) {
+            times.onTriggerDecision(table, true);
+        }
         return condition.test(values::apply, stack.currentContext());
     }
 

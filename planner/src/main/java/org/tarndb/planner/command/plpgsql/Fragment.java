@@ -80,7 +80,9 @@ final class Fragment {
             SqlType type,
             SqlType.@Nullable Domain domain,
             RequiredPrivileges privileges,
-            boolean isTest) {}
+            boolean isTest,
+            boolean hasCondition,
+            boolean decidesByTime) {}
 
     /** A use of a variable. A field of a row becomes a parameter of its own, which an index scan can search for. */
     static final class Reference {
@@ -226,6 +228,9 @@ final class Fragment {
         }
         frame.session().services().onLookup(bound.privileges.names());
         reportReads(frame, bound.isTest);
+        if (bound.hasCondition && !bound.isTest) {
+            reportDecision(frame, bound.decidesByTime);
+        }
         frame.arguments = arguments;
         Object value = bound.simple.value(frame);
         frame.lastType = bound.type;
@@ -300,7 +305,15 @@ final class Fragment {
     Parameters arguments(Frame frame) {
         Map<String, Variables.Table> tables = variables(frame).tables();
         reportReads(frame, false);
+        reportDecision(frame, true);
         return withTables(arguments(frame, tables.size()), tables, frame);
+    }
+
+    private void reportDecision(Frame frame, boolean readsTime) {
+        RoutineLanguage.TriggerData trigger = frame.call.trigger();
+        if (trigger != null && references.length > 0 && trigger.table() instanceof TableDef table) {
+            frame.session().services().storedTimes().onTriggerDecision(table, readsTime);
+        }
     }
 
     /** Reports the columns that a trigger uses. Any variable of a row type may be a copy of its old or new row. */
@@ -418,7 +431,9 @@ final class Fragment {
                 simple == null ? SqlType.UNKNOWN : simple.type(),
                 expression == null ? null : context.tree().domainOf(expression),
                 context.privileges().result(),
-                simple != null && Exprs.onlyTestsEquality(simple));
+                simple != null && Exprs.onlyTestsEquality(simple),
+                simple != null && Exprs.mayDecideByTime(simple, true),
+                simple != null && Exprs.mayDecideByTime(simple, false));
         literals.dependOn(binding.privileges, catalog, path);
         return binding;
     }
