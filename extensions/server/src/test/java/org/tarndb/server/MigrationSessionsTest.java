@@ -292,6 +292,7 @@ class MigrationSessionsTest {
             prefer  | UPDATE t SET v = 0; CREATE INDEX ON t (v) |
             prefer  | DROP TABLE t                              | 40001
             prefer  | TRUNCATE t                                | 40001
+            prefer  | ALTER TABLE t ADD n int; TRUNCATE t       | 40001
             prefer  | ALTER TABLE t DROP v                      | 40001
             prefer  | ALTER TABLE t RENAME TO old               | 40001
             require | ALTER TABLE t ADD n int                   | 0A000

@@ -9,6 +9,8 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Passwords;
+import org.tarndb.parser.ast.statement.Statement;
+import org.tarndb.parser.ast.statement.Truncate;
 import org.tarndb.planner.api.Result;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.migration.StatementLog.Position;
@@ -72,6 +74,9 @@ final class Fallback {
     /** The objects that have changed after a read that no replay can reach. If there are any, no migration starts. */
     private List<SchemaObject> staleReads = List.of();
 
+    /** Whether TRUNCATE has run, which the write set does not distinguish from a rewrite. */
+    private boolean hasTruncated;
+
     // The client's running statement or commit
 
     private boolean isRetrying;
@@ -133,12 +138,15 @@ final class Fallback {
         startsMigration = isRetrying;
     }
 
-    void onHandledCommand() {
-        hasHandledCommand = true;
+    /** Reports a command of the client or of a routine. */
+    void beforeCommand(Statement command) {
+        hasHandledCommand |= host.dependsOnOutcome();
+        hasTruncated |= command instanceof Truncate;
     }
 
     void onEnd() {
         hasHandledCommand = false;
+        hasTruncated = false;
         warnings.clear();
         staleReads = List.of();
     }
@@ -197,14 +205,13 @@ final class Fallback {
         }
     }
 
-    private static boolean discards(Transaction open, TableDef table) {
+    private boolean discards(Transaction open, TableDef table) {
         TableDef own = open.catalog().table(table.id());
         return own == null
                 || !own.name().equals(table.name())
                 || IntStream.range(0, table.columns().size())
                         .anyMatch(i -> own.ordinalOfNumber(table.columnNumber(i)) < 0)
-                || (own.columns().equals(table.columns()) // A rewrite also truncates.
-                        && open.state().changes().writeSet().isTruncated(table.id()));
+                || (hasTruncated && open.state().changes().writeSet().isTruncated(table.id()));
     }
 
     /**

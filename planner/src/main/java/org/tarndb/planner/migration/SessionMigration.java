@@ -514,8 +514,8 @@ public final class SessionMigration implements MigrationSession {
         if ((fallback.isRetrying() || log.running() != null) && !isInSandbox()) {
             followPlan(statement.traits(), context);
             drawnColumns.beforeOrdinary(statement.traits());
-            if (statement.traits().isCommand && host.dependsOnOutcome()) {
-                fallback.onHandledCommand();
+            if (statement.traits().isCommand) {
+                fallback.beforeCommand(statement.parsed().statement());
             }
         }
         rules.openTables(statement, context);
