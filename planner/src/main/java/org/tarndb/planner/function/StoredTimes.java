@@ -21,6 +21,9 @@ public interface StoredTimes {
     /** Reports that DDL has filled a column, which is the only use of the reads after the given number of them. */
     default void onFilled(TableDef table, int ordinal, long earlierReads) {}
 
+    /** Reports that DDL computes a column from both the rows of its table and the time that it has just read. */
+    default void onConverted(TableDef table) {}
+
     /** A data statement. */
     interface Write {
         /** Returns whether a column's value may derive from the clock, given whether parameters or source rows may. */
@@ -40,6 +43,13 @@ public interface StoredTimes {
     default void beforeTriggers(IntPredicate isChanged) {}
 
     default void afterTriggers() {}
+
+    /**
+     * Reports that a trigger is about to evaluate a condition that may compare its row with the time.
+     *
+     * @param readsTime whether the condition may read the time itself, and not only through a variable
+     */
+    default void onTriggerDecision(TableDef table, boolean readsTime) {}
 
     /**
      * Reports that one expression or statement of a trigger uses columns of its rows.

@@ -13,15 +13,15 @@ import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.optimizer.statistics.PlanGuards;
 import org.tarndb.planner.prepare.PlannedStatement;
-import org.tarndb.storage.catalog.Authorizer;
+import org.tarndb.planner.settings.SessionSettings;
 import org.tarndb.storage.catalog.Catalog;
-import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.StatementBody;
 import org.tarndb.txn.Transaction;
 import org.tarndb.txn.migration.DataStatement;
+import org.tarndb.txn.migration.Migration;
 import org.tarndb.txn.migration.MigrationSession;
 import org.tarndb.txn.schema.OnlineDdl;
 import org.tarndb.txn.view.ReadView;
@@ -30,15 +30,12 @@ import org.tarndb.txn.view.ReadView;
 public interface MigrationHost {
     Database database();
 
-    OnlineDdl onlineDdl();
+    SessionSettings settings();
 
-    boolean onlineDml();
-
-    boolean isReplica();
-
-    SearchPath searchPath();
-
-    Authorizer authorizer();
+    /** Returns whether {@code online_ddl} permits making writers wait. */
+    default boolean mayBlock() {
+        return settings().onlineDdl() != OnlineDdl.REQUIRE;
+    }
 
     void authorize(PlannedStatement planned, Catalog catalog);
 
@@ -51,9 +48,16 @@ public interface MigrationHost {
     @Nullable
     Transaction open();
 
-    default boolean isMigration() {
+    /** Returns the migration of that transaction, or null unless it is active. */
+    default @Nullable Migration active() {
         Transaction open = open();
-        return open != null && open.migrations().isMigration();
+        return open != null && open.migrations().isMigration()
+                ? open.migrations().migration()
+                : null;
+    }
+
+    default boolean isMigration() {
+        return active() != null;
     }
 
     /** Returns the transaction that the running statement would write in, or null if it has not started. */
@@ -135,9 +139,6 @@ public interface MigrationHost {
     Rows materialize(Rows rows);
 
     // Replays
-
-    /** Returns an action that undoes the transaction's later changes to the settings. */
-    Runnable markSettings();
 
     /** Sets a savepoint again, and returns the action that rolls back to it. */
     Runnable repeatSavepoint(int id);

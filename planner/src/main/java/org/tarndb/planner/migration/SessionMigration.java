@@ -1,24 +1,20 @@
 package org.tarndb.planner.migration;
 
 import java.time.Instant;
+import java.util.List;
+import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
-import java.util.function.Function;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.ast.statement.Explain;
 import org.tarndb.parser.ast.statement.LockTables;
-import org.tarndb.parser.ast.statement.ShowVariable;
-import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.Result;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.function.StoredTimes;
 import org.tarndb.planner.migration.StatementLog.Position;
-import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.Cancellation;
@@ -48,6 +44,7 @@ public final class SessionMigration implements MigrationSession {
     private final DrawnColumns drawnColumns = new DrawnColumns();
     private final Fallback fallback;
     private final BlockingChecks rules;
+    private final StagePlanner stages;
     private final StageChoice choice;
     /** Whether a function has changed the session, for example with {@code set_config}. */
     private boolean hasEffects;
@@ -70,7 +67,8 @@ public final class SessionMigration implements MigrationSession {
         this.names = new UsedNames(host.database());
         this.fallback = new Fallback(host, log, times, names, counts, drawnColumns);
         this.rules = new BlockingChecks(host, this::mode);
-        this.choice = new StageChoice(host, this, new StagePlanner(host, this, times));
+        this.stages = new StagePlanner(host, this, times, drawnColumns);
+        this.choice = new StageChoice(host, this, fallback, stages);
     }
 
     public BlockingChecks rules() {
@@ -81,18 +79,14 @@ public final class SessionMigration implements MigrationSession {
         return choice;
     }
 
-    DrawnColumns drawnColumns() {
-        return drawnColumns;
-    }
-
     /** Returns whether the session's statements must pass through {@link #run}. */
     public boolean isInUse() {
-        return host.onlineDdl() != OnlineDdl.OFF || log.start() != null || host.isMigration();
+        return host.settings().onlineDdl() != OnlineDdl.OFF || log.start() != null || host.isMigration();
     }
 
     /** Returns the mode for the running statement. One that could not fall back later blocks from the start. */
     public OnlineDdl mode() {
-        OnlineDdl mode = fallback.modeFor(host.onlineDdl());
+        OnlineDdl mode = fallback.modeFor(host.settings().onlineDdl());
         return mode == OnlineDdl.PREFER && isTimeFixed ? OnlineDdl.OFF : mode;
     }
 
@@ -100,135 +94,173 @@ public final class SessionMigration implements MigrationSession {
 
     /** Returns whether a statement is a whole transaction that cannot become a migration, as most of an application's are. */
     public boolean staysOrdinary(HostStatement statement) {
-        if (log.start() != null || host.open() != null || !host.commitsEachStatement()) {
-            return false;
-        }
-        StatementTraits traits = statement.traits();
-        return traits.isPlain && !(traits.mayStore && host.onlineDml());
+        return log.start() == null && host.open() == null && host.commitsEachStatement() && isPlain(statement.traits());
     }
 
-    /**
-     * Runs a statement of the client, and adds it to the log.
-     *
-     * @param attempt runs the statement's plan, also after a replay of the earlier statements
-     * @param repetition returns the action that runs the statement in a later replay
-     */
-    public Result run(
-            HostStatement statement,
-            StatementContext context,
-            Supplier<Result> attempt,
-            Supplier<Function<Cancellation, Result>> repetition) {
-        Statement node = statement.parsed().statement();
+    /** Returns whether a statement cannot start a migration. */
+    private boolean isPlain(StatementTraits traits) {
+        return traits.isPlain && !(traits.mayStore && host.settings().onlineDml());
+    }
+
+    /** Runs a statement of the client, and adds it to the log. */
+    public Result run(HostStatement statement, StatementContext context, ClientCall call) {
         StatementTraits traits = statement.traits();
         if (fallback.isReplaying()) {
-            return attempt(statement, attempt);
+            return attempt(traits, context, call, this);
         }
-        if (host.isJob() || (log.start() == null && host.readOnly()) || traits.isOutsideLog) {
-            return attempt.get();
+        if (traits.isOutsideLog || host.isJob() || (log.start() == null && host.readOnly())) {
+            return call.attempt(context, this);
         }
-        Cancellation cancellation = context.cancellation();
-        Instant unlogged = host.takeUnloggedTime();
-        if (unlogged != null) {
-            times.onRead(unlogged, false, false, false);
-            times.onEscape();
-            isTimeFixed |=
-                    (hasTimeQuery || timeRows != null || log.start() == null) && host.onlineDdl() != OnlineDdl.REQUIRE;
-        }
-        timeRows = timeRows != null && timeRows.isOpen() ? timeRows : null;
+        followUnloggedTime();
         if (log.isFull()) {
-            fallback.retry(context, false, () -> seal(statement.sql(), cancellation));
+            fallback.retry(context, false, () -> seal(statement.sql(), context.cancellation()));
         }
         boolean autoCommits = host.commitsEachStatement();
         Transaction before = host.open();
-        boolean hasDdl = before != null && before.migrations().hasChangedSchema();
-        Set<Long> blocked = hasDdl || traits.isCommand ? host.blockedTableIds() : Set.of();
-        Set<Long> deferred = before != null && hasDdl ? before.migrations().deferredObjectIds() : Set.of();
         long progress = before == null ? 0 : before.migrations().progress();
-        if (log.start() != null && traits.isQuery && !host.isMigration()) {
-            log.forgetRecent(); // No replay starts at such a query.
-        } else {
-            log.markPosition(before, times.size());
-        }
-        StatementLog.Entry entry = new StatementLog.Entry(statement.sql());
-        entry.isQuery = traits.isQuery;
+        boolean isOrdinary = isPlain(traits) && rules.withDdl() == null;
+        log.markPosition(before, traits.isQuery, times.size());
+        StatementLog.Entry entry = new StatementLog.Entry(statement.sql(), call);
         entry.returnsTime = traits.values == ResultValues.ANY;
         hasTimeQuery |= traits.cannotRepeat;
         log.setRunning(entry);
         Result result = null;
         try {
-            result = fallback.retry(context, autoCommits, () -> {
-                if (traits.cannotRepeat) {
-                    beforeEffect(true, cancellation);
-                }
-                return attempt(statement, attempt);
-            });
-            Transaction open = host.open();
-            if (open != null && open.migrations().hasChangedSchema() && !(node instanceof LockTables)) {
-                Migration migration = open.migrations().migration();
-                warnIfBlocking(
-                        statement.sql(),
-                        id -> !blocked.contains(id) && (deferred.contains(id) || migration.redefines(id)));
+            if (isOrdinary && !traits.cannotRepeat) { // The application's statements need only the log.
+                followPlan(traits, context);
+                beforeWrite(traits, true);
+                result = attempt(traits, context, call, null);
+            } else {
+                result = runWithFallback(statement, context, call, autoCommits);
             }
-            entry.readsSetting = hasEffects;
-            if (open == null
-                    || entry.isUnrepeatable
-                    || (traits.isCommand
-                            && open.migrations().progress() == progress
-                            && !traits.runsCode
-                            && !(hasEffects && node instanceof ShowVariable))) {
-                return result;
-            }
-            boolean hasCount = !host.onlineDml() && (entry.tableId != null || !traits.isCommand);
-            if (node instanceof Explain) {
-                log.add(entry, repetition.get(), context.parameters().heapBytes(), Result.ofCount(0), false);
-                return result;
-            }
-            Result logged =
-                    log.add(entry, repetition.get(), context.parameters().heapBytes(), result, hasCount);
-            if (entry.returnsTime && logged.rows() instanceof DigestedRows rows) {
-                hasTimeQuery |= timeRows != null;
-                timeRows = rows;
-            }
-            return logged;
+            return record(entry, statement, progress, context.parameters(), result);
         } catch (TarnException e) {
             if (log.start() != null
                     && !e.isDeferred()
                     && !ErrorCategory.of(e)
                             .isOneOf(ErrorCategory.ENVIRONMENT, ErrorCategory.UNSUPPORTED, ErrorCategory.OBJECT_STATE)
                     && e.code() != ErrorCode.READ_ONLY_TRANSACTION) {
-                log.addFailure(entry, repetition.get(), context.parameters().heapBytes(), e);
+                log.addFailure(entry, context.parameters().heapBytes(), e);
             }
             throw e;
         } finally {
             log.setRunning(null);
-            log.continuesWrites = result != null && (result.rows() == null || node instanceof ShowVariable);
+            log.continuesWrites = result != null && (result.rows() == null || traits.isShow);
             Transaction open = host.open();
             if (open == null && (autoCommits || !times.hasAny())) {
                 onEnd();
             } else if (open == null
                     || (entry.isUnrepeatable
-                            && !(entry.locks && !hasEffects && open.migrations().progress() == progress))) {
-                restartLog(); // A replay can only skip a statement that has done nothing but lock.
+                            && !(entry.locks
+                                    && traits.isQuery
+                                    && !hasEffects
+                                    && open.migrations().progress() == progress))) {
+                restartLog(); // A replay can only skip a query that has done nothing but lock.
             }
         }
     }
 
-    private Result attempt(HostStatement statement, Supplier<Result> plan) {
+    /** Accounts for a time that has been read since the last statement, as by a fetch, or before the log has started. */
+    private void followUnloggedTime() {
+        Instant unlogged = host.takeUnloggedTime();
+        if (unlogged != null) {
+            times.onRead(unlogged, false, false, false);
+            times.onEscape();
+            isTimeFixed |= (hasTimeQuery || timeRows != null || log.start() == null) && host.mayBlock();
+        }
+        if (timeRows != null && !timeRows.isOpen()) {
+            timeRows = null;
+        }
+    }
+
+    private Result runWithFallback(
+            HostStatement statement, StatementContext context, ClientCall call, boolean autoCommits) {
+        StatementTraits traits = statement.traits();
+        Transaction before = host.open();
+        boolean hasDdl = before != null && before.migrations().hasChangedSchema();
+        Set<Long> blocked = hasDdl || traits.isCommand ? host.blockedTableIds() : Set.of();
+        Set<Long> deferred = before != null && hasDdl ? before.migrations().deferredObjectIds() : Set.of();
+        Result result = fallback.retry(context, autoCommits, () -> {
+            if (traits.cannotRepeat) {
+                beforeEffect(true, context.cancellation());
+            }
+            return attempt(traits, context, call, this);
+        });
+        fallback.requireNoLoss(result);
+        Transaction open = host.open();
+        if (open == null
+                || !open.migrations().hasChangedSchema()
+                || statement.parsed().statement() instanceof LockTables
+                || fallback.hasWarned()
+                || host.settings().onlineDdl() == OnlineDdl.OFF) {
+            return result;
+        }
+        Migration migration = open.migrations().migration();
+        if (host.blockedTableIds().stream()
+                .anyMatch(id -> !blocked.contains(id) && (deferred.contains(id) || migration.redefines(id)))) {
+            onFallback(
+                    statement.sql(),
+                    isTimeFixed
+                            ? "The transaction has already used now(), so it needs that time for all rows."
+                            : "The transaction now holds the locks of its changes until it commits.");
+        } else if (open.migrations().deferredObjectIds().stream()
+                .anyMatch(id -> !deferred.contains(id) && migration.guard().hasLocked(id) && migration.redefines(id))) {
+            onFallback(statement.sql(), "The transaction has already read the table. Read it in another transaction.");
+        }
+        return result;
+    }
+
+    /**
+     * Logs a statement that has succeeded unless a replay can skip it, and returns the result for the client.
+     *
+     * @param progress the transaction's progress before the statement
+     */
+    private Result record(
+            StatementLog.Entry entry, HostStatement statement, long progress, Parameters parameters, Result result) {
+        StatementTraits traits = statement.traits();
+        Transaction open = host.open();
+        if (open == null
+                || entry.isUnrepeatable
+                || (traits.isCommand
+                        && open.migrations().progress() == progress
+                        && !traits.runsCode
+                        && !(hasEffects && traits.isShow))) {
+            return result;
+        }
+        entry.readsSetting = hasEffects;
+        if (traits.isExplain) {
+            log.add(entry, parameters.heapBytes(), Result.ofCount(0), false);
+            return result;
+        }
+        boolean hasCount = !host.settings().onlineDml() && (entry.tableId != null || !traits.isCommand);
+        Result logged = log.add(entry, parameters.heapBytes(), result, hasCount);
+        if (entry.returnsTime && logged.rows() instanceof DigestedRows rows) {
+            hasTimeQuery |= timeRows != null;
+            timeRows = rows;
+        }
+        return logged;
+    }
+
+    /** Runs a statement once. See {@link ClientCall#attempt}. */
+    private Result attempt(
+            StatementTraits traits, StatementContext context, ClientCall call, @Nullable SessionMigration hooks) {
         boolean readsStored;
         Result result = null;
         try {
-            result = plan.get();
+            result = call.attempt(context, hooks);
             Rows rows = result.rows();
-            if (rows != null && rows.isStreaming() && host.isMigration()) {
+            if (rows != null && host.isMigration() && rows.isStreaming()) {
                 result = Result.ofRows(host.materialize(rows)); // A later fetch could not fall back.
             }
         } finally {
             readsStored = times.afterStatement();
         }
         try {
-            requireNoConflict();
-            if (readsStored && statement.traits().values != ResultValues.COUNTS) {
-                fixTime(host.currentContext().cancellation());
+            if (hooks != null) {
+                requireNoConflict();
+            }
+            if (readsStored && traits.values != ResultValues.COUNTS) {
+                fixTime(context.cancellation());
             }
             return result;
         } catch (TarnException e) {
@@ -239,7 +271,7 @@ public final class SessionMigration implements MigrationSession {
 
     /** Reports a new savepoint. */
     public void afterSavepoint(int id) {
-        log.markPosition(host.open(), times.size());
+        log.markPosition(host.open(), false, times.size());
         log.addSavepoint(id);
         log.continuesWrites = false;
     }
@@ -283,7 +315,7 @@ public final class SessionMigration implements MigrationSession {
         beforeEffect(true, cancellation);
         StatementLog.Entry entry = log.running();
         if (entry != null) {
-            entry.locks = entry.isQuery && !host.isMigration();
+            entry.locks = !host.isMigration();
         }
     }
 
@@ -304,7 +336,7 @@ public final class SessionMigration implements MigrationSession {
             if (!open.migrations().deferredObjectIds().isEmpty()) {
                 onFallback(sql, reason);
             }
-            if (host.onlineDdl() != OnlineDdl.REQUIRE) {
+            if (host.mayBlock()) {
                 times.onLogEnd();
             }
             drawnColumns.onEscape();
@@ -321,7 +353,7 @@ public final class SessionMigration implements MigrationSession {
 
     private void restartLog() {
         if (times.hasAny()) {
-            isTimeFixed |= host.onlineDdl() != OnlineDdl.REQUIRE;
+            isTimeFixed |= host.mayBlock();
         } else if (!host.isMigration()) {
             times.truncate(0);
         }
@@ -382,19 +414,6 @@ public final class SessionMigration implements MigrationSession {
         fallback.warn(sql, reason);
     }
 
-    /** Warns if writers wait for one of some tables, unless the transaction has already been warned. */
-    private void warnIfBlocking(String sql, Predicate<Long> tableIds) {
-        if (!fallback.hasWarned()
-                && host.onlineDdl() != OnlineDdl.OFF
-                && host.blockedTableIds().stream().anyMatch(tableIds)) {
-            onFallback(
-                    sql,
-                    isTimeFixed
-                            ? "The transaction has already used now(), so it needs that time for all rows."
-                            : "The transaction now holds the locks of its changes until it commits.");
-        }
-    }
-
     /** Throws if the migration needs a replay, even though no statement has failed. */
     private void requireNoConflict() {
         Transaction open = host.open();
@@ -402,9 +421,8 @@ public final class SessionMigration implements MigrationSession {
         if (swallowed != null) {
             throw swallowed;
         }
-        if (open != null
-                && open.migrations().isMigration()
-                && times.areMixed(open.migrations().migrationTime())) {
+        Migration active = host.active();
+        if (active != null && times.areMixed(active.time())) {
             throw Migration.mustBlock("The migration compares values of now(), so it needs one time for all rows.");
         }
         if (open != null
@@ -427,20 +445,21 @@ public final class SessionMigration implements MigrationSession {
 
     /** Returns whether the update count of a statement on a table need not be true at the commit. */
     boolean mayIgnoreCount(TableDef table) {
-        return host.onlineDml() || counts.mayIgnore(table.id(), host.open());
+        return host.settings().onlineDml() || counts.mayIgnore(table.id(), host.active());
     }
 
     /** Reports a data statement, which runs as a stage unless {@code isOrdinary}. */
-    void beforeWrite(TableDef target, boolean isOrdinary) {
+    void beforeWrite(StatementTraits write, boolean isOrdinary) {
         StatementLog.Entry entry = log.running();
-        if (entry != null && !host.isInRoutine()) {
-            entry.tableId = target.id();
+        Long tableId = write.sharedTargetId;
+        if (entry != null && write.targetId != null && !host.isInRoutine()) {
+            entry.tableId = write.targetId;
         }
         if (isOrdinary
+                && tableId != null
                 && !host.isMigration()
-                && !target.name().isTemporary()
-                && !log.writtenIds().contains(target.id())) {
-            log.writtenIds().add(target.id());
+                && !log.writtenIds().contains(tableId)) {
+            log.writtenIds().add(tableId);
         }
     }
 
@@ -449,14 +468,9 @@ public final class SessionMigration implements MigrationSession {
     @Override
     public void beforeStart(long objectId) {
         if (wouldRestage(Set.of(objectId))) {
-            restage();
+            fallback.restage();
         }
         fallback.onStart();
-    }
-
-    /** See {@link Fallback#restage}. */
-    void restage() {
-        fallback.restage();
     }
 
     /** Returns whether the latest writes would run again as stages if DDL on some objects started the migration. */
@@ -466,7 +480,7 @@ public final class SessionMigration implements MigrationSession {
         return open != null
                 && log.recent() != null
                 && !log.writtenIds().isEmpty()
-                && (host.onlineDml() || objectIds.containsAll(log.writtenIds()))
+                && (host.settings().onlineDml() || objectIds.containsAll(log.writtenIds()))
                 && log.writtenIds().stream()
                         .map(open.catalog()::table)
                         .noneMatch(table -> table != null && open.migrations().hasDeferredReferences(table));
@@ -480,25 +494,6 @@ public final class SessionMigration implements MigrationSession {
                 : open.state().opened().mark();
     }
 
-    /** Returns an object that has changed since a statement before the latest writes has read it, or null. */
-    @Nullable
-    SchemaObject findStaleRead() {
-        Transaction open = host.open();
-        Position recent = log.recent();
-        return open == null
-                ? null
-                : (recent == null
-                                ? open.state().opened().mark()
-                                : recent.transaction().reads())
-                        .reads()
-                        .filter(read -> open.state()
-                                .opened()
-                                .isStale(read, host.database().confirmedVersion()))
-                        .map(read -> read.object)
-                        .findFirst()
-                        .orElse(null);
-    }
-
     // The events of statements and functions
 
     private boolean isInSandbox() {
@@ -506,28 +501,29 @@ public final class SessionMigration implements MigrationSession {
         return open != null && open.state().isInSandbox();
     }
 
-    /** Reports SQL, or the name of a sequence, that is resolved while a statement runs. Null stands for any name. */
-    public void onLookup(@Nullable String text) {
+    /** See {@link UsedNames#add}. */
+    public void onLookup(@Nullable List<String> parts) {
         if (isInSandbox()) {
-            names.add(text, host.searchPath());
+            names.add(parts, host.settings().searchPath());
         }
     }
 
     /** Takes the locks that a migration needs to run a statement in its ordinary form. */
     public void beforeOrdinary(HostStatement statement, StatementContext context) {
-        onLookup(statement.sql());
-        if (fallback.isRetrying() && !isInSandbox()) {
-            times.beforeOrdinary(statement.traits());
-            plainWrite = statement.traits().isPlain
-                            && statement.planned().plan().columns().isEmpty()
-                    ? context
-                    : null;
-            drawnColumns.beforeOrdinary(statement.planned());
-            if (statement.traits().isCommand && host.dependsOnOutcome()) {
-                fallback.onHandledCommand();
+        onLookup(statement.planned().privileges().names());
+        if ((fallback.isRetrying() || log.running() != null) && !isInSandbox()) {
+            followPlan(statement.traits(), context);
+            drawnColumns.beforeOrdinary(statement.traits());
+            if (statement.traits().isCommand) {
+                fallback.beforeCommand(statement.parsed().statement());
             }
         }
         rules.openTables(statement, context);
+    }
+
+    private void followPlan(StatementTraits statement, StatementContext context) {
+        times.beforeOrdinary(statement);
+        plainWrite = statement.isPlainWrite ? context : null;
     }
 
     /** Returns whether a round is running an earlier statement again. */
@@ -556,7 +552,7 @@ public final class SessionMigration implements MigrationSession {
         if (log.takeEarlierMove(sequence, position)) {
             return null;
         }
-        if (open == null || !open.migrations().isMigration()) {
+        if (!host.isMigration()) {
             // Others may draw afterward, so a replay cannot undo the move.
             boolean isShared = host.database().sequences().isCommitted(sequence);
             boolean isLogged = isShared && log.tryAddLastingMove(sequence, position);
@@ -577,8 +573,8 @@ public final class SessionMigration implements MigrationSession {
         if (sandbox == null) {
             return log.draw(sequence, false, next);
         }
-        choice.stages().beforeDraw();
-        onLookup(sequence.name().toString());
+        stages.beforeDraw();
+        onLookup(List.of(sequence.name().schema(), sequence.name().name()));
         return sandbox.listener().draw(sequence, isRepairing() ? next : () -> log.draw(sequence, true, next));
     }
 
@@ -592,6 +588,13 @@ public final class SessionMigration implements MigrationSession {
         return isInSandbox() ? next.get() : log.drawUuid(next);
     }
 
+    /** See {@link StatementLog#seed}. */
+    public void beforeRandom(Random generator) {
+        if (!isInSandbox()) {
+            log.seed(generator);
+        }
+    }
+
     private boolean mayReturnTime() {
         StatementLog.Entry entry = log.running();
         return entry != null && entry.returnsTime;
@@ -603,7 +606,7 @@ public final class SessionMigration implements MigrationSession {
             beforeEffect(true, cancellation);
         }
         times.onLogEnd();
-        isTimeFixed |= host.onlineDdl() != OnlineDdl.REQUIRE;
+        isTimeFixed |= host.mayBlock();
     }
 
     /** Reports that a statement is about to read the time, which may make the migration take a new one. */

@@ -2,6 +2,8 @@ package org.tarndb.planner.migration;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -23,6 +25,7 @@ import org.tarndb.planner.collect.Lists;
 import org.tarndb.planner.exec.modify.ColumnValue;
 import org.tarndb.planner.exec.modify.TableModify;
 import org.tarndb.planner.expr.ColumnRef;
+import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.function.StoredTimes;
 import org.tarndb.planner.prepare.PlannedStatement;
 import org.tarndb.storage.catalog.Catalog;
@@ -35,10 +38,10 @@ import org.tarndb.storage.type.TypeKind;
 
 /**
  * The uses of {@code now()} in a transaction. A migration takes a new time whenever it meets newer rows, so different
- * rows and statements may see different times. That is harmless unless the migration compares a stored time, or several
- * references select rows by time (invariant M6). A time counts as compared unless it is known to have gone only into
- * certain columns, and those are known to be only copied. {@link #addStage}, {@link #afterStatement} and {@link
- * #onTriggerRead} have these proofs. Not thread-safe.
+ * rows and statements may see different times. That is harmless unless the migration compares a stored time, several
+ * references select rows by time, or one row meets two times (invariant M6). A time counts as compared unless it is
+ * known to have gone only into certain columns, and those are known to be only copied. {@link #addStage}, {@link
+ * #afterStatement} and {@link #onTriggerRead} have these proofs. Not thread-safe.
  */
 final class TimeUses implements StoredTimes {
     /** The reads of one stage, or of other statements at one time. */
@@ -54,6 +57,12 @@ final class TimeUses implements StoredTimes {
         private boolean dependsOnRows;
         /** The most references to one table through which it selects rows by time. */
         private long selections;
+        /** Whether it has read the time for more than a value that a trigger assigns. */
+        private boolean isDirect;
+        /** The tables to whose rows its own expressions apply the time, as opposed to triggers and defaults. */
+        private final Set<Long> tableIds = new HashSet<>();
+        /** Whether it does so only to put the time into the rows that it inserts. */
+        private boolean onlyInserts;
         /** The position in the transaction. */
         private int index;
     }
@@ -97,6 +106,9 @@ final class TimeUses implements StoredTimes {
     /** The columns that the statement changes in that row, or null unless these triggers are running. */
     private @Nullable IntPredicate isChanged;
 
+    /** Their table, once one of their conditions may depend on the time, or else null. */
+    private @Nullable TableDef decided;
+
     TimeUses(Supplier<Catalog> catalog, DrawnColumns drawnColumns) {
         this.drawnColumns = drawnColumns;
         this.catalog = catalog;
@@ -120,10 +132,13 @@ final class TimeUses implements StoredTimes {
 
     /** Forgets all uses but the first ones. */
     void truncate(int count) {
+        forgetStatement();
+        if (uses.isEmpty()) {
+            return;
+        }
         uses.subList(count, uses.size()).clear();
         ordinary = null;
         stored.values().forEach(sources -> sources.removeIf(use -> use.index >= count));
-        forgetStatement();
         if (count == 0) {
             stored.clear();
             lastReaders.clear();
@@ -140,6 +155,10 @@ final class TimeUses implements StoredTimes {
         firstLooseRead = -1;
         mayStore = false;
         isChanged = null;
+    }
+
+    private long rootId(TableDef table) {
+        return rootOf(catalog.get(), table).id();
     }
 
     private static TableDef rootOf(Catalog catalog, TableDef table) {
@@ -190,7 +209,7 @@ final class TimeUses implements StoredTimes {
     }
 
     /** Returns the columns that each unique key or exclusion constraint uses, also in an expression or its predicate. */
-    private static Stream<IntPredicate> keysOf(TableDef table) {
+    static Stream<IntPredicate> keysOf(TableDef table) {
         return Stream.concat(
                 Stream.of(table.primaryKey()::contains),
                 table.entries().stream().filter(key -> key.index().unique()).<IntPredicate>map(key -> key::usesColumn));
@@ -219,13 +238,17 @@ final class TimeUses implements StoredTimes {
 
     /** Reports the keys that ON CONFLICT compares, after the statement's own times have been stored. */
     private void compareKeys(TableModify plan) {
-        for (int ordinal = 0;
-                plan.onConflict() != null && ordinal < plan.table().columns().size();
-                ordinal++) {
-            if (isInKey(plan.table(), ordinal)) {
-                compare(plan.table(), ordinal);
-            }
+        if (plan.onConflict() != null) {
+            compareAll(plan.table(), ordinal -> isInKey(plan.table(), ordinal));
         }
+    }
+
+    private void compareAll(TableDef table, IntPredicate columns) {
+        ordinalsOf(table).filter(columns).forEach(ordinal -> compare(table, ordinal));
+    }
+
+    static IntStream ordinalsOf(TableDef table) {
+        return IntStream.range(0, table.columns().size());
     }
 
     /**
@@ -239,12 +262,14 @@ final class TimeUses implements StoredTimes {
         if (stage != null) {
             stage.time = stage.time == null ? now : stage.time;
             stage.hasSeveralTimes |= !now.equals(stage.time);
+            stage.isDirect |= !isInTrigger;
         } else if (!isInSandbox) {
             if (ordinary == null || !now.equals(ordinary.time)) {
                 ordinary = add();
                 ordinary.time = now;
             }
             hasRead |= !isInTrigger;
+            ordinary.isDirect |= !isInTrigger;
             ordinary.isCompared |= isInTrigger && isChanged == null; // Nobody reports what this trigger assigns.
             hasReadInWrite |= isInWrite;
             firstLooseRead = firstLooseRead < 0 && !isInWrite ? reads - 1 : firstLooseRead;
@@ -268,13 +293,38 @@ final class TimeUses implements StoredTimes {
     }
 
     @Override
+    public void onConverted(TableDef table) {
+        if (ordinary != null) {
+            ordinary.selections++;
+            select(ordinary, table);
+        }
+    }
+
+    /** Records that a use selects rows of a table by time. */
+    private void select(Use use, TableDef table) {
+        use.isDirect = true;
+        use.selections = Math.max(1, use.selections);
+        use.tableIds.add(rootId(table));
+    }
+
+    @Override
     public void beforeTriggers(IntPredicate changed) {
         readsBeforeTriggers = reads;
         isChanged = changed;
+        decided = null;
+    }
+
+    @Override
+    public void onTriggerDecision(TableDef table, boolean readsTime) {
+        decided = readsTime || reads != readsBeforeTriggers ? table : decided;
     }
 
     @Override
     public void afterTriggers() {
+        Use use = stage != null ? stage : ordinary;
+        if (use != null && decided != null && reads != readsBeforeTriggers) {
+            select(use, decided);
+        }
         isChanged = null;
     }
 
@@ -308,7 +358,7 @@ final class TimeUses implements StoredTimes {
                     || timelessWrite.planned().plan() != write
                     || (timelessWrite != firstPlan
                             && !timelessWrite.planned().plan().parameterTypes().isEmpty());
-            IntStream.range(0, table.columns().size())
+            ordinalsOf(table)
                     .filter(ordinal -> write.mayStoreTime(ordinal, viaInputs))
                     .forEach(ordinal -> onStored(table, ordinal));
         }
@@ -375,9 +425,13 @@ final class TimeUses implements StoredTimes {
                 if (statement.planned().executable() instanceof TableModify plan) {
                     compareKeys(plan);
                 }
-                if (hasRead && ordinary != null && statement.readsTable) {
-                    ordinary.selections = 1;
+                if (hasRead && ordinary != null && (statement.readsTable || statement.selectsOnConflict)) {
+                    ordinary.selections = Math.max(1, ordinary.selections);
                     ordinary.dependsOnRows = true;
+                    for (TableDef table :
+                            StageChoice.tablesOf(statement.planned()).toList()) {
+                        select(ordinary, table);
+                    }
                 }
             }
         }
@@ -394,13 +448,8 @@ final class TimeUses implements StoredTimes {
         Use use = add();
         markComparedIf(
                 firstLooseRead >= 0); // A variable, an argument or dynamic SQL may have passed a time to the stage.
-        Map<Long, Long> references = new HashMap<>();
+        recordRows(use, plan, links, values.values());
         for (Reference reference : links.references()) {
-            if (links.selectsByTime()) {
-                use.selections = Math.max(
-                        use.selections,
-                        references.merge(rootOf(catalog.get(), reference.table).id(), 1L, Long::sum));
-            }
             for (int ordinal = 0; ordinal < reference.table.columns().size(); ordinal++) {
                 if (reference.reads(ordinal)) {
                     columnsOf(reference.table, ordinal).forEach(column -> lastReaders.put(column, use));
@@ -415,12 +464,8 @@ final class TimeUses implements StoredTimes {
         List<ColumnValue> updated =
                 conflict == null ? List.of() : conflict.action().values();
         if (!updated.isEmpty()) { // The links do not describe DO UPDATE.
-            IntStream.range(0, plan.table().columns().size()).forEach(ordinal -> compare(plan.table(), ordinal));
-            links.references()
-                    .forEach(reference -> IntStream.range(
-                                    0, reference.table.columns().size())
-                            .filter(reference::reads)
-                            .forEach(ordinal -> compare(reference.table, ordinal)));
+            compareAll(plan.table(), ordinal -> true);
+            links.references().forEach(reference -> compareAll(reference.table, reference::reads));
             updated.stream()
                     .map(ColumnValue::ordinal)
                     .filter(ordinal -> plan.mayStoreTime(ordinal, true))
@@ -453,6 +498,30 @@ final class TimeUses implements StoredTimes {
         sources.forEach((ordinal, found) -> found.forEach(source -> store(plan.table(), ordinal, source)));
         compareKeys(plan);
         return use;
+    }
+
+    /** Returns whether a condition in ON CONFLICT may depend on the time. */
+    static boolean selectsOnConflict(TableModify plan) {
+        return RepairPlanner.conflictExpressions(plan).anyMatch(expr -> Exprs.mayDecideByTime(expr, false));
+    }
+
+    /** Records how a stage's own expressions apply the time to rows. */
+    private void recordRows(Use use, TableModify plan, TableLinks links, Collection<Column> values) {
+        List<Long> tableIds = new ArrayList<>(Lists.map(links.references(), reference -> rootId(reference.table)));
+        boolean inserts = plan.operation() == TableModify.Operation.INSERT;
+        if (links.selectsByTime()) {
+            tableIds.forEach(id -> use.selections = Math.max(use.selections, Collections.frequency(tableIds, id)));
+        }
+        if (selectsOnConflict(plan)) {
+            tableIds.add(rootId(plan.table()));
+            use.selections = Math.max(1, use.selections);
+        }
+        // The values of an INSERT include defaults, but the output of its query does not.
+        List<Column> times = Lists.filter(inserts ? links.output() : List.copyOf(values), Column::readsTime);
+        if (use.selections > 0 || !times.isEmpty()) {
+            use.tableIds.addAll(tableIds);
+            use.onlyInserts = inserts && use.selections == 0 && Lists.noneMatch(times, Column::readsRows);
+        }
     }
 
     /** Runs the plan of a stage. */
@@ -495,8 +564,7 @@ final class TimeUses implements StoredTimes {
         return (isInKey && (sources.size() > 1 || sources.iterator().next().hasSeveralTimes))
                 || Stream.concat(checks, keysOf(table).filter(key -> isInKey))
                         .filter(constraint -> constraint.test(ordinal))
-                        .flatMapToInt(constraint ->
-                                IntStream.range(0, table.columns().size()).filter(constraint))
+                        .flatMapToInt(constraint -> ordinalsOf(table).filter(constraint))
                         .filter(other -> other != ordinal)
                         .mapToObj(other -> storedIn(table, other))
                         .flatMap(Set::stream)
@@ -505,14 +573,21 @@ final class TimeUses implements StoredTimes {
 
     /** Returns whether the result may differ from one with a single time. */
     boolean areMixed(@Nullable Instant now) {
-        return Lists.anyMatch(uses, use -> use.isCompared && isStale(use, now))
+        List<Use> direct = Lists.filter(uses, use -> use.isDirect);
+        long selections = direct.stream().mapToLong(use -> use.selections).sum();
+        return Lists.anyMatch(
+                        uses,
+                        use -> isStale(use, now)
+                                && (use.isCompared
+                                        || (use.isDirect && use.selections > 0 && selections > 1)
+                                        || (use.isDirect && Lists.anyMatch(direct, other -> shareRows(use, other)))))
                 || stored.entrySet().stream()
-                        .anyMatch(column -> isMixedInConstraint(column.getKey(), column.getValue(), now))
-                || (Lists.anyMatch(uses, use -> use.selections > 0 && isStale(use, now))
-                        && uses.stream()
-                                        .filter(use -> use.time != null)
-                                        .mapToLong(use -> use.selections)
-                                        .sum()
-                                > 1);
+                        .anyMatch(column -> isMixedInConstraint(column.getKey(), column.getValue(), now));
+    }
+
+    private static boolean shareRows(Use first, Use second) {
+        return first != second
+                && !(first.onlyInserts && second.onlyInserts)
+                && !Collections.disjoint(first.tableIds, second.tableIds);
     }
 }
