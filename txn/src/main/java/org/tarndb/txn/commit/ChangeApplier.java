@@ -382,7 +382,8 @@ public final class ChangeApplier {
                 : version;
     }
 
-    private static TableVersion emptyTable(TableDef table) {
+    /** Returns a table without rows that has the indexes of a definition. */
+    public static TableVersion emptyTable(TableDef table) {
         TableVersion version = TableVersion.empty();
         for (IndexDef index : table.storedIndexes()) {
             version = version.withIndex(IndexVersion.empty(index.id()));

@@ -10,14 +10,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
-import java.util.function.BiFunction;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.AccessControl;
 import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexDef;
-import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.RowText;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.TarnException;
@@ -27,6 +25,8 @@ import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.DiffCursor;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.version.TableVersion;
+import org.tarndb.txn.commit.ChangeApplier;
+import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.ddl.BlockingRequiredException;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.index.DuplicateKeys;
@@ -59,16 +59,16 @@ final class DataStage extends Stage {
     private final Numbering numbering;
     private final @Nullable ResumableScan firstRun;
 
-    // By the position of the source.
-    private final List<@Nullable LinkIndex> ownIndexes = new ArrayList<>();
-    private final List<@Nullable LinkIndex> parentIndexes = new ArrayList<>();
-    private final List<@Nullable FirstRow> firstRows = new ArrayList<>();
+    /** The indexes by link. The sources of partitions share links. */
+    private final Map<DataStatement.@Nullable Link, LinkIndex> indexes = new HashMap<>();
 
     /** The inputs of the result, by table ID. */
     private Map<Long, TableVersion> lastInputs = Map.of();
 
-    private @Nullable TableVersion result;
-    /** The keys of the rows that a small statement or an INSERT has written, each after the hash of its {@linkplain #unitOf unit}. Null until they are needed. */
+    /**
+     * The keys of the rows that a small statement or an INSERT has written, each after the hash of its {@linkplain
+     * #unitOf unit}. Null until they are needed.
+     */
     private @Nullable SortedStore written;
     /** The rows of the last complete run, from which {@link #written} is derived. */
     private SortedStore lastRunRows = SortedStore.empty();
@@ -76,7 +76,6 @@ final class DataStage extends Stage {
     /** The privileges against which the statement was last checked. */
     private @Nullable AccessControl authorizedBy;
 
-    private long count;
     /** Whether the stage keeps the keys of the rows that it writes. */
     private boolean keepsKeys;
     /** The counts of the latest run of the plan. */
@@ -98,7 +97,11 @@ final class DataStage extends Stage {
             Migration migration,
             Set<Long> watchedIds,
             @Nullable ResumableScan firstRun) {
-        super(inputs);
+        super(
+                inputs,
+                statement.target().isPartitioned()
+                        ? CatalogChange.NO_TABLE
+                        : statement.target().id());
         this.firstRun = firstRun;
         this.watchedIds = watchedIds;
         this.statement = statement;
@@ -107,31 +110,21 @@ final class DataStage extends Stage {
         this.inserts = statement.kind() == Kind.INSERT;
         this.settings = migration.session().captureSettings();
         this.numbering = new Numbering(migration.draws(), !inserts);
-        Map<DataStatement.Link, LinkIndex> indexes = new HashMap<>(); // The sources of partitions share links.
-        BiFunction<Source, DataStatement.@Nullable Link, @Nullable LinkIndex> indexOf = (source, link) -> link == null
-                ? null
-                : indexes.computeIfAbsent(link, unused -> new LinkIndex(source.table(), source.reads(), link));
         for (Source source : sources) {
-            LinkIndex own = indexOf.apply(source, source.own());
-            ownIndexes.add(own);
-            firstRows.add(own == null ? null : new FirstRow(own));
-            parentIndexes.add(indexOf.apply(sources.get(Math.max(0, source.parent())), source.inParent()));
+            addIndex(source, source.own());
+            addIndex(parentOf(source), source.inParent());
         }
     }
 
-    @Override
-    public long tableId() {
-        return target.isPartitioned() ? CatalogChange.NO_TABLE : target.id();
+    private void addIndex(Source source, DataStatement.@Nullable Link link) {
+        if (link != null) {
+            indexes.putIfAbsent(link, new LinkIndex(source.table(), source.reads(), link));
+        }
     }
 
-    @Override
-    public @Nullable TableVersion result() {
-        return result;
-    }
-
-    @Override
-    long writtenRows() {
-        return count;
+    /** Returns the parent of a source, or the target if it has none. */
+    private Source parentOf(Source source) {
+        return sources.get(Math.max(0, source.parent()));
     }
 
     @Override
@@ -162,13 +155,12 @@ final class DataStage extends Stage {
 
     private void update(Round round) {
         Map<Long, TableVersion> current = new HashMap<>();
-        boolean changed = result == null;
-        for (Source source : sources) {
-            long id = source.table().id();
-            TableVersion input = inputs.read(round, id);
-            current.put(id, input);
-            changed = changed || Objects.requireNonNull(lastInputs.get(id)).rows() != input.rows();
-        }
+        sources.forEach(source -> current.computeIfAbsent(source.table().id(), id -> inputs.read(round, id)));
+        boolean changed = result == null
+                || sources.stream()
+                        .anyMatch(source -> data(lastInputs, source).rows()
+                                != data(current, source).rows());
+        watchedIds.forEach(id -> current.put(id, inputs.read(round, id)));
         if (changed) {
             evaluate(round, () -> {
                 authorize(round);
@@ -177,9 +169,9 @@ final class DataStage extends Stage {
                 if (units == null || !tryRepair(round, current, units)) {
                     runAll(round, current, null);
                 }
+                lastInputs = current; // The new result must keep its inputs even if evaluate() still throws.
             });
         }
-        watchedIds.forEach(id -> current.put(id, inputs.read(round, id)));
         lastInputs = current;
         SortedStore surplus = numbering.surplusUnits(round);
         if (!surplus.isEmpty()) {
@@ -233,25 +225,29 @@ final class DataStage extends Stage {
     }
 
     private void runAll(Round round, Map<Long, TableVersion> current, @Nullable ResumableScan scan) {
-        numbering.update(round, values -> runAll(round, current, scan, values));
+        try (Numbering.Update values = numbering.startUpdate(round)) {
+            runAll(round, current, scan, values);
+        }
     }
 
     private void runAll(
             Round round, Map<Long, TableVersion> current, @Nullable ResumableScan scan, Numbering.Update values) {
-        Map<Long, TableVersion> tables = new HashMap<>(current);
+        Map<Long, TableVersion> tables = new HashMap<>();
+        sources.forEach(source -> tables.put(source.table().id(), data(current, source)));
         TableVersion input = data(current, sources.get(0));
         TableVersion base = followsInput(round, current) ? Round.retain(target, input) : round.fork(target, input);
         tables.put(target.id(), base);
         SortedStore restored = scan == null ? SortedStore.empty() : scan.start(round);
-        WriteSet rows = run(round, tables, restored, null, scan, values);
+        WriteSet rows = execute(round, tables, restored, null, scan, values);
         SortedStore changed = rows.changesOf(target.id());
         if (scan != null) {
             scan.end(changed);
         }
         isSmall = firstRun == null && changed.size() <= FEW_ROWS && lastCounts.excessReads() == 0;
         boolean follows = followsInput(round, current);
-        TableVersion fresh =
-                follows ? round.applyOnHeap(target, base, rows, true) : round.apply(target, base, rows, true);
+        TableVersion fresh = follows
+                ? round.applyOnHeap(target, base, Changes.ofRows(rows), true)
+                : round.apply(target, base, Changes.ofRows(rows), true);
         if (statement.kind() == Kind.UPDATE
                 && changed.hasRuns()
                 && changed.size() == base.rows().size()
@@ -259,18 +255,16 @@ final class DataStage extends Stage {
             // Later scans need not read the old rows, which have all been replaced.
             fresh = fresh.withRows(changed.asLayer(changed.size()).apply(SortedStore.empty()));
         }
-
-        isNearInput = follows || (isSmall && result == null);
-        if (result == null) {
-            result = fresh;
-            keepsKeys = inserts || isSmall;
-        } else {
-            result = follows ? keepStamps(round, result, fresh, changed) : keepUnchanged(round, result, fresh, changed);
+        if (result != null) {
+            fresh = follows ? keepStamps(round, result, fresh, changed) : keepUnchanged(round, result, fresh, changed);
         }
-
+        values.commit();
+        isNearInput = follows || (isSmall && result == null);
+        keepsKeys = result == null ? inserts || isSmall : keepsKeys;
+        result = fresh;
         lastRunRows = keepsKeys ? changed : SortedStore.empty();
         written = null;
-        count = restored.size() + lastCounts.affected();
+        writtenRows = restored.size() + lastCounts.affected();
     }
 
     /**
@@ -278,7 +272,7 @@ final class DataStage extends Stage {
      * has a new stamp, so later stages and the shadow table would otherwise process them all again.
      */
     private TableVersion keepUnchanged(Round round, TableVersion previous, TableVersion fresh, SortedStore rewritten) {
-        RowChanges rows = new RowChanges(round);
+        ScratchStore rows = new ScratchStore(round);
         long remaining = fresh.rows().size() / 4;
         DiffCursor<byte[]> change = fresh.rows().changesSince(previous.rows(), KeyRange.all(), round::throwIfCancelled);
         while (change.next()) {
@@ -291,7 +285,7 @@ final class DataStage extends Stage {
                 rows.copy(target, fresh, change.key());
             }
         }
-        return round.apply(target, previous, WriteSet.EMPTY.with(target.id(), rows.build()), false);
+        return round.apply(target, previous, rows.build(), false);
     }
 
     /** Returns the new result, with the previous stamps on the few rewritten rows whose values are unchanged. */
@@ -303,7 +297,7 @@ final class DataStage extends Stage {
                 kept.put(row.key(), Objects.requireNonNull(Round.attach(target, previous, old)));
             }
         }
-        return round.applyOnHeap(target, fresh, WriteSet.EMPTY.with(target.id(), kept.build()), false);
+        return round.applyOnHeap(target, fresh, Round.changesOf(target, kept.build()), false);
     }
 
     /**
@@ -311,7 +305,7 @@ final class DataStage extends Stage {
      *
      * @param units the units to compute, or null for all
      */
-    private WriteSet run(
+    private WriteSet execute(
             Round round,
             Map<Long, TableVersion> tables,
             SortedStore restored,
@@ -378,17 +372,16 @@ final class DataStage extends Stage {
         numbering.prepareRepair(round);
         evaluate(round, () -> {
             written(round);
-            for (int i = 1; i < sources.size(); i++) {
-                LinkIndex own = ownIndexes.get(i);
-                LinkIndex parent = parentIndexes.get(i);
-                if (needsOneRow(sources.get(i))) {
-                    byte[] unused = firstRow(round, i, lastInputs);
+            for (Source source : sources.subList(1, sources.size())) {
+                LinkIndex own = indexes.get(source.own());
+                LinkIndex parent = indexes.get(source.inParent());
+                if (needsOneRow(source)) {
+                    byte[] unused = firstRow(round, source, lastInputs);
                 } else if (own != null) {
-                    own.update(round, data(lastInputs, sources.get(i)));
+                    own.update(round, data(lastInputs, source));
                 }
                 if (parent != null) {
-                    parent.update(
-                            round, data(lastInputs, sources.get(sources.get(i).parent())));
+                    parent.update(round, data(lastInputs, parentOf(source)));
                 }
             }
         });
@@ -428,33 +421,29 @@ final class DataStage extends Stage {
 
     /** Returns the unit of an inserted row, or {@link #EMPTY} for any other row. */
     private byte[] unitOf(TableVersion data, byte[] row) {
-        LinkIndex unit = ownIndexes.get(0);
+        LinkIndex unit = indexes.get(sources.get(0).own());
         return unit == null ? EMPTY : Objects.requireNonNull(unit.valueOf(data, row));
     }
 
     /** Returns the units whose effect may have changed, or null if that is true of all. */
     private @Nullable SortedStore affectedUnits(Round round, Map<Long, TableVersion> current) {
-        List<RowChanges> affected = new ArrayList<>();
-        sources.forEach(source -> affected.add(new RowChanges(round)));
+        List<ScratchStore> affected = new ArrayList<>();
+        sources.forEach(source -> affected.add(new ScratchStore(round)));
         for (int i = sources.size() - 1; i > 0; i--) {
             Source source = sources.get(i);
-            SortedStore values = affectedValues(
-                    round,
-                    i,
-                    data(lastInputs, source),
-                    data(current, source),
-                    affected.get(i).build());
+            SortedStore values =
+                    affectedValues(round, source, current, affected.get(i).build());
             if (values.get(DataStatement.Link.FAILS) != null) {
                 return null;
             }
             boolean affectsAll = needsOneRow(source)
-                    ? !hasSameFirstRow(round, i, current)
+                    ? !hasSameFirstRow(round, source, current)
                     : source.parent() == Source.UNLINKED && !values.isEmpty();
-            if (affectsAll && !(inserts && ownIndexes.get(0) == null)) {
+            if (affectsAll && !(inserts && sources.get(0).own() == null)) {
                 return null;
             }
-            RowChanges parentKeys = affected.get(Math.max(0, source.parent()));
-            LinkIndex parent = parentIndexes.get(i);
+            ScratchStore parentKeys = affected.get(Math.max(0, source.parent()));
+            LinkIndex parent = indexes.get(source.inParent());
             if (affectsAll) {
                 parentKeys.add(EMPTY);
             } else if (source.parent() == Source.UNLINKED) {
@@ -462,7 +451,7 @@ final class DataStage extends Stage {
             } else if (parent == null) {
                 round.forEach(values, (unit, ignored) -> parentKeys.add(unit));
             } else {
-                TableVersion parentData = data(current, sources.get(source.parent()));
+                TableVersion parentData = data(current, parentOf(source));
                 round.forEach(
                         values,
                         (value, ignored) -> parent.find(round, parentData, value, key -> {
@@ -484,20 +473,18 @@ final class DataStage extends Stage {
         return source.extent() == Extent.ANY_ROW || source.extent() == Extent.FIRST_ROW;
     }
 
-    private byte @Nullable [] firstKey(Round round, int position, Map<Long, TableVersion> tables) {
-        return Objects.requireNonNull(firstRows.get(position)).keyIn(round, data(tables, sources.get(position)));
+    private byte @Nullable [] firstKey(Round round, Source source, Map<Long, TableVersion> tables) {
+        return Objects.requireNonNull(indexes.get(source.own())).firstKey(round, data(tables, source));
     }
 
-    private byte @Nullable [] firstRow(Round round, int position, Map<Long, TableVersion> tables) {
-        TableVersion data = data(tables, sources.get(position));
-        byte[] key = firstKey(round, position, tables);
-        return key == null ? null : data.rows().get(key);
+    private byte @Nullable [] firstRow(Round round, Source source, Map<Long, TableVersion> tables) {
+        byte[] key = firstKey(round, source, tables);
+        return key == null ? null : data(tables, source).rows().get(key);
     }
 
-    private boolean hasSameFirstRow(Round round, int position, Map<Long, TableVersion> current) {
-        Source source = sources.get(position);
-        byte[] before = firstRow(round, position, lastInputs);
-        byte[] after = firstRow(round, position, current);
+    private boolean hasSameFirstRow(Round round, Source source, Map<Long, TableVersion> current) {
+        byte[] before = firstRow(round, source, lastInputs);
+        byte[] after = firstRow(round, source, current);
         return before == null || after == null || source.extent() == Extent.ANY_ROW
                 ? (before == null) == (after == null)
                 : looksSame(source, before, after);
@@ -505,16 +492,17 @@ final class DataStage extends Stage {
 
     /** Returns the old and new values of a source's changed rows, and those of the rows that its children affect. */
     private SortedStore affectedValues(
-            Round round, int position, TableVersion before, TableVersion after, SortedStore affectedKeys) {
-        LinkIndex own = ownIndexes.get(position);
-        RowChanges values = new RowChanges(round);
+            Round round, Source source, Map<Long, TableVersion> current, SortedStore affectedKeys) {
+        TableVersion before = data(lastInputs, source);
+        TableVersion after = data(current, source);
+        LinkIndex own = indexes.get(source.own());
+        ScratchStore values = new ScratchStore(round);
         BiConsumer<TableVersion, byte @Nullable []> add = (data, row) -> {
             byte[] value = own != null ? own.valueOf(data, row) : row == null ? null : EMPTY;
             if (value != null) {
                 values.add(value);
             }
         };
-        Source source = sources.get(position);
         // A repair copies each changed row of the target over the result, so an upsert must then update it again.
         boolean isOverwritten = statement.updatesOnConflict() && source.table().id() == target.id();
         round.forEachChange(before, after, change -> {
@@ -537,13 +525,15 @@ final class DataStage extends Stage {
 
     private static boolean haveSameValues(
             TableDef table, IntPredicate ordinals, byte @Nullable [] first, byte @Nullable [] second) {
-        boolean same = first != null && second != null;
-        for (int i = 0;
-                same && first != null && second != null && i < table.columns().size();
-                i++) {
-            same = !ordinals.test(i) || table.layout().sameValue(first, second, i);
+        if (first == null || second == null) {
+            return false;
         }
-        return same;
+        for (int i = 0; i < table.columns().size(); i++) {
+            if (ordinals.test(i) && !table.layout().sameValue(first, second, i)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /**
@@ -551,8 +541,15 @@ final class DataStage extends Stage {
      * the rows that a unit merely needs, without the rows that these need in turn.
      */
     private boolean tryRepair(Round round, Map<Long, TableVersion> current, SortedStore units) {
-        try {
-            numbering.update(round, values -> repair(round, current, units, values));
+        if (inserts
+                && units.isEmpty()
+                && followsInput(round, current)
+                && written(round).size() <= FEW_ROWS) {
+            reapply(round, data(current, sources.get(0)));
+            return true;
+        }
+        try (Numbering.Update values = numbering.startUpdate(round)) {
+            new Repair(round, current, values).run(units);
             return true;
         } catch (TarnException e) {
             List<Long> readIds = sources.stream()
@@ -566,33 +563,6 @@ final class DataStage extends Stage {
         }
     }
 
-    private void repair(Round round, Map<Long, TableVersion> current, SortedStore units, Numbering.Update values) {
-        if (inserts
-                && units.isEmpty()
-                && followsInput(round, current)
-                && written(round).size() <= FEW_ROWS) {
-            reapply(round, data(current, sources.get(0)));
-            return;
-        }
-        isNearInput = false;
-        Repair repair = new Repair(round, current, values);
-        round.forEach(units, (unit, ignored) -> repair.undo(unit));
-        if (inserts) {
-            round.forEachChange(data(lastInputs, sources.get(0)), repair.input, repair::passThrough);
-        }
-        List<byte[]> batch = new ArrayList<>();
-        round.forEach(units, (unit, ignored) -> {
-            batch.add(unit);
-            if (batch.size() == UNITS_PER_RUN) {
-                repair.redo(batch);
-                batch.clear();
-            }
-        });
-        repair.redo(batch);
-        result = round.apply(target, repair.old, repair.rows.build());
-        written = repair.unitRows.build();
-    }
-
     /** Writes the few rows of an unaffected INSERT to its new target, without reading the changes to that table. */
     private void reapply(Round round, TableVersion input) {
         TableVersion old = Objects.requireNonNull(result);
@@ -602,7 +572,7 @@ final class DataStage extends Stage {
         }
         StoreEditor rows = SortedStore.empty().edit();
         for (Cursor<byte[]> entry = written(round).cursor(KeyRange.all()); entry.next(); ) {
-            byte[] key = rowKeyOf(entry.key());
+            byte[] key = LinkIndex.keyIn(entry);
             if (before.get(key) == null && input.rows().get(key) != null) {
                 throw DuplicateKeys.primaryKeyViolation(target, key);
             }
@@ -610,18 +580,8 @@ final class DataStage extends Stage {
                     key,
                     Objects.requireNonNull(Round.attach(target, old, old.rows().get(key))));
         }
-        result = round.applyOnHeap(
-                target, Round.retain(target, input), WriteSet.EMPTY.with(target.id(), rows.build()), true);
+        result = round.applyOnHeap(target, Round.retain(target, input), Round.changesOf(target, rows.build()), true);
         isNearInput = true;
-    }
-
-    private static byte[] entryOf(byte[] unit, byte[] rowKey) {
-        return IndexEntries.join(LinkIndex.hash(unit), rowKey);
-    }
-
-    /** Returns the row key in an entry of {@link #written}. */
-    private static byte[] rowKeyOf(byte[] entry) {
-        return Arrays.copyOfRange(entry, Long.BYTES, entry.length);
     }
 
     /** The changes that bring the result up to date. */
@@ -631,40 +591,58 @@ final class DataStage extends Stage {
         private final TableVersion input;
         private final Numbering.Update values;
         private final TableVersion old = Objects.requireNonNull(result);
-        private final RowChanges rows;
+        private final ScratchStore rows;
         private final SortedStore oldUnitRows;
-        private StoreEditor unitRows;
+        private final ScratchStore unitRows;
 
         Repair(Round round, Map<Long, TableVersion> current, Numbering.Update values) {
             this.values = values;
             this.round = round;
             this.current = current;
             this.input = data(current, sources.get(0));
-            this.rows = new RowChanges(round);
+            this.rows = new ScratchStore(round);
             this.oldUnitRows = written(round);
-            this.unitRows = oldUnitRows.edit();
+            this.unitRows = new ScratchStore(round, oldUnitRows);
+        }
+
+        void run(SortedStore units) {
+            round.forEach(units, (unit, ignored) -> undo(unit));
+            if (inserts) {
+                round.forEachChange(data(lastInputs, sources.get(0)), input, this::passThrough);
+            }
+            Set<byte[]> batch = new TreeSet<>(Arrays::compareUnsigned);
+            round.forEach(units, (unit, ignored) -> {
+                batch.add(unit);
+                if (batch.size() == UNITS_PER_RUN) {
+                    redo(batch);
+                    batch.clear();
+                }
+            });
+            if (!batch.isEmpty()) {
+                redo(batch);
+            }
+            TableVersion repaired = round.apply(target, old, rows.build(), true);
+            values.commit();
+            result = repaired;
+            written = unitRows.build();
+            isNearInput = false;
         }
 
         /** Restores the rows that a unit has written. */
-        void undo(byte[] unit) {
-            if (!inserts) {
-                rows.copy(target, input, unit);
-                if (!oldUnitRows.isEmpty() && oldUnitRows.get(entryOf(EMPTY, unit)) != null) {
-                    unitRows.remove(entryOf(EMPTY, unit));
-                }
-                return;
-            }
-            for (byte[] key : keysOf(unit, Integer.MAX_VALUE)) {
+        private void undo(byte[] unit) {
+            for (byte[] key : inserts ? keysOf(unit, Integer.MAX_VALUE) : List.of(unit)) {
                 rows.copy(target, input, key);
-                unitRows.remove(entryOf(unit, key));
+                if (keepsKeys) {
+                    unitRows.remove(LinkIndex.entryOf(inserts ? unit : EMPTY, key));
+                }
             }
         }
 
         private List<byte[]> keysOf(byte[] unit, int limit) {
             List<byte[]> keys = new ArrayList<>();
-            Cursor<byte[]> entry = oldUnitRows.cursor(KeyRange.prefix(LinkIndex.hash(unit)));
+            Cursor<byte[]> entry = LinkIndex.candidates(oldUnitRows, unit);
             while (keys.size() < limit && entry.next()) {
-                byte[] key = rowKeyOf(entry.key());
+                byte[] key = LinkIndex.keyIn(entry);
                 byte[] row = old.rows().get(key);
                 if (row != null && Arrays.equals(unit, unitOf(old, row))) {
                     keys.add(key);
@@ -674,7 +652,7 @@ final class DataStage extends Stage {
         }
 
         /** Copies a change that a writer has made to the target of an INSERT. */
-        void passThrough(DiffCursor<byte[]> change) {
+        private void passThrough(DiffCursor<byte[]> change) {
             byte[] key = change.key();
             if (change.before() == null && rows.get(key) == null && old.rows().get(key) != null) {
                 throw DuplicateKeys.primaryKeyViolation(target, key);
@@ -683,15 +661,10 @@ final class DataStage extends Stage {
         }
 
         /** Runs the statement for some units. */
-        void redo(List<byte[]> batch) {
-            if (batch.isEmpty()) {
-                return;
-            }
-            Set<byte[]> units = new TreeSet<>(Arrays::compareUnsigned);
-            units.addAll(batch);
+        private void redo(Set<byte[]> units) {
             Map<Long, TableVersion> slices = slices(units);
             TableVersion slice = data(slices, sources.get(0));
-            WriteSet changed = run(round, slices, SortedStore.empty(), units, null, values);
+            WriteSet changed = execute(round, slices, SortedStore.empty(), units, null, values);
             round.forEach(changed.changesOf(target.id()), (key, row) -> {
                 if (!inserts) {
                     rows.put(key, row == WriteSet.DELETED ? null : Round.attach(target, slice, row));
@@ -711,7 +684,7 @@ final class DataStage extends Stage {
                 // that an upsert has only updated has no such values.
                 List<byte[]> before = keysOf(unit, 2);
                 if (before.size() == 1
-                        && ownIndexes.get(0) != null
+                        && sources.get(0).own() != null
                         && rows.get(before.get(0)) == WriteSet.DELETED
                         && data(lastInputs, sources.get(0)).rows().get(before.get(0)) == null
                         && haveSameValues(target, statement.stable(), old.rows().get(before.get(0)), newRow)
@@ -719,10 +692,7 @@ final class DataStage extends Stage {
                     key = before.get(0);
                     row = Round.attach(target, old, old.rows().get(key));
                 }
-                byte[] pending = rows.get(key);
-                if (pending == null ? old.rows().get(key) != null : pending != WriteSet.DELETED) {
-                    throw DuplicateKeys.primaryKeyViolation(target, key);
-                }
+                rows.requireFree(target, old, key);
             }
             rows.put(key, row);
             keepKey(unit, key);
@@ -730,24 +700,23 @@ final class DataStage extends Stage {
 
         private void keepKey(byte[] unit, byte[] key) {
             if (keepsKeys) {
-                unitRows.put(entryOf(unit, key), SortedStore.NO_VALUE);
-                unitRows = round.spillIfLarge(unitRows);
+                unitRows.add(LinkIndex.entryOf(unit, key));
             }
         }
 
         /** Returns tables with the rows that some units need. */
         private Map<Long, TableVersion> slices(Set<byte[]> units) {
             Map<Long, TableVersion> slices = new HashMap<>();
-            Map<Long, RowChanges> copies = new HashMap<>();
+            Map<Long, ScratchStore> copies = new HashMap<>();
             List<@Nullable SortedStore> needed = new ArrayList<>(); // Null stands for the whole table.
             for (int i = 0; i < sources.size(); i++) {
                 Source source = sources.get(i);
                 TableVersion data = data(current, source);
-                RowChanges keys = new RowChanges(round);
+                ScratchStore keys = new ScratchStore(round);
                 if (i == 0) {
                     units.forEach(keys::add);
-                } else if (needsOneRow(sources.get(i))) {
-                    Optional.ofNullable(firstKey(round, i, current)).ifPresent(keys::add);
+                } else if (needsOneRow(source)) {
+                    Optional.ofNullable(firstKey(round, source, current)).ifPresent(keys::add);
                 } else if (!findNeeded(i, needed, keys)) {
                     boolean lacksIndexes = source.table().id() == target.id() && !Round.hasIndexes(target, data);
                     slices.put(source.table().id(), lacksIndexes ? round.fork(target, data) : data);
@@ -756,7 +725,7 @@ final class DataStage extends Stage {
                 }
                 SortedStore found = keys.build();
                 needed.add(found);
-                RowChanges copy = copies.computeIfAbsent(source.table().id(), id -> new RowChanges(round));
+                ScratchStore copy = copies.computeIfAbsent(source.table().id(), id -> new ScratchStore(round));
                 round.forEach(i == 0 && inserts ? SortedStore.empty() : found, (key, ignored) -> {
                     if (data.rows().get(key) != null) {
                         copy.copy(source.table(), data, key);
@@ -766,10 +735,7 @@ final class DataStage extends Stage {
             copies.forEach((id, copy) -> slices.computeIfAbsent(
                     id,
                     absent -> round.apply(
-                            inputs.table(id),
-                            Round.empty(inputs.table(id)),
-                            WriteSet.EMPTY.with(id, copy.build()),
-                            false)));
+                            inputs.table(id), ChangeApplier.emptyTable(inputs.table(id)), copy.build(), false)));
             return slices;
         }
 
@@ -777,20 +743,20 @@ final class DataStage extends Stage {
          * Adds the keys of the rows of a source that match the needed rows of its parent. Returns false if the plan needs
          * the whole table.
          */
-        private boolean findNeeded(int position, List<@Nullable SortedStore> needed, RowChanges keys) {
+        private boolean findNeeded(int position, List<@Nullable SortedStore> needed, ScratchStore keys) {
             Source source = sources.get(position);
-            LinkIndex own = ownIndexes.get(position);
+            LinkIndex own = indexes.get(source.own());
             SortedStore parentKeys = source.parent() == Source.UNLINKED ? null : needed.get(source.parent());
             if (own == null || (parentKeys == null && source.parent() != Source.UNLINKED)) {
                 return false;
             }
             TableVersion data = data(current, source);
-            LinkIndex parent = parentIndexes.get(position);
-            RowChanges wanted = new RowChanges(round);
+            LinkIndex parent = indexes.get(source.inParent());
+            ScratchStore wanted = new ScratchStore(round);
             if (parentKeys == null) {
                 wanted.add(EMPTY);
             } else {
-                TableVersion parentData = data(current, sources.get(source.parent()));
+                TableVersion parentData = data(current, parentOf(source));
                 round.forEach(parentKeys, (key, ignored) -> {
                     byte[] value = parent == null
                             ? key
@@ -806,7 +772,7 @@ final class DataStage extends Stage {
                 if (sources.stream().anyMatch(child -> child.parent() == position)) {
                     return false;
                 }
-                Optional.ofNullable(firstKey(round, position, current)).ifPresent(keys::add);
+                Optional.ofNullable(firstKey(round, source, current)).ifPresent(keys::add);
             }
             round.forEach(
                     links,

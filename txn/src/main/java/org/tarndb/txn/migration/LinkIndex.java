@@ -7,13 +7,10 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.lsm.StoreManager;
 import org.tarndb.storage.sort.EntrySorter;
 import org.tarndb.storage.sort.SortedEntries;
 import org.tarndb.storage.store.SortedStore;
-import org.tarndb.storage.store.StoreEditor;
 import org.tarndb.storage.store.StoreLoader;
-import org.tarndb.storage.store.StoreSpace;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.version.TableVersion;
@@ -37,6 +34,11 @@ final class LinkIndex {
 
     private @Nullable TableVersion indexed;
 
+    /** The latest argument of {@link #firstKey}, and its result. */
+    private @Nullable TableVersion searched;
+
+    private byte @Nullable [] firstKey;
+
     /** @param reads selects the columns that the link may read */
     LinkIndex(TableDef table, IntPredicate reads, DataStatement.Link link) {
         this.table = table;
@@ -57,22 +59,16 @@ final class LinkIndex {
         if (indexed == null) {
             entries = entriesOf(round, data.rows(), row -> valueOf(data, row));
         } else {
-            StoreEditor[] editor = {entries.edit()};
+            ScratchStore added = new ScratchStore(round, entries);
             round.forEachChange(indexed, data, change -> {
                 byte[] value = valueOf(data, change.after());
                 if (value != null) {
-                    editor[0].put(IndexEntries.join(hash(value), change.key()), SortedStore.NO_VALUE);
-                    editor[0] = round.spillIfLarge(editor[0]);
+                    added.add(entryOf(value, change.key()));
                 }
             });
-            entries = editor[0].build();
+            entries = added.build();
         }
         indexed = data;
-    }
-
-    static StoreSpace space(Round round) {
-        StoreManager stores = round.sorts().stores();
-        return stores.hasDirectory() ? stores.diskSpace(null) : StoreSpace.HEAP;
     }
 
     /** Returns the hash of each row's value, followed by its key. */
@@ -85,11 +81,11 @@ final class LinkIndex {
         try (SortMemory memory = sorts.reserve(rows, SortSpace.defaultBytes());
                 EntrySorter sorter = new EntrySorter(
                         sorts.options(memory.bytes(), round::throwIfCancelled, bytes -> {}), rows, false);
-                StoreLoader loader = space(round).loader(sorts.scratchBytes())) {
+                StoreLoader loader = round.space().loader(sorts.scratchBytes())) {
             round.forEach(data, (key, row) -> {
                 byte[] value = link.valueOf(row);
                 if (value != null) {
-                    byte[] entry = IndexEntries.join(hash(value), key);
+                    byte[] entry = entryOf(value, key);
                     sorter.add(entry, 0, entry.length, null);
                 }
             });
@@ -109,17 +105,56 @@ final class LinkIndex {
             return;
         }
         update(round, data);
-        for (Cursor<byte[]> entry = entries.cursor(KeyRange.prefix(hash(value))); entry.next(); ) {
+        for (Cursor<byte[]> entry = candidates(entries, value); entry.next(); ) {
             round.countRow();
-            byte[] key = Arrays.copyOfRange(entry.key(), Long.BYTES, entry.key().length);
+            byte[] key = keyIn(entry);
             if (Arrays.equals(value, valueOf(data, data.rows().get(key))) && !visitor.test(key)) {
                 return;
             }
         }
     }
 
+    /** Returns the lowest key of a row with a value, or null. Searches only what has changed since the last call. */
+    byte @Nullable [] firstKey(Round round, TableVersion data) {
+        byte[] @Nullable [] lowest = {null};
+        if (searched == null || firstKey != null) {
+            Cursor<byte[]> row = data.rows().cursor(new KeyRange(firstKey, true, null, true));
+            while (lowest[0] == null && row.next()) {
+                round.countRow();
+                lowest[0] = hasValue(data, row.value()) ? row.key() : null;
+            }
+        }
+        round.forEachChange(searched == null ? data : searched, data, change -> {
+            if ((lowest[0] == null || Arrays.compareUnsigned(change.key(), lowest[0]) < 0)
+                    && hasValue(data, change.after())) {
+                lowest[0] = change.key();
+            }
+        });
+        searched = data;
+        firstKey = lowest[0];
+        return firstKey;
+    }
+
+    private boolean hasValue(TableVersion data, byte @Nullable [] row) {
+        byte[] value = valueOf(data, row);
+        return value != null && !Arrays.equals(value, DataStatement.Link.FAILS);
+    }
+
+    static byte[] entryOf(byte[] value, byte[] key) {
+        return IndexEntries.join(hash(value), key);
+    }
+
+    /** Returns the entries with the hash of a value. */
+    static Cursor<byte[]> candidates(SortedStore entries, byte[] value) {
+        return entries.cursor(KeyRange.prefix(hash(value)));
+    }
+
+    static byte[] keyIn(Cursor<byte[]> entry) {
+        return Arrays.copyOfRange(entry.keyBytes(), entry.keyStart() + Long.BYTES, entry.keyEnd());
+    }
+
     /** Returns the 64-bit FNV-1a hash. */
-    static byte[] hash(byte[] value) {
+    private static byte[] hash(byte[] value) {
         long hash = FNV_OFFSET;
         for (byte b : value) {
             hash = (hash ^ (b & 0xff)) * FNV_PRIME;

@@ -14,13 +14,10 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
-import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.store.SortedStore;
-import org.tarndb.storage.store.StoreEditor;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.txn.ddl.BlockingRequiredException;
@@ -88,7 +85,7 @@ final class Numbering implements SandboxListener {
 
     /** Returns the units that must draw again, so that they take the values of deleted ones. */
     SortedStore surplusUnits(Round round) {
-        RowChanges found = new RowChanges(round);
+        ScratchStore found = new ScratchStore(round);
         for (Range range : ranges.values()) {
             for (Cursor<byte[]> entry = above(range, range.lastDenseRank(), false); entry.next(); ) {
                 if (!Arrays.equals(entry.value(), NO_UNIT)) {
@@ -145,19 +142,10 @@ final class Numbering implements SandboxListener {
         return !ranges.isEmpty();
     }
 
-    /** Runs work that replaces the stage's result. If it fails, the units keep their earlier values. */
-    void update(Round round, Consumer<Update> work) {
-        Update started = new Update(round);
-        update = started;
-        try {
-            work.accept(started);
-            started.commit();
-        } catch (RuntimeException | Error e) {
-            started.used.forEach(range -> range.hasGaps |= hasResult);
-            throw e;
-        } finally {
-            update = null;
-        }
+    /** Starts work that replaces the stage's result. */
+    Update startUpdate(Round round) {
+        update = new Update(round);
+        return update;
     }
 
     @Override
@@ -182,13 +170,13 @@ final class Numbering implements SandboxListener {
         return update.draw(sequence, next);
     }
 
-    /** The changes that one round makes to the values. */
-    final class Update {
+    /** The changes that one round makes to the values. The units keep their earlier ones unless it is committed. */
+    final class Update implements AutoCloseable {
         private final Round round;
-        private StoreEditor editor = units.edit();
-        private @Nullable StoreEditor index;
+        private final ScratchStore editor;
+        private final @Nullable ScratchStore index;
         /** The values that may have lost their unit. */
-        private final RowChanges released;
+        private final ScratchStore released;
 
         private final Set<Range> used = new HashSet<>();
         private final Map<Range, Long> lastDenseRanks = new HashMap<>();
@@ -204,10 +192,9 @@ final class Numbering implements SandboxListener {
 
         private Update(Round round) {
             this.round = round;
-            this.released = new RowChanges(round);
-            this.index = units.isEmpty() && byUnit == null
-                    ? null
-                    : prepareRepair(round).edit();
+            this.released = new ScratchStore(round);
+            this.editor = new ScratchStore(round, units);
+            this.index = units.isEmpty() && byUnit == null ? null : new ScratchStore(round, prepareRepair(round));
             ranges.values().forEach(range -> lastDenseRanks.put(range, range.lastDenseRank()));
         }
 
@@ -240,9 +227,8 @@ final class Numbering implements SandboxListener {
 
         private List<Value> valuesOf(byte[] unit) {
             List<Value> found = new ArrayList<>();
-            for (Cursor<byte[]> entry = prepareRepair(round).cursor(KeyRange.prefix(LinkIndex.hash(unit)));
-                    entry.next(); ) {
-                byte[] key = Arrays.copyOfRange(entry.key(), Long.BYTES, entry.key().length);
+            for (Cursor<byte[]> entry = LinkIndex.candidates(prepareRepair(round), unit); entry.next(); ) {
+                byte[] key = LinkIndex.keyIn(entry);
                 if (Arrays.equals(unit, units.get(key))) {
                     found.add(valueOf(key));
                 }
@@ -274,7 +260,7 @@ final class Numbering implements SandboxListener {
             }
             Deque<Value> earlier = reusable.get(range);
             Value value = earlier == null || earlier.isEmpty()
-                    ? new Value(range, range.rank(range.take(next, hasResult)))
+                    ? new Value(range, range.take(next, hasResult))
                     : earlier.remove();
             if (pending.size() == OnlineDraws.MAX_REUSABLE) {
                 settlePending(NO_UNIT);
@@ -317,20 +303,18 @@ final class Numbering implements SandboxListener {
         private void hold(Value value, byte[] unit) {
             byte[] key = value.key();
             editor.put(key, unit);
-            editor = round.spillIfLarge(editor);
             if (index != null) {
-                index.put(IndexEntries.join(LinkIndex.hash(unit), key), SortedStore.NO_VALUE);
-                index = round.spillIfLarge(index);
+                index.add(LinkIndex.entryOf(unit, key));
             }
         }
 
         private void release(Value value) {
             editor.remove(value.key());
-            editor = round.spillIfLarge(editor);
             released.add(value.key());
         }
 
-        private void commit() {
+        /** Completes the update. It can be canceled, so the stage must install its new result only afterward. */
+        void commit() {
             SortedStore changed = editor.build();
             List<Value> unused = new ArrayList<>();
             round.forEach(released.build(), (key, ignored) -> {
@@ -343,7 +327,14 @@ final class Numbering implements SandboxListener {
             byUnit = index == null ? null : index.build();
             units = changed;
             hasResult = true;
-            unused.forEach(value -> value.range.release(value.range.rank(value.rank)));
+            unused.forEach(value -> value.range.release(value.rank));
+            used.clear();
+        }
+
+        @Override
+        public void close() {
+            used.forEach(range -> range.hasGaps |= hasResult);
+            update = null;
         }
     }
 }

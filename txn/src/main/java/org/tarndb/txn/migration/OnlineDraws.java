@@ -74,17 +74,17 @@ final class OnlineDraws {
             return sequence.options().increment() > 0 ? value : ~value;
         }
 
-        /** Returns the first free value, or else a new one. */
+        /** Returns the rank of the first free value, or else of a new one. */
         long take(LongSupplier next, boolean isRepair) {
-            Long rank = free.pollFirst();
-            long value = rank == null ? next.getAsLong() : rank(rank);
+            Long reused = free.pollFirst();
+            long rank = reused == null ? rank(next.getAsLong()) : reused;
             isOutOfOrder |= isRepair && stages > 1;
-            firstRank = stageDraws == 0 ? rank(value) : firstRank;
-            if (stageDraws == 0 || rank(value) > lastRank) {
-                lastRank = rank(value);
+            firstRank = stageDraws == 0 ? rank : firstRank;
+            if (stageDraws == 0 || rank > lastRank) {
+                lastRank = rank;
                 stageDraws++;
             }
-            return value;
+            return rank;
         }
 
         private boolean isOutOfOrder() {
@@ -96,10 +96,10 @@ final class OnlineDraws {
                                     >= stageDraws);
         }
 
-        /** Receives a value that no row holds any more. */
-        void release(long value) {
+        /** Receives the rank of a value that no row holds any more. */
+        void release(long rank) {
             if (isDense && free.size() < MAX_REUSABLE) {
-                free.add(rank(value));
+                free.add(rank);
             } else {
                 hasGaps = true;
             }

@@ -10,14 +10,11 @@ import org.tarndb.storage.catalog.KeyLengths;
 import org.tarndb.storage.catalog.Partitions;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TriggerDef;
-import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.store.SortedStore;
-import org.tarndb.storage.store.StoreEditor;
 import org.tarndb.storage.tree.DiffCursor;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.version.TableVersion;
-import org.tarndb.txn.index.DuplicateKeys;
-import org.tarndb.txn.view.WriteSet;
+import org.tarndb.txn.commit.ChangeApplier;
 
 /**
  * The stage that adds to one partition the rows that an INSERT has routed to it. The {@link DataStage} of the statement
@@ -38,29 +35,28 @@ final class PartitionStage extends Stage {
             this.catalog = catalog;
             this.table = table;
             this.insert = insert;
-            this.routed = Round.empty(table);
+            this.routed = ChangeApplier.emptyTable(table);
         }
 
         private SortedStore current(Round round) {
             TableVersion before = routed;
             TableVersion after = Objects.requireNonNull(insert.result());
             if (after != before) {
-                StoreEditor[] editor = {rows.edit()};
+                ScratchStore editor = new ScratchStore(round, rows);
                 round.forEachChange(before, after, change -> {
                     byte[] old = Round.attach(table, before, change.before());
                     byte[] row = Round.attach(table, after, change.after());
                     if (old != null) {
-                        editor[0].remove(IndexEntries.join(prefix(partitionOf(old)), change.key()));
+                        editor.remove(IndexEntries.join(prefix(partitionOf(old)), change.key()));
                     }
                     if (row != null) {
                         TableDef partition = partitionOf(row);
-                        editor[0].put(
+                        editor.put(
                                 IndexEntries.join(prefix(partition), change.key()),
                                 round.statement().values().convert(table, row, partition, ordinal -> true));
                     }
-                    editor[0] = round.sorts().spillIfLarge(editor[0], LinkIndex.space(round), round::throwIfCancelled);
                 });
-                rows = editor[0].build();
+                rows = editor.build();
                 routed = after;
             }
             return rows;
@@ -75,14 +71,12 @@ final class PartitionStage extends Stage {
     private final Routes routes;
     private SortedStore lastRouted = SortedStore.empty();
     private @Nullable TableVersion lastInput;
-    private @Nullable TableVersion result;
-    private long count;
 
     /** The key in the partition of each routed row, by its key in {@link Routes}. */
     private SortedStore keys = SortedStore.empty();
 
     PartitionStage(Inputs inputs, TableDef table, Routes routes) {
-        super(inputs);
+        super(inputs, table.id());
         this.table = table;
         this.routes = routes;
     }
@@ -109,27 +103,12 @@ final class PartitionStage extends Stage {
     }
 
     @Override
-    public long tableId() {
-        return table.id();
-    }
-
-    @Override
-    public @Nullable TableVersion result() {
-        return result;
-    }
-
-    @Override
-    long writtenRows() {
-        return count;
-    }
-
-    @Override
     void advance(Round round) {
         TableVersion input = inputs.read(round, table.id());
         SortedStore routed = routes.current(round);
         TableVersion old = result == null ? round.fork(table, input) : result;
-        RowChanges rows = new RowChanges(round);
-        StoreEditor newKeys = keys.edit();
+        ScratchStore rows = new ScratchStore(round);
+        ScratchStore newKeys = new ScratchStore(round, keys);
         // A key can pass from one row to another, so all removals come first.
         for (DiffCursor<byte[]> change = changes(round, routed); result != null && change.next(); ) {
             byte[] key = newKeys.remove(change.key());
@@ -139,7 +118,7 @@ final class PartitionStage extends Stage {
         }
         round.forEachChange(lastInput == null ? input : lastInput, input, change -> {
             if (change.before() == null) {
-                requireFree(change.key(), rows, old);
+                rows.requireFree(table, old, change.key());
             }
             rows.copy(table, input, change.key());
         });
@@ -147,21 +126,17 @@ final class PartitionStage extends Stage {
         for (DiffCursor<byte[]> change = changes(round, routed); change.next(); ) {
             byte[] row = change.after();
             if (row != null) {
-                byte[] key = table.hasPrimaryKey()
-                        ? table.keyCodec().keyOf(table.layout(), row)
-                        : KeyCodec.ROW_ID.encode(
-                                round.statement().transaction().context().nextRowId(table.id()));
-                requireFree(key, rows, old);
+                byte[] key = round.newKey(table, row);
+                rows.requireFree(table, old, key);
                 KeyLengths.checkRow(table, row);
                 byte[] stamped = round.statement().transaction().stamp(table, row);
                 rows.put(key, round.statement().values().toStored(table, row, table, key, stamped));
                 newKeys.put(change.key(), key);
-                newKeys = round.sorts().spillIfLarge(newKeys, LinkIndex.space(round), round::throwIfCancelled);
                 added++;
             }
         }
-        count = result == null ? added : count;
-        result = round.apply(table, old, rows.build());
+        writtenRows = result == null ? added : writtenRows;
+        result = round.apply(table, old, rows.build(), true);
         keys = newKeys.build();
         lastInput = input;
         lastRouted = routed;
@@ -169,12 +144,5 @@ final class PartitionStage extends Stage {
 
     private DiffCursor<byte[]> changes(Round round, SortedStore routed) {
         return routed.changesSince(lastRouted, KeyRange.prefix(prefix(table)), round::throwIfCancelled);
-    }
-
-    private void requireFree(byte[] key, RowChanges rows, TableVersion old) {
-        byte[] pending = rows.get(key);
-        if (pending == null ? old.rows().get(key) != null : pending != WriteSet.DELETED) {
-            throw DuplicateKeys.primaryKeyViolation(table, key);
-        }
     }
 }

@@ -7,13 +7,12 @@ import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.ForeignKeyReference;
 import org.tarndb.storage.catalog.ReferentialAction;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.constraint.VersionReferences;
+import org.tarndb.txn.ddl.BlockingRequiredException;
 import org.tarndb.txn.ddl.CatalogChange;
-import org.tarndb.txn.statement.ConstraintModes;
 
 /**
  * The stage that enforces one foreign key after other stages have changed one of its tables. It either checks the key,
@@ -35,42 +34,13 @@ final class ReferenceStage extends Stage {
     /** The referencing table before the cause. */
     private @Nullable TableVersion lastOriginalChildren;
 
-    private @Nullable TableVersion result;
-
-    private long count;
-
     ReferenceStage(Inputs inputs, ForeignKeyReference reference, @Nullable DataStage cause, boolean performsAction) {
-        super(inputs);
+        super(inputs, performsAction ? reference.table().id() : CatalogChange.NO_TABLE);
         this.child = reference.table();
         this.key = reference.key();
         this.references = new VersionReferences(inputs.catalog(), reference);
         this.cause = cause;
         this.performsAction = performsAction;
-    }
-
-    @Override
-    public long tableId() {
-        return performsAction ? child.id() : CatalogChange.NO_TABLE;
-    }
-
-    @Override
-    public @Nullable TableVersion result() {
-        return result;
-    }
-
-    @Override
-    long writtenRows() {
-        return count;
-    }
-
-    /** Returns whether an error of this stage need not be raised before the commit. */
-    boolean isDeferredViolation(TarnException error, ConstraintModes modes) {
-        return cause != null && error.code() == ErrorCode.FOREIGN_KEY_VIOLATION && modes.isDeferred(key);
-    }
-
-    /** Returns whether another stage writes one of the key's tables. */
-    boolean dependsOn(Stage other) {
-        return other.tableId() == child.id() || other.tableId() == key.referencedTableId();
     }
 
     @Override
@@ -97,7 +67,7 @@ final class ReferenceStage extends Stage {
         boolean isFirst = lastChildren == null;
         TableVersion oldChildren = lastChildren != null ? lastChildren : before(child.id(), children);
         TableVersion oldParents = lastParents != null ? lastParents : before(key.referencedTableId(), parents);
-        RowChanges rows = new RowChanges(round);
+        ScratchStore rows = new ScratchStore(round);
         if (isFirst && cause == null) {
             round.scan(children, (rowKey, row) -> enforce(round, children, parents, rowKey, row, false, rows));
         } else {
@@ -147,8 +117,8 @@ final class ReferenceStage extends Stage {
         }
         if (performsAction) {
             SortedStore changed = rows.build();
-            count = isFirst ? changed.size() : count;
-            result = round.apply(child, result == null ? round.fork(child, children) : result, changed);
+            writtenRows = isFirst ? changed.size() : writtenRows;
+            result = round.apply(child, result == null ? round.fork(child, children) : result, changed, true);
         }
         lastChildren = children;
         lastParents = parents;
@@ -162,7 +132,7 @@ final class ReferenceStage extends Stage {
     }
 
     private void enforceKey(
-            Round round, TableVersion children, TableVersion parents, byte @Nullable [] referenced, RowChanges rows) {
+            Round round, TableVersion children, TableVersion parents, byte @Nullable [] referenced, ScratchStore rows) {
         if (referenced != null) {
             references.forEachReferencing(children, referenced, (rowKey, row) -> {
                 round.countRow();
@@ -181,7 +151,7 @@ final class ReferenceStage extends Stage {
             byte[] rowKey,
             byte[] row,
             boolean removed,
-            RowChanges rows) {
+            ScratchStore rows) {
         byte[] referenced = references.referencedBy(children, row);
         if (referenced == null || references.exists(parents, referenced)) {
             return;
@@ -194,7 +164,14 @@ final class ReferenceStage extends Stage {
             }
         }
         if (!performsAction) {
-            throw references.violation(referenced, rowKey, removed || existed);
+            TarnException violation = references.violation(referenced, rowKey, removed || existed);
+            if (cause != null
+                    && round.statement().transaction().constraintModes().isDeferred(key)) {
+                // A later statement may restore the reference.
+                throw new BlockingRequiredException(
+                        "It violates a deferred constraint: " + violation.primaryMessage() + ".");
+            }
+            throw violation;
         }
         byte[] changed = key.onDelete() == ReferentialAction.CASCADE
                 ? null

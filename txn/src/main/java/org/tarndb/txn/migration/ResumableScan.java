@@ -19,7 +19,6 @@ import org.tarndb.txn.job.SavedProgress.Position;
 import org.tarndb.txn.job.StatementJob;
 import org.tarndb.txn.statement.ScanGate;
 import org.tarndb.txn.statement.TransactionState;
-import org.tarndb.txn.view.WriteSet;
 
 /**
  * The first run of a job's statement that {@linkplain DataStatement#isOneScan is one scan}. It continues the job's
@@ -69,7 +68,7 @@ final class ResumableScan implements ScanGate {
             rows = saved.rows();
             // Undoing the later writes is cheaper than building the indexes of the shadow table.
             SortedStore undo = difference(round, current, shadows.input(), KeyRange.all(), true);
-            input = round.apply(table, round.fork(table, current), WriteSet.EMPTY.with(table.id(), undo), false);
+            input = round.apply(table, round.fork(table, current), undo, false);
         }
         return input;
     }
@@ -93,7 +92,7 @@ final class ResumableScan implements ScanGate {
     private SortedStore difference(
             Round round, TableVersion from, TableDef shadow, KeyRange range, boolean withDeletions) {
         TableVersion to = dataOf(round.version(), shadow);
-        RowChanges changes = new RowChanges(round);
+        ScratchStore changes = new ScratchStore(round);
         DiffCursor<byte[]> change = to.rows().changesSince(from.rows(), range, round::throwIfCancelled);
         while (change.next()) {
             // Compactions trim each table at another time.
@@ -116,7 +115,7 @@ final class ResumableScan implements ScanGate {
 
     @Override
     public Cursor<byte[]> sortKeys(Consumer<Consumer<byte[]>> source) {
-        RowChanges keys = new RowChanges(Objects.requireNonNull(running));
+        ScratchStore keys = new ScratchStore(Objects.requireNonNull(running));
         source.accept(keys::add);
         return keys.build().uncachedCursor(new KeyRange(cursor, false, null, true));
     }

@@ -6,12 +6,11 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.codec.LargeValue;
 import org.tarndb.storage.store.SortedStore;
-import org.tarndb.storage.store.StoreEditor;
 import org.tarndb.storage.store.StoreSpace;
 import org.tarndb.storage.tree.DiffCursor;
 import org.tarndb.storage.tree.KeyRange;
@@ -92,9 +91,16 @@ final class Round {
         return statement.transaction().sorts();
     }
 
-    /** Spills an auxiliary store if it is large, and returns the editor to continue with. */
-    StoreEditor spillIfLarge(StoreEditor editor) {
-        return sorts().spillIfLarge(editor, LinkIndex.space(this), this::throwIfCancelled);
+    /** Returns the space for the maps that stages keep between rounds. */
+    StoreSpace space() {
+        return sorts().stores().hasDirectory() ? sorts().stores().diskSpace(null) : StoreSpace.HEAP;
+    }
+
+    /** Returns the primary key of a new row, or else a new row ID. */
+    byte[] newKey(TableDef table, byte[] row) {
+        return table.hasPrimaryKey()
+                ? table.keyCodec().keyOf(table.layout(), row)
+                : KeyCodec.ROW_ID.encode(statement.transaction().context().nextRowId(table.id()));
     }
 
     /** Returns a table as the stages so far have left it, or null if none of them writes it. */
@@ -238,15 +244,6 @@ final class Round {
                 : value;
     }
 
-    /** Returns a table without rows. */
-    static TableVersion empty(TableDef table) {
-        TableVersion data = TableVersion.empty();
-        for (IndexDef index : table.storedIndexes()) {
-            data = data.withIndex(IndexVersion.empty(index.id()));
-        }
-        return data;
-    }
-
     /**
      * Returns a private copy of a table that has exactly the indexes of a definition. Builds the missing ones.
      *
@@ -292,18 +289,17 @@ final class Round {
         return new IndexVersion(index.index().id(), entries, BuildCursor.END);
     }
 
-    /** Applies changes to a private table, and checks its unique indexes. */
-    TableVersion apply(TableDef table, TableVersion data, SortedStore changes) {
-        return apply(table, data, WriteSet.EMPTY.with(table.id(), changes), true);
+    /** Applies row changes to a private table. */
+    TableVersion apply(TableDef table, TableVersion data, SortedStore changes, boolean checksUniqueness) {
+        return apply(table, data, changesOf(table, changes), checksUniqueness);
     }
 
-    TableVersion apply(TableDef table, TableVersion data, WriteSet changes, boolean checksUniqueness) {
-        return apply(table, data, Changes.ofRows(changes), checksUniqueness);
+    static Changes changesOf(TableDef table, SortedStore rows) {
+        return Changes.ofRows(WriteSet.EMPTY.with(table.id(), rows));
     }
 
     TableVersion apply(TableDef table, TableVersion data, Changes changes, boolean checksUniqueness) {
-        TableVersion after =
-                ChangeApplier.applyRows(table, data, changes, checksUniqueness, sorts(), this::throwIfCancelled);
+        TableVersion after = applyOnHeap(table, data, changes, checksUniqueness);
         if (after != data) {
             spill(sorts().stores().space(table), after.rows(), data.rows());
             for (IndexEntries index : table.entries()) {
@@ -324,9 +320,8 @@ final class Round {
     }
 
     /** Applies a few changes without a spill, which would also write the memtable that the table shares with others. */
-    TableVersion applyOnHeap(TableDef table, TableVersion data, WriteSet changes, boolean checksUniqueness) {
-        return ChangeApplier.applyRows(
-                table, data, Changes.ofRows(changes), checksUniqueness, sorts(), this::throwIfCancelled);
+    TableVersion applyOnHeap(TableDef table, TableVersion data, Changes changes, boolean checksUniqueness) {
+        return ChangeApplier.applyRows(table, data, changes, checksUniqueness, sorts(), this::throwIfCancelled);
     }
 
     private void spill(StoreSpace space, SortedStore store, SortedStore earlier) {

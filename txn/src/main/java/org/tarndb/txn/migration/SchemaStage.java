@@ -13,16 +13,12 @@ import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.RowConversion;
 import org.tarndb.storage.catalog.RowConversion.Step;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.store.SortedStore;
-import org.tarndb.storage.store.StoreEditor;
 import org.tarndb.storage.version.TableVersion;
-import org.tarndb.txn.index.DuplicateKeys;
 import org.tarndb.txn.statement.RowCheck;
 import org.tarndb.txn.statement.RowEvaluator;
 import org.tarndb.txn.statement.WorkRecorder;
-import org.tarndb.txn.view.WriteSet;
 
 /**
  * The stage of DDL that converts, checks or indexes the rows of one table. A repair does the same for each changed row.
@@ -45,7 +41,6 @@ final class SchemaStage extends Stage {
     private final Inputs altered;
 
     private @Nullable TableVersion lastInput;
-    private @Nullable TableVersion result;
     /** The new key of each row by its old key, if the primary key changes. */
     private SortedStore newKeys = SortedStore.empty();
 
@@ -54,7 +49,7 @@ final class SchemaStage extends Stage {
      * @param altered the tables after the DDL
      */
     SchemaStage(Inputs inputs, Inputs altered, long tableId, WorkRecorder recorder, Migration migration) {
-        super(inputs);
+        super(inputs, tableId);
         this.altered = altered;
         this.before = inputs.table(tableId);
         this.after = altered.table(tableId);
@@ -128,21 +123,6 @@ final class SchemaStage extends Stage {
     }
 
     @Override
-    public long tableId() {
-        return after.id();
-    }
-
-    @Override
-    public @Nullable TableVersion result() {
-        return result;
-    }
-
-    @Override
-    long writtenRows() {
-        return changesRows && result != null ? result.rows().size() : 0;
-    }
-
-    @Override
     void advance(Round round) {
         TableVersion input = inputs.read(round, after.id());
         if (lastInput == null || lastInput.rows() != input.rows()) {
@@ -157,11 +137,11 @@ final class SchemaStage extends Stage {
 
     /** @param again the keys of the rows to convert although they are unchanged */
     private void run(Round round, TableVersion input, SortedStore again) {
-        altered.evaluate(
-                round,
-                settings,
-                numbering,
-                () -> numbering.update(round, values -> new Pass(round, input, values).run(again)));
+        altered.evaluate(round, settings, numbering, () -> {
+            try (Numbering.Update values = numbering.startUpdate(round)) {
+                new Pass(round, input, values).run(again);
+            }
+        });
     }
 
     private final class Pass {
@@ -170,59 +150,63 @@ final class SchemaStage extends Stage {
         private final Numbering.Update values;
         private final RowEvaluator evaluator;
         private final RowCheck check;
-        private final RowChanges rows;
-        private StoreEditor keys = newKeys.edit();
+        private final ScratchStore rows;
+        private final ScratchStore keys;
 
         Pass(Round round, TableVersion input, Numbering.Update values) {
             this.values = values;
             this.round = round;
             this.input = input;
             this.evaluator = round.statement().transaction().evaluator();
-            this.rows = new RowChanges(round);
+            this.rows = new ScratchStore(round);
+            this.keys = new ScratchStore(round, newKeys);
             TableDef checked = after.retainChecks(needsCheck);
             this.check = checked.rowChecks().isEmpty() ? RowCheck.NONE : evaluator.checkOf(checked);
         }
 
         void run(SortedStore again) {
-            TableVersion old = result;
-            if (old == null || lastInput == null) {
-                if (changesRows || checksRows()) {
-                    values.run(
-                            null,
-                            (key, row) -> key,
-                            () -> round.scan(input, (key, row) -> add(key, row, changesRows, SortedStore.empty())));
-                }
-                old = changesRows ? withoutIndexes() : input;
-                old = round.fork(after, old);
-            } else {
-                SortedStore oldRows = old.rows();
-                TableVersion previous = lastInput;
-                Consumer<Consumer<byte[]>> changed = action -> {
-                    round.forEachChange(previous, input, change -> action.accept(change.key()));
-                    round.forEach(again, (key, ignored) -> action.accept(key));
-                };
-                if (isRekeyed) { // A key can pass from one row to another.
-                    changed.accept(this::remove);
-                }
-                changed.accept(key -> values.run(Set.of(key), (unit, row) -> unit, () -> repair(key, oldRows)));
-                old = round.apply(after, old, rows.build());
-            }
-            result = old;
+            TableVersion changed = result == null ? convertAll() : repair(result, again);
+            values.commit();
+            result = changed;
+            writtenRows = changesRows ? changed.rows().size() : 0;
             newKeys = keys.build();
+            lastInput = input;
         }
 
-        private void repair(byte[] key, SortedStore oldRows) {
+        private TableVersion convertAll() {
+            if (changesRows || checksRows()) {
+                values.run(
+                        null,
+                        (key, row) -> key,
+                        () -> round.scan(input, (key, row) -> add(key, row, changesRows, TableVersion.empty())));
+            }
+            // Sorting builds the indexes faster than inserting would.
+            return round.fork(
+                    after,
+                    changesRows
+                            ? round.apply(after.rowsOnly(after.id()), TableVersion.empty(), rows.build(), true)
+                            : input);
+        }
+
+        private TableVersion repair(TableVersion old, SortedStore again) {
+            Consumer<Consumer<byte[]>> changed = action -> {
+                round.forEachChange(Objects.requireNonNull(lastInput), input, change -> action.accept(change.key()));
+                round.forEach(again, (key, ignored) -> action.accept(key));
+            };
+            if (isRekeyed) { // A key can pass from one row to another.
+                changed.accept(this::remove);
+            }
+            changed.accept(key -> values.run(Set.of(key), (unit, row) -> unit, () -> repairRow(key, old)));
+            return round.apply(after, old, rows.build(), true);
+        }
+
+        private void repairRow(byte[] key, TableVersion old) {
             byte[] row = input.rows().get(key);
             if (row != null) {
-                add(key, row, true, oldRows);
+                add(key, row, true, old);
             } else if (!isRekeyed) {
                 rows.put(key, null);
             }
-        }
-
-        /** Returns the converted rows. Sorting then builds the indexes faster than inserting would. */
-        private TableVersion withoutIndexes() {
-            return round.apply(after.rowsOnly(after.id()), TableVersion.empty(), rows.build());
         }
 
         private void remove(byte[] oldKey) {
@@ -232,22 +216,15 @@ final class SchemaStage extends Stage {
             }
         }
 
-        private void add(byte[] oldKey, byte[] stored, boolean writes, SortedStore oldRows) {
+        private void add(byte[] oldKey, byte[] stored, boolean writes, TableVersion old) {
             numbering.beforeRow(oldKey);
             byte[] row = convert(oldKey, Objects.requireNonNull(Round.attach(before, input, stored)));
             byte[] key = oldKey;
             if (isRekeyed) {
-                key = after.hasPrimaryKey()
-                        ? after.keyCodec().keyOf(after.layout(), row)
-                        : KeyCodec.ROW_ID.encode(
-                                round.statement().transaction().context().nextRowId(after.id()));
-                byte[] pending = rows.get(key);
-                if (pending == null ? oldRows.get(key) != null : pending != WriteSet.DELETED) {
-                    throw DuplicateKeys.primaryKeyViolation(after, key);
-                }
+                key = round.newKey(after, row);
+                rows.requireFree(after, old, key);
                 KeyLengths.check(after, key.length);
                 keys.put(oldKey, key);
-                keys = round.spillIfLarge(keys);
             }
             check(key, row);
             numbering.afterRow(oldKey, row);

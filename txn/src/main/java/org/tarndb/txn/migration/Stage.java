@@ -20,9 +20,28 @@ abstract sealed class Stage implements DeferredStage
     record SavedResult(long shadowId, @Nullable TableVersion rows) {}
 
     final Inputs inputs;
+    private final long tableId;
 
-    Stage(Inputs inputs) {
+    /** The written table after the stage. Null before the first round, and if the stage only checks rows. */
+    @Nullable
+    TableVersion result;
+
+    /** The number of rows that the stage wrote when it last computed its whole result. */
+    long writtenRows;
+
+    Stage(Inputs inputs, long tableId) {
         this.inputs = inputs;
+        this.tableId = tableId;
+    }
+
+    @Override
+    public long tableId() {
+        return tableId;
+    }
+
+    @Override
+    public @Nullable TableVersion result() {
+        return result;
     }
 
     /** Computes the result, or repairs the rows that the changes since the previous round may affect. */
@@ -57,7 +76,4 @@ abstract sealed class Stage implements DeferredStage
     SavedResult savedResult() {
         return null;
     }
-
-    /** Returns the number of rows that the first round has written. */
-    abstract long writtenRows();
 }

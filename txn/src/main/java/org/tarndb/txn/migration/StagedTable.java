@@ -1,11 +1,11 @@
 package org.tarndb.txn.migration;
 
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexDef;
@@ -21,7 +21,6 @@ import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.lock.LockKey;
-import org.tarndb.txn.shared.DatabaseContext;
 import org.tarndb.txn.shared.KeyMoves;
 import org.tarndb.txn.statement.RunningStatement;
 import org.tarndb.txn.statement.TransactionState;
@@ -42,17 +41,16 @@ final class StagedTable {
     /** The share of the memtable that each of those rows needs, which lowers the limit if the memtable is small. */
     private static final int DIRECT_ROW_BYTES = 128;
 
-    private final DatabaseContext context;
+    /** The number of rows that take about as long to copy as one large value. */
+    private static final int ROWS_PER_LARGE_VALUE = 32;
+
     private final TableDef table;
-    /** The stage that produces the result. */
-    private final Stage last;
-    /** The first stage of the table, or null if the result shares no row with that stage's input. */
+    /** The stages that write the table, in order. */
+    private final List<Stage> stages;
+    /** The first of them, or null if the result shares no row with the committed table. */
     private final @Nullable Stage first;
-
-    private final boolean mayClone;
-
-    /** Whether a stage runs a data statement. The catalog changes describe the others. */
-    private final boolean hasDataStages;
+    /** Receives the ID of each shadow table before its creation, which may fail. */
+    private final LongConsumer onShadow;
 
     private TableVersion base = TableVersion.empty();
     private @Nullable TableVersion synced;
@@ -62,37 +60,30 @@ final class StagedTable {
     private TableVersion indexedBase = TableVersion.empty();
 
     private @Nullable TableDef shadow;
-    private final List<Long> shadowIds = new ArrayList<>();
 
-    /** @param mayClone whether the result shares most of its rows or large values with the committed table */
-    StagedTable(
-            DatabaseContext context,
-            TableDef table,
-            Stage last,
-            @Nullable Stage first,
-            boolean mayClone,
-            boolean hasDataStages) {
-        this.hasDataStages = hasDataStages;
-        this.context = context;
+    StagedTable(Round round, TableDef table, List<Stage> stages, LongConsumer onShadow) {
+        boolean sharesRows = round.version().table(table.id()) != null
+                && !table.name().isTemporary()
+                && stages.stream().noneMatch(Stage::replacesRows);
         this.table = table;
-        this.last = last;
-        this.first = first;
-        this.mayClone = mayClone;
+        this.stages = stages;
+        this.first = sharesRows ? stages.get(0) : null;
+        this.onShadow = onShadow;
     }
 
-    /** Returns whether this object serves a result and a definition. */
-    boolean isFor(Stage stage, TableDef definition) {
-        return last == stage && table.hasSameDefinition(definition);
+    /** Returns whether this object serves the result of some stages and a definition. */
+    boolean isFor(List<Stage> current, TableDef definition) {
+        return stages.equals(current) && table.hasSameDefinition(definition);
     }
 
     /** Follows the result of a round. */
     void sync(Round round) {
-        TableVersion result = Objects.requireNonNull(last.result());
+        TableVersion result = Objects.requireNonNull(stages.get(stages.size() - 1).result);
         RunningStatement statement = round.statement();
         ShadowWriter writer = new ShadowWriter(statement.transaction(), statement.cancellation(), round::countRow);
         if (shadow == null && !(trackKeys(round, result) && tryIndexBase(round, result))) {
             bytesByKey.clear();
-            createShadow(writer);
+            createShadow(round, writer);
         }
         if (shadow != null) {
             TableDef into = shadow;
@@ -133,7 +124,7 @@ final class StagedTable {
         }
         try {
             round.runUncounted(() -> {
-                RowChanges undo = new RowChanges(round);
+                ScratchStore undo = new ScratchStore(round);
                 for (byte[] key : bytesByKey.keySet()) {
                     undo.put(
                             key,
@@ -143,8 +134,7 @@ final class StagedTable {
                                     base.rows().get(key),
                                     result.rows().get(key)));
                 }
-                indexedBase = round.apply(
-                        table, round.fork(table, result), WriteSet.EMPTY.with(table.id(), undo.build()), false);
+                indexedBase = round.apply(table, round.fork(table, result), undo.build(), false);
             });
             return true;
         } catch (TarnException e) {
@@ -156,6 +146,7 @@ final class StagedTable {
     }
 
     private boolean track(Round round, TableVersion from, TableVersion to, TableVersion current, TableVersion result) {
+        long maxRows = Math.min(MAX_DIRECT_ROWS, round.sorts().stores().memtableBytes() / DIRECT_ROW_BYTES);
         DiffCursor<byte[]> change = to.rows().changesSince(from.rows(), KeyRange.all(), round::throwIfCancelled);
         while (change.next()) {
             round.countRow();
@@ -165,7 +156,7 @@ final class StagedTable {
             if (Arrays.equals(replaced, row)) {
                 bytesByKey.remove(key);
             } else if (bytesByKey.put(key, Round.bytesToWrite(table, row, replaced)) == null
-                    && bytesByKey.size() > Math.min(MAX_DIRECT_ROWS, context.stores.memtableBytes() / DIRECT_ROW_BYTES)
+                    && bytesByKey.size() > maxRows
                     && !table.name().isTemporary()) {
                 return false;
             }
@@ -173,16 +164,34 @@ final class StagedTable {
         return true;
     }
 
-    private void createShadow(ShadowWriter writer) {
-        TableDef created = table.rowsOnly(context.nextObjectId());
-        shadowIds.add(created.id());
+    private void createShadow(Round round, ShadowWriter writer) {
+        TableDef created =
+                table.rowsOnly(round.statement().transaction().context().nextObjectId());
+        onShadow.accept(created.id());
         synced = null;
         Stage.SavedResult saved = first == null ? null : first.savedResult();
-        long sourceId = saved != null ? saved.shadowId() : mayClone ? table.id() : CatalogChange.NO_TABLE;
+        long sourceId = saved != null ? saved.shadowId() : mayClone(round) ? table.id() : CatalogChange.NO_TABLE;
         DatabaseVersion version = writer.commit(Changes.ofCatalog(new CatalogChange.CreateShadow(created, sourceId)));
         TableVersion same = saved == null ? null : saved.rows();
         synced = same != null ? same : Objects.requireNonNull(version.table(created.id()));
         shadow = created;
+    }
+
+    /** Returns whether the result shares most of its rows or large values with the committed table. */
+    private boolean mayClone(Round round) {
+        if (first == null
+                || !round.statement()
+                        .transaction()
+                        .deferred()
+                        .rewritesOf(table.id())
+                        .isEmpty()) {
+            return false;
+        }
+        TableVersion committed = Objects.requireNonNull(round.version().table(table.id()));
+        long rows = committed.rows().size();
+        return stages.stream().mapToLong(stage -> stage.writtenRows).sum() < rows / 2
+                || committed.largeValues().stores().stream()
+                        .anyMatch(values -> values.size() > rows / ROWS_PER_LARGE_VALUE);
     }
 
     /** Adds the result to the transaction's changes. The table must be locked, and the result current. */
@@ -192,7 +201,7 @@ final class StagedTable {
         TableVersion result = round.fork(table, Objects.requireNonNull(synced));
         transaction.views().beforeRowChange();
         transaction.keyMoves().add(Map.of(LockKey.table(table.id()), KeyMoves.DELETED));
-        if (hasDataStages) {
+        if (!stages.stream().allMatch(SchemaStage.class::isInstance)) { // The catalog changes describe those.
             statement.writes().recordStages(table);
         }
         Changes changes = transaction.changes();
@@ -232,10 +241,5 @@ final class StagedTable {
             }
         }
         return changed;
-    }
-
-    /** Gives up the shadow tables, including those whose creation or filling has failed. */
-    void close() {
-        shadowIds.forEach(context.abandonedObjects::addShadow);
     }
 }

@@ -55,19 +55,15 @@ public final class Stages {
     /** The share of the memory limit that each stage needs, so that a small heap allows fewer stages. */
     private static final long STAGE_BYTES = 64 << 10;
 
-    /** The number of stages that any memory limit allows. */
-    private static final int MIN_STAGE_LIMIT = 32;
-
-    /** The number of rows that take about as long to copy as one large value. */
-    private static final int ROWS_PER_LARGE_VALUE = 32;
-
     /** A round that some stages have completed. */
     private record Completed(Round round, List<DeferredStage> stages) {}
 
     private final Migration migration;
     private final TransactionState transaction;
     private final Map<Long, StagedTable> tables = new HashMap<>();
-    private final List<StagedTable> obsolete = new ArrayList<>();
+    /** All shadow tables. They stay until the transaction ends, because any cut-over may have adopted them. */
+    private final List<Long> shadowIds = new ArrayList<>();
+
     private boolean mustNotBlock;
     private WriteDelayControl delay;
     /** The statement of the stage that a round is repairing, or of the one whose repair has failed. */
@@ -117,12 +113,8 @@ public final class Stages {
         return transaction.deferred().stages().stream().map(Stage.class::cast).toList();
     }
 
-    /**
-     * Brings the existing stages up to a version.
-     *
-     * @param mayGrow whether another stage is about to follow
-     */
-    private Round round(RunningStatement statement, DatabaseVersion version, boolean mayGrow) {
+    /** Brings the existing stages up to a version. */
+    private Round round(RunningStatement statement, DatabaseVersion version) {
         roundStartNanos = nanoTime();
         Round round = new Round(migration, statement, version);
         Completed last = reusable;
@@ -133,12 +125,11 @@ public final class Stages {
             round.reuse(last.round);
             return round;
         }
-        List<Stage> stages = stages();
-        for (int i = 0; i < stages.size(); i++) {
-            repairedSql = stages.get(i).inputs.sql;
+        for (Stage stage : stages()) {
+            repairedSql = stage.inputs.sql;
             isRepairing = true;
             try {
-                round.run(stages.get(i));
+                round.run(stage);
             } catch (BlockingRequiredException e) {
                 throw Migration.mustBlock(e.reason());
             } catch (TarnException e) {
@@ -146,13 +137,6 @@ public final class Stages {
                     // These codes restart the current statement, which would meet the same stage again.
                     throw new TarnException(ErrorCode.BACKFILL_OUTDATED, e.primaryMessage(), e)
                             .withHint("Retry the transaction.");
-                }
-                if (stages.get(i) instanceof ReferenceStage check
-                        && check.isDeferredViolation(e, transaction.constraintModes())
-                        && (mayGrow || stages.stream().skip(i + 1L).anyMatch(check::dependsOn))) {
-                    // A later statement may restore the reference.
-                    throw Migration.mustBlock("A concurrent write has made it violate a deferred constraint: "
-                            + e.primaryMessage() + ".");
                 }
                 throw e.asDeferred();
             } finally {
@@ -182,21 +166,21 @@ public final class Stages {
     }
 
     /** Runs a round whose delay ends with it, because slower writers would not shorten the work that follows. */
-    private Round singleRound(RunningStatement statement, DatabaseVersion version, boolean mayGrow) {
+    private Round singleRound(RunningStatement statement, DatabaseVersion version) {
         delay.resume(transaction.deferred().locks().keySet());
         try {
-            return paced(() -> round(statement, version, mayGrow), Round::hasManyChanges);
+            return paced(() -> round(statement, version), Round::hasManyChanges);
         } finally {
             delay.suspend();
         }
     }
 
     /**
-     * Runs the round to which a statement adds its stages. The first also takes over the foreign keys that the jobs do
-     * not enforce, which the cut-over would otherwise check against the committed rows.
+     * Runs a round, followed by the stages of a statement. The first statement also takes over the foreign keys that
+     * the jobs do not enforce, which the cut-over would otherwise check against the committed rows.
      */
-    private Round roundBefore(RunningStatement statement, DatabaseVersion version, Inputs inputs) {
-        Round round = singleRound(statement, version, true);
+    private void addAll(RunningStatement statement, DatabaseVersion version, Inputs inputs, List<Stage> added) {
+        Round round = singleRound(statement, version);
         for (TableDef committed : transaction.deferred().stages().isEmpty()
                 ? round.version().catalog().tablesWithJobs()
                 : List.<TableDef>of()) {
@@ -210,18 +194,26 @@ public final class Stages {
                 }
             }
         }
-        return round;
+        try {
+            added.forEach(stage -> add(round, stage));
+        } catch (BlockingRequiredException e) {
+            // Only a replay can take back the values that have been drawn from a new sequence.
+            if (numberings(added).filter(Numbering::abandon).count() > 0) {
+                migration.draws().requireDense();
+            }
+            throw e;
+        }
+        hideOwnRows(round);
+    }
+
+    private static Stream<Numbering> numberings(List<Stage> stages) {
+        return stages.stream().map(Stage::numbering).filter(Objects::nonNull);
     }
 
     /** Runs a new stage at the end of a round. */
     private void add(Round round, Stage stage) {
         TableVersion input = stage.tableId() == CatalogChange.NO_TABLE ? null : round.result(stage.tableId());
-        try {
-            round.run(stage);
-        } catch (BlockingRequiredException e) {
-            abandon(stage);
-            throw e;
-        }
+        round.run(stage);
         TableVersion result = stage.result();
         if (input != null
                 && result != null
@@ -255,14 +247,6 @@ public final class Stages {
                     writes.record(new Operation(Operation.Kind.DELETE_TRANSIENT, table.id(), row, null, List.of()));
                 }
             }));
-        }
-    }
-
-    /** Gives up the values of a stage whose statement must block. Only a replay can take back those of a new sequence. */
-    private void abandon(Stage stage) {
-        Numbering numbering = stage.numbering();
-        if (numbering != null && numbering.abandon()) {
-            migration.draws().requireDense();
         }
     }
 
@@ -326,39 +310,24 @@ public final class Stages {
         Set<Long> watchedIds = Stream.concat(actions.stream(), checks.stream())
                 .flatMap(key -> Stream.of(key.table().id(), key.key().referencedTableId()))
                 .collect(Collectors.toSet());
-        Round round = roundBefore(statement, statement.tip(), inputs);
         StatementJob job = migration.job();
         ResumableScan scan =
                 job != null && data.isOneScan() ? new ResumableScan(job, transaction, inputs.table(target.id())) : null;
         DataStage stage = new DataStage(inputs, data, migration, watchedIds, scan);
-        add(round, stage);
-
+        List<Stage> added = new ArrayList<>(List.of(stage));
         if (target.isPartitioned()) {
             PartitionStage.Routes routes = new PartitionStage.Routes(inputs.catalog(), levels.get(0), stage);
-            leaves.forEach(leaf -> add(round, new PartitionStage(inputs, leaf, routes)));
+            leaves.forEach(leaf -> added.add(new PartitionStage(inputs, leaf, routes)));
         }
-        actions.forEach(key -> add(round, new ReferenceStage(inputs, key, stage, true)));
-        for (ForeignKeyReference key : checks) {
-            ReferenceStage check = new ReferenceStage(inputs, key, stage, false);
-            try {
-                add(round, check);
-            } catch (TarnException e) {
-                if (check.isDeferredViolation(e, transaction.constraintModes())) {
-                    abandon(stage);
-                    recorder.requireBlocking("The statement violates the deferred foreign key \""
-                            + key.key().name() + "\".");
-                }
-                throw e;
-            }
-        }
-        hideOwnRows(round);
-        return stage.writtenRows();
+        actions.forEach(key -> added.add(new ReferenceStage(inputs, key, stage, true)));
+        checks.forEach(key -> added.add(new ReferenceStage(inputs, key, stage, false)));
+        addAll(statement, statement.tip(), inputs, added);
+        return stage.writtenRows;
     }
 
     /** Returns why a migration cannot have a number of stages, or null. */
     public static @Nullable String limitReason(MemoryAccount memory, int count) {
-        long fitting = memory.limitBytes() / STAGE_BYTES;
-        long limit = Math.max(MIN_STAGE_LIMIT, Math.min(MAX_STAGES, fitting));
+        long limit = Math.min(MAX_STAGES, memory.limitBytes() / STAGE_BYTES);
         return count <= limit
                 ? null
                 : "The migration has reached its limit of " + limit + " stages"
@@ -442,10 +411,7 @@ public final class Stages {
             if (kind != Kind.DELETE
                     && key.columns().stream().anyMatch(assigned::test)
                     && !table.disabledKeyIds().contains(key.id())) {
-                lockSource(
-                        statement,
-                        recorder,
-                        Objects.requireNonNull(statement.catalog().table(key.referencedTableId())));
+                lockSource(statement, recorder, statement.catalog().requireTable(key.referencedTableId()));
                 requireUnpartitioned(statement, recorder, key);
                 checks.add(new ForeignKeyReference(table, key));
             }
@@ -568,7 +534,6 @@ public final class Stages {
         Inputs inputs = new Inputs(before.changes(), oldCatalog, sql);
         Inputs altered = new Inputs(transaction.changes(), catalog, sql);
         List<Stage> added = new ArrayList<>();
-        List<ForeignKeyReference> keys = new ArrayList<>();
         for (long id : List.copyOf(recorder.locks().keySet())) {
             TableDef table = catalog.table(id);
             TableDef old = oldCatalog.table(id);
@@ -586,29 +551,21 @@ public final class Stages {
                 }
             }
         }
-        for (TableDef table : recorder.locks().keySet().stream()
-                .map(catalog::table)
-                .filter(Objects::nonNull)
-                .toList()) {
-            table.foreignKeys().stream()
-                    .filter(recorder::validates)
-                    .forEach(key -> keys.add(new ForeignKeyReference(table, key)));
-        }
-        for (ForeignKeyReference key : keys) {
-            requireUnpartitioned(statement, recorder, key.key());
-            lockSource(statement, recorder, key.table());
-            lockSource(
-                    statement,
-                    recorder,
-                    Objects.requireNonNull(catalog.table(key.key().referencedTableId())));
-            added.add(new ReferenceStage(altered, key, null, false));
+        for (long id : List.copyOf(recorder.locks().keySet())) {
+            TableDef table = catalog.table(id);
+            for (ForeignKeyDef key : table == null ? List.<ForeignKeyDef>of() : table.foreignKeys()) {
+                if (table != null && recorder.validates(key)) {
+                    requireUnpartitioned(statement, recorder, key);
+                    lockSource(statement, recorder, table);
+                    lockSource(statement, recorder, catalog.requireTable(key.referencedTableId()));
+                    added.add(new ReferenceStage(altered, new ForeignKeyReference(table, key), null, false));
+                }
+            }
         }
         if (!added.isEmpty() && !recorder.explains()) {
             // The rows that are newer than the value of a default must be left to a repair.
             DatabaseVersion version = recorder.timedDefaults().isEmpty() ? statement.tip() : recorder.startVersion;
-            Round round = roundBefore(statement, version, inputs);
-            added.forEach(stage -> add(round, stage));
-            hideOwnRows(round);
+            addAll(statement, version, inputs, added);
         }
     }
 
@@ -624,11 +581,11 @@ public final class Stages {
     }
 
     private void repeatRounds(RunningStatement statement) {
-        Round round = store(singleRound(statement, statement.tip(), false), true);
+        Round round = store(singleRound(statement, statement.tip()), true);
         delay.resume(transaction.deferred().locks().keySet());
         for (int stalled = 0; stalled < MAX_STALLED_ROUNDS && !round.isSmall(); ) {
             long previousRows = round.rows();
-            round = paced(() -> store(round(statement, statement.tip(), false), false), next -> !next.isSmall());
+            round = paced(() -> store(round(statement, statement.tip()), false), next -> !next.isSmall());
             stalled += round.rows() < previousRows - previousRows / 4 ? 0 : 1;
         }
         if (round.recomputes() && mustNotBlock) {
@@ -654,11 +611,8 @@ public final class Stages {
             TableDef table = round.statement().catalog().table(id);
             if (table != null) {
                 StagedTable staged = tables.get(id);
-                if (staged == null || !staged.isFor(stages.get(stages.size() - 1), table)) {
-                    if (staged != null) {
-                        obsolete.add(staged); // An earlier cut-over may have adopted it.
-                    }
-                    staged = newStagedTable(round, table, stages);
+                if (staged == null || !staged.isFor(stages, table)) {
+                    staged = new StagedTable(round, table, stages, shadowIds::add);
                     tables.put(id, staged);
                 }
                 staged.sync(round);
@@ -668,43 +622,18 @@ public final class Stages {
         return synced;
     }
 
-    private StagedTable newStagedTable(Round round, TableDef table, List<Stage> stages) {
-        TableVersion committed = round.version().table(table.id());
-        boolean sharesRows = committed != null
-                && !table.name().isTemporary()
-                && stages.stream().noneMatch(Stage::replacesRows);
-        boolean mayClone = committed != null
-                && sharesRows
-                && transaction.deferred().rewritesOf(table.id()).isEmpty()
-                && (stages.stream().mapToLong(Stage::writtenRows).sum()
-                                < committed.rows().size() / 2
-                        || committed.largeValues().stores().stream()
-                                .anyMatch(values ->
-                                        values.size() > committed.rows().size() / ROWS_PER_LARGE_VALUE));
-        return new StagedTable(
-                transaction.context(),
-                table,
-                stages.get(stages.size() - 1),
-                sharesRows ? stages.get(0) : null,
-                mayClone,
-                !stages.stream().allMatch(SchemaStage.class::isInstance));
-    }
-
     /** Runs the last round, and returns an action that adds the results to the transaction. The locks must be held. */
     Runnable finish(RunningStatement statement) {
         if (stages().isEmpty()) {
             return () -> {};
         }
-        Round last = round(statement, statement.tip(), false);
+        Round last = round(statement, statement.tip());
         // A second round lets earlier stages take the values that later ones have released.
-        Round round = migration.draws().hasUnusedValues() ? round(statement, statement.tip(), false) : last;
+        Round round = migration.draws().hasUnusedValues() ? round(statement, statement.tip()) : last;
         assert stages().stream().allMatch(stage -> stage.verify(round));
         Numbering.requireDenseReads(stages());
         Map<Long, @Nullable Long> currentValues = new HashMap<>();
-        stages().stream()
-                .map(Stage::numbering)
-                .filter(Objects::nonNull)
-                .forEach(values -> values.addCurrentValues(currentValues));
+        numberings(stages()).forEach(values -> values.addCurrentValues(currentValues));
         currentValues.forEach(migration.session()::setCurrentValue);
         List<StagedTable> synced = sync(round);
 
@@ -713,8 +642,8 @@ public final class Stages {
 
     /** Gives up the shadow tables of the transaction, which has ended. */
     void close() {
-        Stream.concat(obsolete.stream(), tables.values().stream()).forEach(StagedTable::close);
-        obsolete.clear();
+        shadowIds.forEach(transaction.context().abandonedObjects::addShadow);
+        shadowIds.clear();
         reusable = null;
         tables.clear();
     }
