@@ -1,15 +1,19 @@
 package org.tarndb.planner.session;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.storage.catalog.TableEngine;
 import org.tarndb.storage.env.Env;
+import org.tarndb.storage.env.SimulatedFileSystem;
 import org.tarndb.storage.lsm.StorageOptions;
 import org.tarndb.storage.testkit.Actor;
 import org.tarndb.storage.testkit.Call;
@@ -40,6 +44,58 @@ class BackfillCostTest {
             run(migrator, "COMMIT");
             assertEquals(before, db.database().stores().directory().writtenBytes());
             assertEquals("[[300]]", writer.outcome("SELECT sum(x) FROM t"));
+        }
+    }
+
+    /** Returns a migration of a table whose changes spill to runs. */
+    private static Node beginLarge() {
+        StorageOptions storage = new StorageOptions(TableEngine.LSM, 256 << 10, 1 << 20);
+        Node node =
+                new Node(new SimulatedFileSystem(), DatabaseOptions.defaults().withStorage(storage));
+        node.run(
+                "CREATE TABLE t (id int PRIMARY KEY, v text)",
+                "INSERT INTO t SELECT i, md5(i::text) FROM generate_series(1, 10000) i",
+                "CHECKPOINT",
+                "SET online_ddl = require",
+                "BEGIN",
+                "ALTER TABLE t ADD x text");
+        return node;
+    }
+
+    /** The shadow table shares runs in which some rows are outdated, and recovery reads them from the journal. */
+    @Test
+    void commitDoesNotWriteRowsAgain() {
+        String totals = "SELECT count(*), count(*) FILTER (WHERE x = upper(v)), min(id), max(id) FROM t";
+        try (Node node = beginLarge()) {
+            LongSupplier written = node.engine.database().stores().directory()::writtenBytes;
+            long start = written.getAsLong();
+            node.run("UPDATE t SET x = upper(v)", "ALTER TABLE t ALTER x SET NOT NULL");
+            long beforeCommit = written.getAsLong();
+            node.call(() -> new Client(node.engine).run("""
+                    WITH d AS (DELETE FROM t WHERE id IN (1, 5000)), u AS (UPDATE t SET v = 'new' WHERE id % 999 = 0)
+                    INSERT INTO t VALUES (10001, 'last')"""));
+            node.run("COMMIT");
+            long byCommit = written.getAsLong() - beforeCommit;
+            assertTrue(byCommit < (beforeCommit - start) / 2, () -> byCommit + " after " + (beforeCommit - start));
+            node.expect("[[9999, 9999, 2, 10001]]", totals);
+            try (Node recovered = new Node(node.files.crash(1), 0)) {
+                recovered.expect("[[9999, 9999, 2, 10001]]", totals);
+            }
+        }
+    }
+
+    /** The null is in a columnar block, in a block without the column, or in a row that replaces one of a block. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "UPDATE t SET x = CASE WHEN id <> 7777 THEN v END",
+                "UPDATE t SET x = v WHERE id > 1000",
+                "UPDATE t SET x = v; UPDATE t SET x = NULL WHERE id = 7777"
+            })
+    void notNullFindsNullAmongBlocks(String statements) {
+        try (Node node = beginLarge()) {
+            node.run(statements.split(";"));
+            node.expect("error 23502", "ALTER TABLE t ALTER x SET NOT NULL");
         }
     }
 

@@ -43,6 +43,7 @@ public final class StoreSpace {
     private final @Nullable RunDirectory directory;
     private final Supplier<@Nullable KeyCodec> indexKey;
     private final long memtableBytes;
+    private final long maxRunBytes;
     private final @Nullable RowLayout layout;
 
     /** The value that runs store as a tombstone. */
@@ -56,13 +57,14 @@ public final class StoreSpace {
      * @param memtableBytes the database's dump threshold, from which the other sizes are derived
      */
     public StoreSpace(@Nullable RunDirectory directory, Supplier<@Nullable KeyCodec> indexKey, long memtableBytes) {
-        this(directory, indexKey, memtableBytes, null, Run.TOMBSTONE);
+        this(directory, indexKey, memtableBytes, MAX_TARGET_BYTES, null, Run.TOMBSTONE);
     }
 
     private StoreSpace(
             @Nullable RunDirectory directory,
             Supplier<@Nullable KeyCodec> indexKey,
             long memtableBytes,
+            long maxRunBytes,
             @Nullable RowLayout layout,
             byte[] deletion) {
         this.layout = layout;
@@ -70,6 +72,7 @@ public final class StoreSpace {
         this.directory = directory;
         this.indexKey = indexKey;
         this.memtableBytes = memtableBytes;
+        this.maxRunBytes = maxRunBytes;
     }
 
     /**
@@ -77,12 +80,17 @@ public final class StoreSpace {
      * no key is removed. Their runs have a tombstone for each such value, so {@link SortedStore#asLayer} can share them.
      */
     public StoreSpace forChanges() {
-        return new StoreSpace(directory, indexKey, memtableBytes, layout, SortedStore.NO_VALUE);
+        return new StoreSpace(directory, indexKey, memtableBytes, maxRunBytes, layout, SortedStore.NO_VALUE);
     }
 
     /** Returns this space for rows of a layout, which its runs store by column. They also preserve any other values. */
     public StoreSpace forRows(RowLayout rows) {
-        return new StoreSpace(directory, indexKey, memtableBytes, rows, deletion);
+        return new StoreSpace(directory, indexKey, memtableBytes, maxRunBytes, rows, deletion);
+    }
+
+    /** Returns this space with a limit on the approximate size of new runs. */
+    public StoreSpace withMaxRunBytes(long bytes) {
+        return new StoreSpace(directory, indexKey, memtableBytes, bytes, layout, deletion);
     }
 
     /** Returns whether rewriting a run in this space would give it columnar blocks that it lacks. */
@@ -92,6 +100,14 @@ public final class StoreSpace {
 
     public boolean isOnDisk() {
         return directory != null;
+    }
+
+    /** Returns a store that shares runs without tombstones, whose key ranges are ascending and disjoint. */
+    public SortedStore storeOf(List<Run> runs) {
+        return SortedStore.empty()
+                .with(
+                        RunLayer.of(runs, deletion),
+                        runs.stream().mapToLong(Run::entries).sum());
     }
 
     public StoreLoader loader() {
@@ -253,7 +269,7 @@ public final class StoreSpace {
 
     long targetRunBytes(long storeBytes) {
         long minimum = Math.max(MIN_TARGET_BYTES, 4 * smallRunBytes());
-        return Math.min(MAX_TARGET_BYTES, Math.max(minimum, storeBytes / RUNS_PER_STORE));
+        return Math.min(maxRunBytes, Math.max(minimum, storeBytes / RUNS_PER_STORE));
     }
 
     /** Returns the uncompressed size below which compaction combines a run with its neighbors. */

@@ -260,7 +260,10 @@ final class DataStage extends Stage {
         }
         values.commit();
         isNearInput = follows || (isSmall && result == null);
-        keepsKeys = result == null ? inserts || isSmall : keepsKeys;
+        if (result == null) {
+            keepsKeys = inserts || isSmall;
+            writtenRuns = rows.isAdoptable(target.id()) ? changed.runs() : List.of();
+        }
         result = fresh;
         lastRunRows = keepsKeys ? changed : SortedStore.empty();
         written = null;

@@ -5,13 +5,18 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.codec.ColumnGroup;
 import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.codec.LargeValue;
+import org.tarndb.storage.run.RowBatch;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.store.StoreSpace;
+import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.DiffCursor;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.version.BuildCursor;
@@ -209,6 +214,29 @@ final class Round {
             }
             action.accept(key, row);
         });
+    }
+
+    /** Behaves like {@link #scan}, but skips the rows of the columnar blocks that pass a test, without assembling them. */
+    void scanExcept(TableVersion table, Predicate<ColumnGroup> isSkipped, BiConsumer<byte[], byte[]> action) {
+        StatementJob job = migration.job();
+        Cursor<byte[]> cursor = table.rows().uncachedCursor(KeyRange.all());
+        for (boolean hasRow = cursor.next(); hasRow; ) {
+            RowBatch batch = new RowBatch(ROWS_PER_CHECK, sorts().scratchBytes(), true);
+            for (; hasRow && batch.room() > 0; hasRow = cursor.next()) {
+                batch.add(cursor, null);
+            }
+            boolean skips =
+                    IntStream.range(0, batch.stretchCount()).allMatch(i -> isSkipped.test(batch.stretch(i).group));
+            for (int i = 0; i < batch.size(); i++) {
+                countRow();
+                if (job != null) {
+                    job.afterRead(1);
+                }
+                if (!skips || batch.isSingle(i)) {
+                    action.accept(batch.key(i), batch.row(i));
+                }
+            }
+        }
     }
 
     /** Returns a row with all its large values, so that it can be written to another version of its table. */

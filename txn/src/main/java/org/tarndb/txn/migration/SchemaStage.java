@@ -1,8 +1,10 @@
 package org.tarndb.txn.migration;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -13,6 +15,8 @@ import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.RowConversion;
 import org.tarndb.storage.catalog.RowConversion.Step;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.codec.ColumnGroup;
+import org.tarndb.storage.codec.StoredSchema;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.version.TableVersion;
@@ -87,9 +91,19 @@ final class SchemaStage extends Stage {
                         : before.columns().get(old).nullable());
     }
 
+    /** Returns whether the rows of a block are known to have values in all required columns. */
+    private boolean hasRequiredValues(ColumnGroup group) {
+        StoredSchema schema = after.layout().storedSchema(group.schemaId());
+        return schema != null
+                && schema.describes(group)
+                && Arrays.stream(required)
+                        .map(schema::position)
+                        .allMatch(position -> position >= 0 && group.states(position) == null);
+    }
+
+    /** Returns whether the rows need other checks than those for nulls. */
     private boolean checksRows() {
-        return required.length > 0
-                || checksKeyLengths
+        return checksKeyLengths
                 || !conditions.isEmpty()
                 || after.checks().stream().anyMatch(needsCheck.and(check -> !check.notNull()));
     }
@@ -98,6 +112,7 @@ final class SchemaStage extends Stage {
     boolean isNeeded() {
         return changesRows
                 || !defaults.isEmpty()
+                || required.length > 0
                 || checksRows()
                 || after.indexes().stream().anyMatch(index -> before.index(index.id()) == null);
     }
@@ -174,11 +189,11 @@ final class SchemaStage extends Stage {
         }
 
         private TableVersion convertAll() {
+            BiConsumer<byte[], byte[]> action = (key, row) -> add(key, row, changesRows, TableVersion.empty());
             if (changesRows || checksRows()) {
-                values.run(
-                        null,
-                        (key, row) -> key,
-                        () -> round.scan(input, (key, row) -> add(key, row, changesRows, TableVersion.empty())));
+                values.run(null, (key, row) -> key, () -> round.scan(input, action));
+            } else if (required.length > 0) {
+                round.scanExcept(input, SchemaStage.this::hasRequiredValues, action);
             }
             // Sorting builds the indexes faster than inserting would.
             return round.fork(

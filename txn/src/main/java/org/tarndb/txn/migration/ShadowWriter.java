@@ -1,7 +1,12 @@
 package org.tarndb.txn.migration;
 
 import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -12,18 +17,21 @@ import org.tarndb.storage.env.Signal;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.run.Run;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.store.StoreLoader;
 import org.tarndb.storage.store.StoreSpace;
 import org.tarndb.storage.store.StoreStatus;
 import org.tarndb.storage.tree.DiffCursor;
 import org.tarndb.storage.tree.KeyRange;
+import org.tarndb.storage.tree.Keys;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.commit.PendingCommit;
 import org.tarndb.txn.index.EntryScan;
 import org.tarndb.txn.shared.DatabaseContext;
+import org.tarndb.txn.statement.Sandbox;
 import org.tarndb.txn.statement.TransactionState;
 import org.tarndb.txn.view.WriteSet;
 
@@ -47,6 +55,43 @@ final class ShadowWriter {
         this.context = transaction.context();
         this.cancellation = cancellation;
         this.onRow = onRow;
+    }
+
+    /**
+     * Fills an empty shadow table with some runs of a store, which then need not be encoded again. Does nothing unless
+     * they have most of its rows. Returns the shadow table's rows, some of which may be outdated.
+     *
+     * @param candidates runs whose rows have no large values
+     */
+    SortedStore share(TableDef into, SortedStore rows, List<Run> candidates) {
+        NavigableMap<byte[], Run> disjoint = new TreeMap<>(Arrays::compareUnsigned);
+        for (Run run :
+                rows.runs().stream().filter(Set.copyOf(candidates)::contains).toList()) {
+            Map.Entry<byte[], Run> next = disjoint.ceilingEntry(run.firstKey());
+            if (run.tombstones() == 0
+                    && run.sizeBytes() <= 2 * Sandbox.RUN_BYTES
+                    && (next == null
+                            || Keys.compare(run.lastKey(), next.getValue().firstKey()) < 0)) {
+                disjoint.put(run.lastKey(), run);
+            }
+        }
+        SortedStore shared = context.stores.space(into).storeOf(List.copyOf(disjoint.values()));
+        if (shared.size() < rows.size() / 2 || !hasRuns(into)) {
+            return SortedStore.empty();
+        }
+        StoreSpace space = context.stores.changeSpace(into);
+        for (Run run : disjoint.values()) {
+            for (long i = 0; i < run.entries(); i++) {
+                onRow.run();
+            }
+            awaitCompaction(into);
+            commit(Changes.ofRows(WriteSet.EMPTY.withAdoptable(into.id(), space.storeOf(List.of(run)), run.entries())));
+        }
+        return shared;
+    }
+
+    private boolean hasRuns(TableDef table) {
+        return context.stores.engineOf(table) == TableEngine.LSM && context.stores.hasDirectory();
     }
 
     /** Applies the differences between two versions of a table to a shadow table that equals the first. */
@@ -92,7 +137,7 @@ final class ShadowWriter {
         private Rows(TableDef into, Function<byte[], WriteSet> withRows) {
             this.into = into;
             this.withRows = withRows;
-            this.hasRuns = context.stores.engineOf(into) == TableEngine.LSM && context.stores.hasDirectory();
+            this.hasRuns = hasRuns(into);
         }
 
         /** Adds a row of a version, or null, given the row that the shadow table has. The commit then need not read that. */

@@ -1,6 +1,8 @@
 package org.tarndb.txn.migration;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.run.Run;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.statement.DeferredStage;
 
@@ -28,6 +30,9 @@ abstract sealed class Stage implements DeferredStage
 
     /** The number of rows that the stage wrote when it last computed its whole result. */
     long writtenRows;
+
+    /** The runs that the first round has written, if their rows have no large values. A shadow table can share them. */
+    List<Run> writtenRuns = List.of();
 
     Stage(Inputs inputs, long tableId) {
         this.inputs = inputs;

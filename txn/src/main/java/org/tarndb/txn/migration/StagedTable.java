@@ -13,6 +13,7 @@ import org.tarndb.storage.catalog.RowConversion;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.run.Run;
 import org.tarndb.storage.tree.DiffCursor;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.version.DatabaseVersion;
@@ -83,7 +84,7 @@ final class StagedTable {
         ShadowWriter writer = new ShadowWriter(statement.transaction(), statement.cancellation(), round::countRow);
         if (shadow == null && !(trackKeys(round, result) && tryIndexBase(round, result))) {
             bytesByKey.clear();
-            createShadow(round, writer);
+            createShadow(round, writer, result);
         }
         if (shadow != null) {
             TableDef into = shadow;
@@ -164,7 +165,7 @@ final class StagedTable {
         return true;
     }
 
-    private void createShadow(Round round, ShadowWriter writer) {
+    private void createShadow(Round round, ShadowWriter writer, TableVersion result) {
         TableDef created =
                 table.rowsOnly(round.statement().transaction().context().nextObjectId());
         onShadow.accept(created.id());
@@ -173,6 +174,11 @@ final class StagedTable {
         long sourceId = saved != null ? saved.shadowId() : mayClone(round) ? table.id() : CatalogChange.NO_TABLE;
         DatabaseVersion version = writer.commit(Changes.ofCatalog(new CatalogChange.CreateShadow(created, sourceId)));
         TableVersion same = saved == null ? null : saved.rows();
+        if (sourceId == CatalogChange.NO_TABLE) {
+            List<Run> written =
+                    stages.stream().flatMap(stage -> stage.writtenRuns.stream()).toList();
+            same = TableVersion.empty().withRows(writer.share(created, result.rows(), written));
+        }
         synced = same != null ? same : Objects.requireNonNull(version.table(created.id()));
         shadow = created;
     }

@@ -8,6 +8,9 @@ import org.tarndb.txn.view.WriteSet;
 
 /** The limits of a statement that a stage runs on private tables. It takes no locks and enforces no foreign keys. */
 public final class Sandbox {
+    /** The size of the runs that the statement writes. A commit of each must not delay other commits for long. */
+    public static final long RUN_BYTES = 2 << 20;
+
     private final long targetId;
     private final Predicate<byte[]> rowKeys;
     private final @Nullable ScanGate gate;

@@ -8,6 +8,7 @@ import org.tarndb.storage.catalog.TableEngine;
 import org.tarndb.storage.sort.SpillQueue;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.store.StoreEditor;
+import org.tarndb.storage.store.StoreSpace;
 import org.tarndb.txn.capture.ChangeLog;
 import org.tarndb.txn.capture.Operation;
 import org.tarndb.txn.capture.Operations;
@@ -85,11 +86,13 @@ public final class WriteBuffer {
                 && statement.changes().writeSet().changesOf(full.tableId()).heapBytes() == 0) {
             transaction
                     .batch(full.tableId())
-                    .streamTo(transaction
-                            .sorts()
-                            .stores()
-                            .changeSpace(statement.catalog().table(full.tableId())));
+                    .streamTo(spaceOf(statement.catalog().table(full.tableId())));
         }
+    }
+
+    private StoreSpace spaceOf(@Nullable TableDef table) {
+        StoreSpace space = transaction.sorts().stores().changeSpace(table);
+        return transaction.isInSandbox() ? space.withMaxRunBytes(Sandbox.RUN_BYTES) : space;
     }
 
     /** Adds the latest rows to the write set, and spills it if it is large. Fails like {@link #setWriteSet}. */
@@ -133,7 +136,7 @@ public final class WriteBuffer {
             }
         }
         if (spillableBytes > spillBytes(sorts)) {
-            sorts.stores().changeSpace(largestTable).spill(largest, statement::throwIfCancelled);
+            spaceOf(largestTable).spill(largest, statement::throwIfCancelled);
         }
     }
 
