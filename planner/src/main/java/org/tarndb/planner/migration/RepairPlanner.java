@@ -408,7 +408,15 @@ final class RepairPlanner {
         KeyCodec codec =
                 keyParts.isEmpty() ? codecOf(inTarget) : origins.get(0).table.keyCodec();
         DataStatement.Link ofRow = new RowLink(target, List.of(), inTarget, codec, keyParts.isEmpty(), false);
-        DataStatement.Link unitLink = row -> Objects.requireNonNullElse(ofRow.valueOf(row), EMPTY);
+        boolean isKey = !keyParts.isEmpty()
+                && unit.equals(target.primaryKey())
+                && Lists.map(unit, target.layout()::type)
+                        .equals(Lists.map(
+                                origins.get(0).table.primaryKey(),
+                                origins.get(0).table.layout()::type));
+        DataStatement.Link unitLink = isKey
+                ? new RowLink(target, List.of(), inTarget, codec, false, true)
+                : row -> Objects.requireNonNullElse(ofRow.valueOf(row), EMPTY);
         add(null, new Source(target, unit::contains, Source.UNLINKED, unitLink, null, Extent.MATCHES));
         if (plan.onConflict() != null) {
             add(null, new Source(target, ordinal -> true, 0, ofRow, null, Extent.MATCHES));

@@ -53,7 +53,7 @@ class BackfillCostTest {
         Node node =
                 new Node(new SimulatedFileSystem(), DatabaseOptions.defaults().withStorage(storage));
         node.run(
-                "CREATE TABLE t (id int PRIMARY KEY, v text)",
+                "CREATE TABLE t (id int PRIMARY KEY, v text UNIQUE)",
                 "INSERT INTO t SELECT i, md5(i::text) FROM generate_series(1, 10000) i",
                 "CHECKPOINT",
                 "SET online_ddl = require",
@@ -72,7 +72,7 @@ class BackfillCostTest {
             node.run("UPDATE t SET x = upper(v)", "ALTER TABLE t ALTER x SET NOT NULL");
             long beforeCommit = written.getAsLong();
             node.call(() -> new Client(node.engine).run("""
-                    WITH d AS (DELETE FROM t WHERE id IN (1, 5000)), u AS (UPDATE t SET v = 'new' WHERE id % 999 = 0)
+                    WITH d AS (DELETE FROM t WHERE id IN (1, 5000)), u AS (UPDATE t SET v = 'new' || id WHERE id % 999 = 0)
                     INSERT INTO t VALUES (10001, 'last')"""));
             node.run("COMMIT");
             long byCommit = written.getAsLong() - beforeCommit;
@@ -81,6 +81,15 @@ class BackfillCostTest {
             try (Node recovered = new Node(node.files.crash(1), 0)) {
                 recovered.expect("[[9999, 9999, 2, 10001]]", totals);
             }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"x = v", "x = v WHERE id > 1000", "x = v, v = upper(v)"})
+    void largeUpdateKeepsIndexCurrent(String assignments) {
+        try (Node node = beginLarge()) {
+            node.run("UPDATE t SET " + assignments, "COMMIT");
+            node.expect("[[5000]]", "SELECT id FROM t WHERE v = (SELECT v FROM t WHERE id = 5000)");
         }
     }
 

@@ -12,10 +12,12 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.AccessControl;
 import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.RowText;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.TarnException;
@@ -65,10 +67,7 @@ final class DataStage extends Stage {
     /** The inputs of the result, by table ID. */
     private Map<Long, TableVersion> lastInputs = Map.of();
 
-    /**
-     * The keys of the rows that a small statement or an INSERT has written, each after the hash of its {@linkplain
-     * #unitOf unit}. Null until they are needed.
-     */
+    /** The keys of the rows that an INSERT has written, by {@linkplain #unitOf unit}. Null until they are needed. */
     private @Nullable SortedStore written;
     /** The rows of the last complete run, from which {@link #written} is derived. */
     private SortedStore lastRunRows = SortedStore.empty();
@@ -76,7 +75,7 @@ final class DataStage extends Stage {
     /** The privileges against which the statement was last checked. */
     private @Nullable AccessControl authorizedBy;
 
-    /** Whether the stage keeps the keys of the rows that it writes. */
+    /** Whether {@link #written} is in use. A large INSERT does not need it if each unit is the key of its row. */
     private boolean keepsKeys;
     /** The counts of the latest run of the plan. */
     private DataStatement.Counts lastCounts = new DataStatement.Counts(0, 0);
@@ -225,49 +224,63 @@ final class DataStage extends Stage {
     }
 
     private void runAll(Round round, Map<Long, TableVersion> current, @Nullable ResumableScan scan) {
-        try (Numbering.Update values = numbering.startUpdate(round)) {
-            runAll(round, current, scan, values);
-        }
-    }
-
-    private void runAll(
-            Round round, Map<Long, TableVersion> current, @Nullable ResumableScan scan, Numbering.Update values) {
         Map<Long, TableVersion> tables = new HashMap<>();
         sources.forEach(source -> tables.put(source.table().id(), data(current, source)));
         TableVersion input = data(current, sources.get(0));
         TableVersion base = followsInput(round, current) ? Round.retain(target, input) : round.fork(target, input);
         tables.put(target.id(), base);
         SortedStore restored = scan == null ? SortedStore.empty() : scan.start(round);
-        WriteSet rows = execute(round, tables, restored, null, scan, values);
+        try (Numbering.Update values = numbering.startUpdate(round)) {
+            WriteSet rows = execute(round, tables, restored, null, scan, values);
+            SortedStore changed = rows.changesOf(target.id());
+            if (scan != null) {
+                scan.end(changed);
+            }
+            isSmall = firstRun == null && changed.size() <= FEW_ROWS && lastCounts.excessReads() == 0;
+            boolean follows = followsInput(round, current);
+            TableVersion fresh =
+                    follows ? round.applyOnHeap(target, base, Changes.ofRows(rows), true) : apply(round, base, rows);
+            if (result != null) {
+                fresh = follows
+                        ? keepStamps(round, result, fresh, changed)
+                        : keepUnchanged(round, result, fresh, changed);
+            }
+            values.commit();
+            isNearInput = follows || (isSmall && result == null);
+            writtenRuns = result == null && rows.isAdoptable(target.id()) ? changed.runs() : List.of();
+            writtenRows = restored.size() + lastCounts.affected();
+            result = fresh;
+            DataStatement.Link unit = sources.get(0).own();
+            keepsKeys = inserts && (isSmall || unit == null || !unit.isRowKey());
+            lastRunRows = keepsKeys ? changed : SortedStore.empty();
+            written = null;
+        }
+    }
+
+    /** Applies the changes of a complete run. Those of a large UPDATE become a layer, if possible without being read. */
+    private TableVersion apply(Round round, TableVersion base, WriteSet rows) {
         SortedStore changed = rows.changesOf(target.id());
-        if (scan != null) {
-            scan.end(changed);
+        if (statement.kind() != Kind.UPDATE || !changed.hasRuns() || !rows.isAdoptable(target.id())) {
+            return round.apply(target, base, Changes.ofRows(rows), true);
         }
-        isSmall = firstRun == null && changed.size() <= FEW_ROWS && lastCounts.excessReads() == 0;
-        boolean follows = followsInput(round, current);
-        TableVersion fresh = follows
-                ? round.applyOnHeap(target, base, Changes.ofRows(rows), true)
+        TableVersion indexed = target.entries().stream().allMatch(index -> keepsEntries(round, index))
+                ? base
                 : round.apply(target, base, Changes.ofRows(rows), true);
-        if (statement.kind() == Kind.UPDATE
-                && changed.hasRuns()
-                && changed.size() == base.rows().size()
-                && rows.isAdoptable(target.id())) {
-            // Later scans need not read the old rows, which have all been replaced.
-            fresh = fresh.withRows(changed.asLayer(changed.size()).apply(SortedStore.empty()));
-        }
-        if (result != null) {
-            fresh = follows ? keepStamps(round, result, fresh, changed) : keepUnchanged(round, result, fresh, changed);
-        }
-        values.commit();
-        isNearInput = follows || (isSmall && result == null);
-        if (result == null) {
-            keepsKeys = inserts || isSmall;
-            writtenRuns = rows.isAdoptable(target.id()) ? changed.runs() : List.of();
-        }
-        result = fresh;
-        lastRunRows = keepsKeys ? changed : SortedStore.empty();
-        written = null;
-        writtenRows = restored.size() + lastCounts.affected();
+        // Later scans need not read the old rows if all have been replaced.
+        SortedStore below = changed.size() == base.rows().size() ? SortedStore.empty() : base.rows();
+        return indexed.withRows(
+                changed.asLayer(base.rows().size() - below.size()).apply(below));
+    }
+
+    /** Returns whether an UPDATE cannot affect an index. A new index may still have to check the updated rows. */
+    private boolean keepsEntries(Round round, IndexEntries index) {
+        TableDef committed = round.version().catalog().table(target.id());
+        return index.readsOnlyColumns()
+                && committed != null
+                && committed.index(index.index().id()) != null
+                && IntStream.range(0, target.columns().size())
+                        .filter(statement.assigned())
+                        .noneMatch(index::reads);
     }
 
     /**
@@ -544,7 +557,7 @@ final class DataStage extends Stage {
      * the rows that a unit merely needs, without the rows that these need in turn.
      */
     private boolean tryRepair(Round round, Map<Long, TableVersion> current, SortedStore units) {
-        if (inserts
+        if (keepsKeys
                 && units.isEmpty()
                 && followsInput(round, current)
                 && written(round).size() <= FEW_ROWS) {
@@ -633,15 +646,19 @@ final class DataStage extends Stage {
 
         /** Restores the rows that a unit has written. */
         private void undo(byte[] unit) {
-            for (byte[] key : inserts ? keysOf(unit, Integer.MAX_VALUE) : List.of(unit)) {
+            for (byte[] key : keysOf(unit, Integer.MAX_VALUE)) {
                 rows.copy(target, input, key);
                 if (keepsKeys) {
-                    unitRows.remove(LinkIndex.entryOf(inserts ? unit : EMPTY, key));
+                    unitRows.remove(LinkIndex.entryOf(unit, key));
                 }
             }
         }
 
+        /** Returns the keys of the rows that a unit may have written. */
         private List<byte[]> keysOf(byte[] unit, int limit) {
+            if (!keepsKeys) {
+                return !inserts || old.rows().get(unit) != null ? List.of(unit) : List.of();
+            }
             List<byte[]> keys = new ArrayList<>();
             Cursor<byte[]> entry = LinkIndex.candidates(oldUnitRows, unit);
             while (keys.size() < limit && entry.next()) {
@@ -671,7 +688,6 @@ final class DataStage extends Stage {
             round.forEach(changed.changesOf(target.id()), (key, row) -> {
                 if (!inserts) {
                     rows.put(key, row == WriteSet.DELETED ? null : Round.attach(target, slice, row));
-                    keepKey(EMPTY, key);
                 } else if (units.contains(unitOf(slice, row))) {
                     insert(slice, key, row);
                 }
@@ -698,10 +714,6 @@ final class DataStage extends Stage {
                 rows.requireFree(target, old, key);
             }
             rows.put(key, row);
-            keepKey(unit, key);
-        }
-
-        private void keepKey(byte[] unit, byte[] key) {
             if (keepsKeys) {
                 unitRows.add(LinkIndex.entryOf(unit, key));
             }

@@ -235,7 +235,7 @@ public final class MigrationJobs {
 
     /** Removes the provisional jobs of statements that have been undone. */
     void removeUndone() {
-        for (Job job : List.copyOf(provisional).stream()
+        for (Job job : provisional.stream()
                 .sorted((a, b) -> Long.compare(b.id(), a.id()))
                 .toList()) {
             CatalogChange.CutOver cutOver = transaction.changes().cutOverOf(job.tableId());

@@ -31,7 +31,7 @@ abstract sealed class Stage implements DeferredStage
     /** The number of rows that the stage wrote when it last computed its whole result. */
     long writtenRows;
 
-    /** The runs that the first round has written, if their rows have no large values. A shadow table can share them. */
+    /** The runs of the first result that the stage has written, unless it has met large values. */
     List<Run> writtenRuns = List.of();
 
     Stage(Inputs inputs, long tableId) {
