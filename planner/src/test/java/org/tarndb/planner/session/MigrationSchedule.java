@@ -430,15 +430,20 @@ final class MigrationSchedule {
                             : !serial.get(i).equals(received.get(i)));
         }
         List<String> serial = probe(connection, attempt.statements);
-        // A repair can report the violation of an earlier statement, which a writer has caused meanwhile.
+        // A repair can report the violation of an earlier statement, which a writer has caused meanwhile. A job can
+        // report its own violation before the next round finds the earlier one.
+        boolean failsEarlier = IntStream.range(0, Math.min(serial.size(), attempt.outcomes.size()))
+                .anyMatch(i -> serial.get(i).startsWith(ERROR + "23")
+                        && !attempt.outcomes.get(i).startsWith(ERROR));
         return comparable(attempt.statements, serial, attempt)
                         .equals(comparable(attempt.statements, attempt.outcomes, attempt))
                 || (isMigration(attempt)
                         && attempt.failure.matches("2[23]...|P0001")
-                        && serial.stream()
-                                .filter(outcome -> outcome.startsWith("error"))
-                                .findFirst()
-                                .equals(Optional.of("error " + attempt.failure)));
+                        && ((failsEarlier && attempt.failure.startsWith("23"))
+                                || serial.stream()
+                                        .filter(outcome -> outcome.startsWith("error"))
+                                        .findFirst()
+                                        .equals(Optional.of("error " + attempt.failure))));
     }
 
     private boolean isMigration(Attempt attempt) {
