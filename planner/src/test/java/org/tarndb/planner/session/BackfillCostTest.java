@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -12,6 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.storage.catalog.TableEngine;
+import org.tarndb.storage.env.Clock;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.SimulatedFileSystem;
 import org.tarndb.storage.lsm.StorageOptions;
@@ -81,6 +83,18 @@ class BackfillCostTest {
             try (Node recovered = new Node(node.files.crash(1), 0)) {
                 recovered.expect("[[9999, 9999, 2, 10001]]", totals);
             }
+        }
+    }
+
+    /** The commit waits up to a second of simulated time whenever the shadow table has too many layers. */
+    @Test
+    void shadowTableIsCompactedWhileItFills() {
+        try (Node node = beginLarge()) {
+            node.run("UPDATE t SET x = md5(v) || md5(v || 1) || md5(v || 2) || md5(v || 3)");
+            Clock clock = InMemoryDatabase.env(node.scheduler).clock();
+            long start = clock.nanoTime();
+            node.run("COMMIT");
+            assertEquals(0, TimeUnit.NANOSECONDS.toSeconds(clock.nanoTime() - start));
         }
     }
 

@@ -220,7 +220,7 @@ final class ShadowWriter {
         } finally {
             commit.releaseWhenDecided();
         }
-        context.afterCommit(changes, before);
+        context.afterCommitsSince(before, 0); // The write set has not counted the rows, whose layers need compaction.
         return after;
     }
 }
