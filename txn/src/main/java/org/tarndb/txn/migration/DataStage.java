@@ -257,7 +257,7 @@ final class DataStage extends Stage {
         }
     }
 
-    /** Applies the changes of a complete run. Those of a large UPDATE become a layer, if possible without being read. */
+    /** Applies the changes of a complete run. Those of a large UPDATE become a layer, unread if possible. */
     private TableVersion apply(Round round, TableVersion base, WriteSet rows) {
         SortedStore changed = rows.changesOf(target.id());
         if (statement.kind() != Kind.UPDATE || !changed.hasRuns() || !rows.isAdoptable(target.id())) {

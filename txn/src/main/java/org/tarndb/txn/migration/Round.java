@@ -216,7 +216,7 @@ final class Round {
         });
     }
 
-    /** Behaves like {@link #scan}, but skips the rows of the columnar blocks that pass a test, without assembling them. */
+    /** Behaves like {@link #scan}, but may skip the columnar blocks that pass a test, without assembling their rows. */
     void scanExcept(TableVersion table, Predicate<ColumnGroup> isSkipped, BiConsumer<byte[], byte[]> action) {
         StatementJob job = migration.job();
         Cursor<byte[]> cursor = table.rows().uncachedCursor(KeyRange.all());

@@ -25,7 +25,7 @@ final class ScratchStore {
         this.editor = SortedStore.empty().edit();
     }
 
-    /** Continues a map that a stage keeps between rounds. Its changes never pause a job, which may be within a block. */
+    /** Continues a map that a stage keeps between rounds. Its changes never pause a job in the middle of a block. */
     ScratchStore(Round round, SortedStore earlier) {
         this.round = round;
         this.space = round.space();
