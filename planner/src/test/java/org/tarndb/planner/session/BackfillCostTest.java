@@ -74,7 +74,8 @@ class BackfillCostTest {
             node.run("UPDATE t SET x = upper(v)", "ALTER TABLE t ALTER x SET NOT NULL");
             long beforeCommit = written.getAsLong();
             node.call(() -> new Client(node.engine).run("""
-                    WITH d AS (DELETE FROM t WHERE id IN (1, 5000)), u AS (UPDATE t SET v = 'new' || id WHERE id % 999 = 0)
+                    WITH d AS (DELETE FROM t WHERE id IN (1, 5000)),
+                         u AS (UPDATE t SET v = 'new' || id WHERE id % 999 = 0)
                     INSERT INTO t VALUES (10001, 'last')"""));
             node.run("COMMIT");
             long byCommit = written.getAsLong() - beforeCommit;
