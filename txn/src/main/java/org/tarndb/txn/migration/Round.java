@@ -5,14 +5,18 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.codec.ColumnGroup;
+import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.codec.LargeValue;
+import org.tarndb.storage.run.RowBatch;
 import org.tarndb.storage.store.SortedStore;
-import org.tarndb.storage.store.StoreEditor;
 import org.tarndb.storage.store.StoreSpace;
+import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.DiffCursor;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.version.BuildCursor;
@@ -92,9 +96,16 @@ final class Round {
         return statement.transaction().sorts();
     }
 
-    /** Spills an auxiliary store if it is large, and returns the editor to continue with. */
-    StoreEditor spillIfLarge(StoreEditor editor) {
-        return sorts().spillIfLarge(editor, LinkIndex.space(this), this::throwIfCancelled);
+    /** Returns the space for the maps that stages keep between rounds. */
+    StoreSpace space() {
+        return sorts().stores().hasDirectory() ? sorts().stores().diskSpace(null) : StoreSpace.HEAP;
+    }
+
+    /** Returns the primary key of a new row, or else a new row ID. */
+    byte[] newKey(TableDef table, byte[] row) {
+        return table.hasPrimaryKey()
+                ? table.keyCodec().keyOf(table.layout(), row)
+                : KeyCodec.ROW_ID.encode(statement.transaction().context().nextRowId(table.id()));
     }
 
     /** Returns a table as the stages so far have left it, or null if none of them writes it. */
@@ -205,6 +216,29 @@ final class Round {
         });
     }
 
+    /** Behaves like {@link #scan}, but may skip the columnar blocks that pass a test, without assembling their rows. */
+    void scanExcept(TableVersion table, Predicate<ColumnGroup> isSkipped, BiConsumer<byte[], byte[]> action) {
+        StatementJob job = migration.job();
+        Cursor<byte[]> cursor = table.rows().uncachedCursor(KeyRange.all());
+        for (boolean hasRow = cursor.next(); hasRow; ) {
+            RowBatch batch = new RowBatch(ROWS_PER_CHECK, sorts().scratchBytes(), true);
+            for (; hasRow && batch.room() > 0; hasRow = cursor.next()) {
+                batch.add(cursor, null);
+            }
+            boolean skips =
+                    IntStream.range(0, batch.stretchCount()).allMatch(i -> isSkipped.test(batch.stretch(i).group));
+            for (int i = 0; i < batch.size(); i++) {
+                countRow();
+                if (job != null) {
+                    job.afterRead(1);
+                }
+                if (!skips || batch.isSingle(i)) {
+                    action.accept(batch.key(i), batch.row(i));
+                }
+            }
+        }
+    }
+
     /** Returns a row with all its large values, so that it can be written to another version of its table. */
     static byte @Nullable [] attach(TableDef table, TableVersion data, byte @Nullable [] row) {
         return row == null ? null : data.largeValues().attach(table, row, ordinal -> true);
@@ -236,15 +270,6 @@ final class Round {
         return value != null && replaced != null && value.equals(table.layout().largeValue(replaced, ordinal))
                 ? null
                 : value;
-    }
-
-    /** Returns a table without rows. */
-    static TableVersion empty(TableDef table) {
-        TableVersion data = TableVersion.empty();
-        for (IndexDef index : table.storedIndexes()) {
-            data = data.withIndex(IndexVersion.empty(index.id()));
-        }
-        return data;
     }
 
     /**
@@ -292,18 +317,17 @@ final class Round {
         return new IndexVersion(index.index().id(), entries, BuildCursor.END);
     }
 
-    /** Applies changes to a private table, and checks its unique indexes. */
-    TableVersion apply(TableDef table, TableVersion data, SortedStore changes) {
-        return apply(table, data, WriteSet.EMPTY.with(table.id(), changes), true);
+    /** Applies row changes to a private table. */
+    TableVersion apply(TableDef table, TableVersion data, SortedStore changes, boolean checksUniqueness) {
+        return apply(table, data, changesOf(table, changes), checksUniqueness);
     }
 
-    TableVersion apply(TableDef table, TableVersion data, WriteSet changes, boolean checksUniqueness) {
-        return apply(table, data, Changes.ofRows(changes), checksUniqueness);
+    static Changes changesOf(TableDef table, SortedStore rows) {
+        return Changes.ofRows(WriteSet.EMPTY.with(table.id(), rows));
     }
 
     TableVersion apply(TableDef table, TableVersion data, Changes changes, boolean checksUniqueness) {
-        TableVersion after =
-                ChangeApplier.applyRows(table, data, changes, checksUniqueness, sorts(), this::throwIfCancelled);
+        TableVersion after = applyOnHeap(table, data, changes, checksUniqueness);
         if (after != data) {
             spill(sorts().stores().space(table), after.rows(), data.rows());
             for (IndexEntries index : table.entries()) {
@@ -324,9 +348,8 @@ final class Round {
     }
 
     /** Applies a few changes without a spill, which would also write the memtable that the table shares with others. */
-    TableVersion applyOnHeap(TableDef table, TableVersion data, WriteSet changes, boolean checksUniqueness) {
-        return ChangeApplier.applyRows(
-                table, data, Changes.ofRows(changes), checksUniqueness, sorts(), this::throwIfCancelled);
+    TableVersion applyOnHeap(TableDef table, TableVersion data, Changes changes, boolean checksUniqueness) {
+        return ChangeApplier.applyRows(table, data, changes, checksUniqueness, sorts(), this::throwIfCancelled);
     }
 
     private void spill(StoreSpace space, SortedStore store, SortedStore earlier) {

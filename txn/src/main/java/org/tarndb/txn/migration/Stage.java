@@ -1,6 +1,8 @@
 package org.tarndb.txn.migration;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.run.Run;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.statement.DeferredStage;
 
@@ -20,9 +22,31 @@ abstract sealed class Stage implements DeferredStage
     record SavedResult(long shadowId, @Nullable TableVersion rows) {}
 
     final Inputs inputs;
+    private final long tableId;
 
-    Stage(Inputs inputs) {
+    /** The written table after the stage. Null before the first round, and if the stage only checks rows. */
+    @Nullable
+    TableVersion result;
+
+    /** The number of rows that the stage wrote when it last computed its whole result. */
+    long writtenRows;
+
+    /** The runs of the first result that the stage has written, unless it has met large values. */
+    List<Run> writtenRuns = List.of();
+
+    Stage(Inputs inputs, long tableId) {
         this.inputs = inputs;
+        this.tableId = tableId;
+    }
+
+    @Override
+    public long tableId() {
+        return tableId;
+    }
+
+    @Override
+    public @Nullable TableVersion result() {
+        return result;
     }
 
     /** Computes the result, or repairs the rows that the changes since the previous round may affect. */
@@ -57,7 +81,4 @@ abstract sealed class Stage implements DeferredStage
     SavedResult savedResult() {
         return null;
     }
-
-    /** Returns the number of rows that the first round has written. */
-    abstract long writtenRows();
 }
