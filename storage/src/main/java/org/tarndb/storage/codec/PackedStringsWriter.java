@@ -159,7 +159,7 @@ public final class PackedStringsWriter {
         return prefix;
     }
 
-    /** Writes the entries in compressed chunks, unless that saves less than an eighth. */
+    /** Writes the entries in compressed chunks, unless that saves less than a quarter, which PostgreSQL also requires. */
     private boolean compress(int entries, long blockStringBytes, PackedOutput out) {
         if (data.length < MIN_CHUNK_BYTES / 4 || pause-- > 0) {
             return false;
@@ -181,7 +181,7 @@ public final class PackedStringsWriter {
             out.putRaw(out.bytes, scratch, compressed);
             start += length;
         }
-        boolean isSmaller = out.length - mark <= data.length - data.length / 8;
+        boolean isSmaller = out.length - mark <= data.length - data.length / 4;
         out.length = isSmaller ? out.length : mark;
         pause = isSmaller ? 0 : 7;
         return isSmaller;
