@@ -18,10 +18,16 @@ public final class AscendingLookup {
 
     /** Returns the value for the current key of another cursor, or null. */
     public byte @Nullable [] find(Cursor<byte[]> target) {
+        byte[] value = moveTo(target) ? cursor.value() : null;
+        return value == Run.TOMBSTONE ? null : value;
+    }
+
+    /** Returns whether there is an entry for the current key of another cursor. Does not read its value. */
+    public boolean moveTo(Cursor<byte[]> target) {
         for (int scanned = 0; positioned; scanned++) {
             int order = started ? cursor.compareKey(target) : -1;
             if (order >= 0) {
-                return order > 0 || cursor.value() == Run.TOMBSTONE ? null : cursor.value();
+                return order == 0;
             }
             if (!started || scanned == MAX_SCANNED) {
                 cursor.seek(target.key());
@@ -29,6 +35,6 @@ public final class AscendingLookup {
             }
             positioned = cursor.next();
         }
-        return null;
+        return false;
     }
 }

@@ -10,9 +10,11 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.codec.LargeValue;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.index.KeyDictionary;
+import org.tarndb.storage.store.AscendingLookup;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.store.StoreEditor;
 import org.tarndb.storage.tree.Cursor;
+import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.tree.Keys;
 import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.storage.version.LargeValues;
@@ -29,6 +31,9 @@ import org.tarndb.txn.view.WriteSet;
  */
 final class RowChangeApplier {
     private static final IndexUpdate[] NO_INDEXES = {};
+
+    /** The mean number of rows for each replaced one, up to which the old rows are found by a scan. */
+    private static final int MAX_DENSE_GAP = 16;
 
     private final TableDef table;
     private final TableVersion before;
@@ -72,6 +77,7 @@ final class RowChangeApplier {
         // The rows of a load usually lie above all existing keys, and then need no search.
         byte[] upperBound =
                 changes.size() > ChangesPreparation.SMALL_ROWS ? before.rows().upperBound() : null;
+        AscendingLookup scan = isDense() ? new AscendingLookup(before.rows().uncachedCursor(KeyRange.all())) : null;
         Cursor<byte[]> cursor = changes.cursor();
         for (int i = 0; cursor.next(); i++) {
             byte[] key = cursor.key();
@@ -81,8 +87,7 @@ final class RowChangeApplier {
             byte[] oldRow = null;
             if (!adopts) {
                 boolean isNew = upperBound != null && Keys.compare(key, upperBound) > 0;
-                byte[] known = isNew ? null : prefetched == null ? StoreEditor.UNKNOWN : prefetched.oldRow(i);
-                oldRow = rows.replace(key, known, stored);
+                oldRow = rows.replace(key, isNew ? null : oldRow(cursor, i, scan), stored);
             } else if (stored != change) {
                 rows.change(key, true, stored);
             }
@@ -99,6 +104,27 @@ final class RowChangeApplier {
             after = index == null ? after : after.withIndex(index.finish());
         }
         return after;
+    }
+
+    /** Returns whether most blocks that the changes touch have several of them, so that a scan beats lookups. */
+    private boolean isDense() {
+        return changes.size() > ChangesPreparation.SMALL_ROWS
+                && before.rows().hasRuns()
+                && changes.maxReplacedRows() > before.rows().size() / MAX_DENSE_GAP;
+    }
+
+    /**
+     * Returns the row that a change replaces, null if there is none, or {@link StoreEditor#UNKNOWN}. If nothing needs
+     * the row's values, the result may be empty.
+     */
+    private byte @Nullable [] oldRow(Cursor<byte[]> change, int position, @Nullable AscendingLookup scan) {
+        if (scan == null) {
+            return prefetched == null ? StoreEditor.UNKNOWN : prefetched.oldRow(position);
+        }
+        if (table.entries().isEmpty() && before.largeValues() == LargeValues.NONE) {
+            return scan.moveTo(change) ? SortedStore.NO_VALUE : null;
+        }
+        return scan.find(change);
     }
 
     private void applyToIndexes(byte[] key, byte @Nullable [] oldRow, byte @Nullable [] newRow) {
