@@ -1,6 +1,7 @@
 package org.tarndb.planner.command.ddl;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
@@ -11,22 +12,19 @@ import org.tarndb.parser.ast.statement.CreateTableAs;
 import org.tarndb.planner.analyzer.QueryPlanner;
 import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.analyzer.dml.DmlPlanner;
+import org.tarndb.planner.analyzer.simple.PointQuery;
 import org.tarndb.planner.api.Result;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.Rows;
-import org.tarndb.planner.collect.Lists;
 import org.tarndb.planner.exec.Explainer;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.modify.RowAssembler;
 import org.tarndb.planner.exec.modify.TableModify;
-import org.tarndb.planner.exec.modify.TableWriter;
 import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.QueryPlan;
-import org.tarndb.planner.exec.statement.RowsPlan;
 import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.exec.statement.StatementPlan;
-import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.catalog.TableDef;
@@ -171,16 +169,10 @@ public class CreateTableAsPlan implements CommandPlan {
         if (!node.withData()) {
             return NOT_FILLED;
         }
-        if (query instanceof RowsPlan plan
-                && plan.operators().outputTypes().equals(Lists.map(table.columns(), ColumnDef::type))) {
-            TableModify insert = TableModify.insertFrom(new RowAssembler(table, List.of()), plan.operators());
-            if (insert.copiesColumns()) {
-                return insert.run(ddl.scope(), context).updateCount();
-            }
-        }
-        try (Rows rows = query.open(ddl.scope().view(), context)) {
-            return insertRows(table, rows, ddl.scope(), context);
-        }
+        Plan rows = Objects.requireNonNull((query instanceof PointQuery point ? point.fallback() : query).operators());
+        return TableModify.insertFrom(new RowAssembler(table, List.of()), rows)
+                .run(ddl.scope(), context)
+                .updateCount();
     }
 
     private TableDef define(ObjectName name, QueryPlan query, DdlContext ddl) {
@@ -206,15 +198,5 @@ public class CreateTableAsPlan implements CommandPlan {
         ddl.own(table);
         TableCommands.setOnCommit(ddl, table, node.onCommit());
         return table;
-    }
-
-    private static long insertRows(TableDef table, Rows rows, StatementScope scope, StatementContext context) {
-        TableWriter writer =
-                new TableWriter(TableModify.insertInto(new RowAssembler(table, List.of())), scope, context);
-
-        while (rows.next()) {
-            writer.insert(rows.toArray());
-        }
-        return writer.result().updateCount();
     }
 }

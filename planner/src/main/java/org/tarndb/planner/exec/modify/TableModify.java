@@ -175,24 +175,17 @@ public record TableModify(
                 Operation.INSERT, target, null, List.of(), null, null, List.of(), List.of(), List.of(), List.of());
     }
 
-    /** Creates a plan that inserts the rows of a query, whose columns have the types of the table's. */
+    /** Creates a plan that inserts the rows of a query, whose values suit the table's columns without a cast. */
     public static TableModify insertFrom(RowAssembler target, Plan source) {
         List<ColumnValue> values = new ArrayList<>();
-        for (SqlType type : source.outputTypes()) {
-            int ordinal = values.size();
+        for (int ordinal = 0; ordinal < target.table().columns().size(); ordinal++) {
+            SqlType type = target.table().columns().get(ordinal).type();
             values.add(new ColumnValue(
                     ordinal, new RowExpr(new ColumnRef(target.layout.source(ordinal), type, true)), null));
         }
         List<Action> actions = List.of(new Action(Action.Kind.INSERT, RowExpr.TRUE, values));
         return new TableModify(
                 Operation.INSERT, target, source, actions, null, null, List.of(), List.of(), List.of(), List.of());
-    }
-
-    /** Returns whether the plan is an INSERT that can copy values from its source without decoding them. */
-    public boolean copiesColumns() {
-        return operators != null
-                && operation == Operation.INSERT
-                && CopiedColumns.find(target, actions.get(0), operators) != null;
     }
 
     private static boolean mayChangeKeys(RowAssembler target, List<Action> actions) {
