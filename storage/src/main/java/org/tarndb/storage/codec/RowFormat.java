@@ -403,6 +403,10 @@ final class RowFormat implements RowReader {
                 variableBytes += from.inlineBytes(source, sources[i]);
                 continue;
             }
+            if (value instanceof PlainValue plain) {
+                variableBytes += plain.length;
+                continue;
+            }
             byte[] bytes;
             if (value instanceof LargeValue large) {
                 bytes = large.reference;
@@ -436,6 +440,9 @@ final class RowFormat implements RowReader {
                 int length = from.inlineBytes(source, sources[i]);
                 System.arraycopy(source, from.variableStart(source, sources[i]), row, start + end, length);
                 end += length;
+            } else if (value instanceof PlainValue plain) {
+                plain.copyTo(row, start + end);
+                end += plain.length;
             } else {
                 byte[] bytes = variable[~position];
                 System.arraycopy(bytes, 0, row, start + end, bytes.length);
@@ -504,8 +511,18 @@ final class RowFormat implements RowReader {
             BigEndian.putLong(row, offset, number.longValue());
         } else if (value instanceof Long number && width == Integer.BYTES) {
             BigEndian.putInt(row, offset, number.intValue());
+        } else if (value instanceof PlainValue plain) {
+            putNumber(row, offset, width, plain.number);
         } else {
             System.arraycopy(types[column].encode(value), 0, row, offset, width);
+        }
+    }
+
+    private static void putNumber(byte[] row, int offset, int width, long number) {
+        if (width == Long.BYTES) {
+            LONG.set(row, offset, number);
+        } else {
+            putEnd(row, offset, width, (int) number);
         }
     }
 }

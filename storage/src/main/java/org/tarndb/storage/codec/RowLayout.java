@@ -80,7 +80,8 @@ public final class RowLayout implements RowReader {
     /**
      * Encodes a row in the current schema.
      *
-     * @param values one value per column in internal form, already cast to the column's type, or a {@link LargeValue}
+     * @param values one value per column in internal form, already cast to the column's type, a {@link LargeValue}
+     *     or a {@link PlainValue}
      * @throws TarnException LIMIT_EXCEEDED if the row exceeds 1 GiB; INVALID_PARAMETER_VALUE if a string is not valid
      *     Unicode
      */

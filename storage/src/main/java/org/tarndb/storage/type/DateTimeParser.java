@@ -8,7 +8,6 @@ import static org.tarndb.storage.type.DateTimes.MICROS_PER_SECOND;
 import java.time.DateTimeException;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
-import java.time.LocalDateTime;
 import java.time.Month;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -16,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +28,10 @@ final class DateTimeParser {
     private static final int MAX_LENGTH = 200;
     private static final int MAX_OFFSET_HOURS = 15;
     private static final long NO_TIME = -1;
-    private static final String PLAIN_FORMAT = "0000-00-00 00:00:00";
+    static final int PLAIN_DATE_LENGTH = "0000-00-00".length();
+
+    /** Makes a year negative, whichever half of it is invalid. */
+    private static final int NOT_DIGITS = -10_000;
 
     private static final Pattern SEPARATOR = Pattern.compile("[\\s\\p{Punct}&&[^-+.:/]]+");
 
@@ -74,30 +77,44 @@ final class DateTimeParser {
         this.token = SEPARATOR.matcher(input);
     }
 
-    /** Parses the most common ISO forms quickly, for bulk loads. Returns null for any other text. */
-    static @Nullable LocalDateTime parsePlain(String text) {
-        if (text.length() != PLAIN_FORMAT.length() && text.length() != PLAIN_FORMAT.indexOf(' ')) {
-            return null;
-        }
-        int[] fields = new int[6];
-        int field = 0;
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            if (PLAIN_FORMAT.charAt(i) == '0' && c >= '0' && c <= '9') {
-                fields[field] = fields[field] * 10 + (c - '0');
-            } else if (c == PLAIN_FORMAT.charAt(i)) {
-                field++;
-            } else {
-                return null;
-            }
-        }
+    /**
+     * Parses the most common ISO forms in {@code text[start, end)} quickly, and returns the local time in microseconds.
+     * Returns {@link SqlType#NOT_PLAIN} for any other text, including leap seconds and invalid dates.
+     */
+    static long parsePlain(String text, int start, int end) {
+        boolean hasTime = end - start == PLAIN_DATE_LENGTH + " 00:00:00".length();
+        long day = hasTime || end - start == PLAIN_DATE_LENGTH ? parsePlainDate(text, start) : SqlType.NOT_PLAIN;
+        int hour = hasTime ? plainField(text, start + 10, ' ') : 0;
+        int minute = hasTime ? plainField(text, start + 13, ':') : 0;
+        int second = hasTime ? plainField(text, start + 16, ':') : 0;
+        return day == SqlType.NOT_PLAIN || (hour | minute | second) < 0 || hour > 23 || minute > 59 || second > 59
+                ? SqlType.NOT_PLAIN
+                : TimeUnit.SECONDS.toMicros(((day * 24 + hour) * 60 + minute) * 60 + second);
+    }
+
+    /** Returns the epoch day of the {@code yyyy-mm-dd} at an offset, or {@link SqlType#NOT_PLAIN}. */
+    static long parsePlainDate(String text, int start) {
+        int year = 100 * twoDigits(text, start) + twoDigits(text, start + 2);
+        int month = plainField(text, start + 4, '-');
+        int day = plainField(text, start + 7, '-');
         try {
-            return fields[0] == 0
-                    ? null
-                    : LocalDateTime.of(fields[0], fields[1], fields[2], fields[3], fields[4], fields[5]);
+            return year <= 0 || (month | day) < 0
+                    ? SqlType.NOT_PLAIN
+                    : LocalDate.of(year, month, day).toEpochDay();
         } catch (DateTimeException e) {
-            return null; // The full parser accepts leap seconds and reports errors.
+            return SqlType.NOT_PLAIN;
         }
+    }
+
+    /** Returns the value of the two digits that follow a separator, or {@link #NOT_DIGITS}. */
+    private static int plainField(String text, int position, char separator) {
+        return text.charAt(position) == separator ? twoDigits(text, position + 1) : NOT_DIGITS;
+    }
+
+    private static int twoDigits(String text, int position) {
+        int tens = text.charAt(position) - '0';
+        int ones = text.charAt(position + 1) - '0';
+        return (tens | ones | (9 - tens) | (9 - ones)) < 0 ? NOT_DIGITS : 10 * tens + ones;
     }
 
     long parse(ZoneId sessionZone) {

@@ -3,7 +3,6 @@ package org.tarndb.storage.type;
 import static org.tarndb.storage.type.DateTimes.MICROS_PER_DAY;
 
 import java.time.LocalDate;
-import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.util.Locale;
 import org.tarndb.storage.type.TextStyle.DateFormat;
@@ -25,15 +24,22 @@ final class DateTimeType extends LongType {
 
     @Override
     Object input(String text, ZoneId zone, TextStyle style) {
-        LocalDateTime plain = kind() == TypeKind.TIME ? null : DateTimeParser.parsePlain(text);
-        if (plain == null) {
+        long local = kind() == TypeKind.TIME ? NOT_PLAIN : DateTimeParser.parsePlain(text, 0, text.length());
+        if (local == NOT_PLAIN) {
             return new DateTimeParser(text, this, style.dateOrder()).parse(zone);
         }
         if (kind() == TypeKind.DATE) {
-            return plain.toLocalDate().toEpochDay();
+            return DateTimes.timestampToDate(local);
         }
-        long local = DateTimes.toMicros(plain);
         return dependsOnZone() ? DateTimes.fromLocal(local, zone) : local;
+    }
+
+    @Override
+    public long parsePlain(String text, int start, int end) {
+        if (kind() == TypeKind.DATE && end - start == DateTimeParser.PLAIN_DATE_LENGTH) {
+            return DateTimeParser.parsePlainDate(text, start);
+        }
+        return kind() == TypeKind.TIMESTAMP ? DateTimeParser.parsePlain(text, start, end) : NOT_PLAIN;
     }
 
     @Override

@@ -36,6 +36,13 @@ final class IntegerType extends LongType {
         }
     }
 
+    @Override
+    public long parsePlain(String text, int start, int end) {
+        long value = Numbers.parseUnscaled(text, start, end, 0);
+        int unusedBits = Long.SIZE - Byte.SIZE * width();
+        return precision() == UNSPECIFIED && (value << unusedBits) >> unusedBits == value ? value : NOT_PLAIN;
+    }
+
     /** Parses a 32-bit identifier in decimal, octal or hexadecimal. A negative number wraps around. */
     static long parseUnsigned(String text, SqlType type) {
         if (!UNSIGNED.matcher(text).matches()) {

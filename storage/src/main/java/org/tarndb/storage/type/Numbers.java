@@ -21,6 +21,9 @@ public final class Numbers {
     /** The unscaled value that stands for NaN in a NUMERIC of fixed width, which has at most 18 digits. */
     public static final long UNSCALED_NAN = Long.MAX_VALUE;
 
+    /** Any number with this many digits fits in a long. */
+    private static final int MAX_LONG_DIGITS = 18;
+
     private static final String DIGITS = "\\d++(?:_\\d++)*+";
     private static final LazyPattern INTEGER = new LazyPattern("[+-]?" + DIGITS);
     private static final LazyPattern DECIMAL =
@@ -125,9 +128,11 @@ public final class Numbers {
 
     /** Parses a finite number in the syntax of a numeric type, without checking the type's range. */
     static BigDecimal parse(String text, SqlType type) {
-        BigDecimal plain = parsePlain(text, !type.kind().isInteger());
-        if (plain != null) {
-            return plain;
+        int point = type.kind().isInteger() ? -1 : text.indexOf('.');
+        int scale = point < 0 ? 0 : text.length() - point - 1;
+        long plain = parseUnscaled(text, 0, text.length(), scale);
+        if (plain != SqlType.NOT_PLAIN) {
+            return BigDecimal.valueOf(plain, scale);
         }
         String number = text.trim();
         if (number.length() > MAX_INTEGER_DIGITS + MAX_SCALE + "-.".length()) {
@@ -146,23 +151,32 @@ public final class Numbers {
         }
     }
 
-    /** Parses a short number such as {@code -12.5} quickly, for bulk loads. Returns null for any other text. */
-    private static @Nullable BigDecimal parsePlain(String text, boolean allowsPoint) {
-        int start = text.startsWith("-") ? 1 : 0;
-        int point = allowsPoint ? text.indexOf('.', start + 1) : -1;
-        if (text.length() == start || text.length() > 18) {
-            return null;
-        }
+    /**
+     * Parses a short number such as {@code -12.5} in {@code text[start, end)} quickly, and multiplies it by ten to the
+     * power of {@code scale}. Returns {@link SqlType#NOT_PLAIN} for any other text, or if the result would need rounding.
+     */
+    static long parseUnscaled(String text, int start, int end, int scale) {
+        int first = start < end && text.charAt(start) == '-' ? start + 1 : start;
+        int padding = scale;
         long digits = 0;
-        for (int i = start; i < text.length(); i++) {
+        for (int i = first, point = -1; i < end; i++) {
             char c = text.charAt(i);
             if (c >= '0' && c <= '9') {
                 digits = digits * 10 + (c - '0');
-            } else if (i != point) {
-                return null;
+            } else if (c == '.' && point < 0 && i < end - 1) {
+                point = i;
+                padding -= end - i - 1;
+            } else {
+                return SqlType.NOT_PLAIN;
             }
         }
-        return BigDecimal.valueOf(start == 0 ? digits : -digits, point < 0 ? 0 : text.length() - point - 1);
+        if (first == end || padding < 0 || end - first + padding > MAX_LONG_DIGITS) {
+            return SqlType.NOT_PLAIN;
+        }
+        for (; padding > 0; padding--) {
+            digits *= 10;
+        }
+        return first == start ? digits : -digits;
     }
 
     private static BigDecimal parseNonDecimal(String text, SqlType type) {

@@ -12,6 +12,9 @@ final class NumericType extends SqlType {
 
     private final boolean compact;
 
+    /** Ten to the power of the precision, if the type is compact. */
+    private final long unscaledLimit;
+
     NumericType(int precision, int scale) {
         super(TypeKind.DECIMAL, precision, scale);
         if (precision == 0
@@ -20,12 +23,19 @@ final class NumericType extends SqlType {
             throw new IllegalArgumentException("invalid type numeric(" + precision + "," + scale + ")");
         }
         this.compact = precision != UNSPECIFIED && precision <= MAX_COMPACT_DIGITS && scale >= 0 && scale <= precision;
+        this.unscaledLimit = compact ? (long) Math.pow(10, precision) : 0; // The result is exact.
     }
 
     @Override
     Object input(String text, ZoneId zone) {
         Double special = Numbers.parseNonFinite(text);
         return special != null ? NonFinite.of(special) : Numbers.parse(text, this);
+    }
+
+    @Override
+    public long parsePlain(String text, int start, int end) {
+        long unscaled = compact ? Numbers.parseUnscaled(text, start, end, scale()) : NOT_PLAIN;
+        return unscaled > -unscaledLimit && unscaled < unscaledLimit ? unscaled : NOT_PLAIN;
     }
 
     @Override

@@ -23,6 +23,10 @@ import org.tarndb.storage.format.StoredAs;
 @StoredAs(SqlType.StoredType.class)
 public abstract class SqlType {
     public static final int UNSPECIFIED = -1;
+
+    /** The result of {@link #parsePlain} for text that needs the full parser. */
+    public static final long NOT_PLAIN = Long.MIN_VALUE;
+
     public static final int MAX_DECIMAL_PRECISION = 1000;
     /** Times, timestamps and intervals have microsecond resolution. */
     public static final int MAX_TIME_PRECISION = 6;
@@ -372,6 +376,19 @@ public abstract class SqlType {
     /** Converts text as {@link #parse(String, ZoneId)} does, in a session's style. */
     public final Object parse(String text, ZoneId zone, TextStyle style) {
         return constrain(input(text, zone, style), false);
+    }
+
+    /**
+     * Returns the signed integer that {@link #encode} writes for {@code text[start, end)}, if that has the type's most
+     * common form, and is valid under any settings. Otherwise returns {@link #NOT_PLAIN}, as most types always do.
+     */
+    public long parsePlain(String text, int start, int end) {
+        return NOT_PLAIN;
+    }
+
+    /** Returns whether every ASCII text of a length is a value of this type, which {@link #encode} writes as it is. */
+    public boolean storesAscii(int length) {
+        return false;
     }
 
     /** Converts text to a value, ignoring the modifiers. */

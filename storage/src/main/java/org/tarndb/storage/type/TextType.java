@@ -49,6 +49,13 @@ class TextType extends SqlType {
     }
 
     @Override
+    public final boolean storesAscii(int length) {
+        return precision() == UNSPECIFIED
+                ? kind() == TypeKind.TEXT || kind() == TypeKind.VARCHAR
+                : kind() == TypeKind.VARCHAR && length <= precision();
+    }
+
+    @Override
     boolean canConvert(SqlType from) {
         return true;
     }

@@ -113,7 +113,12 @@ public final class Utf8 {
     }
 
     static int indexOfLoneSurrogate(String text) {
-        for (int i = 0; i < text.length(); ) {
+        int first = 0;
+        // The compiler removes the test in this loop for a Latin-1 string.
+        while (first < text.length() && !Character.isSurrogate(text.charAt(first))) {
+            first++;
+        }
+        for (int i = first; i < text.length(); ) {
             int codePoint = text.codePointAt(i);
             if (codePoint >= Character.MIN_SURROGATE && codePoint <= Character.MAX_SURROGATE) {
                 return i;

@@ -2,6 +2,7 @@ package org.tarndb.planner.command.copy;
 
 import java.io.IOException;
 import java.io.Reader;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
@@ -21,11 +22,13 @@ import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.function.SessionInfo;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.codec.PlainValue;
 import org.tarndb.storage.env.FileHandle;
 import org.tarndb.storage.error.ErrorCategory;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.txn.RowWriter;
 import org.tarndb.txn.StatementScope;
 
 /**
@@ -57,7 +60,7 @@ record CopyFromPlan(
     @Override
     public Result run(StatementScope scope, StatementContext context) {
         try (FileHandle opened = file == null ? null : CopyFiles.open(file, context)) {
-            return new Loader(records(opened, context), context).load(scope, opened == null ? 0 : opened.size());
+            return new Loader(records(opened, context), context).load(scope, opened);
         } catch (IOException e) {
             throw new TarnException(ErrorCode.IO_ERROR, "could not read COPY data: " + e.getMessage(), e);
         }
@@ -102,13 +105,16 @@ record CopyFromPlan(
         private final List<ColumnValue> omitted = defaults.stream()
                 .filter(value -> !ordinals.contains(value.ordinal()))
                 .toList();
+        private final int[] fieldOrdinals =
+                ordinals.stream().mapToInt(Integer::intValue).toArray();
         /** The record that is being inserted, or null while the input is read. */
         private @Nullable Fields current;
 
-        /** The name of the column that is being converted, for errors. */
-        private @Nullable String column;
+        /** The position of the field that is being converted, or -1. */
+        private int field = -1;
 
-        private @Nullable Object field;
+        /** The room for the stamp in an encoded row, or -1 if rows must not be encoded in advance. */
+        private int stampBytes;
 
         private long skipped;
 
@@ -117,24 +123,27 @@ record CopyFromPlan(
             this.context = context;
         }
 
-        /** @param fileBytes the size of the input, or 0 if it is unknown */
-        Result load(StatementScope scope, long fileBytes) throws IOException {
+        /** @param source the file that the records come from, or null */
+        Result load(StatementScope scope, @Nullable FileHandle source) throws IOException {
             TableWriter writer = new TableWriter(TableModify.insertInto(target), scope, context);
-            boolean encodes = writer.acceptsEncodedRows() && needsOnlyFields();
-            if (writer.acceptsEncodedRows() && filter == RowExpr.TRUE) {
-                scope.rows().expectBytes(fileBytes);
+            if (source != null && writer.acceptsEncodedRows() && filter == RowExpr.TRUE) {
+                announce(source, scope.rows());
             }
-            int stampBytes = scope.rows().stampBytes();
+            stampBytes = writer.acceptsEncodedRows() && needsOnlyFields()
+                    ? scope.rows().stampBytes()
+                    : -1;
             Supplier<ToLongFunction<Fields>> preparers = () -> {
+                Preparer preparer = new Preparer();
                 SessionInfo session = context.session();
-                return record -> prepare(record, session, encodes ? stampBytes : -1);
+                return record -> preparer.prepare(record, session);
             };
+            Preparer own = new Preparer();
             try (ReadAheadRecords input = new ReadAheadRecords(records, scope.workers(), preparers, context.memory())) {
                 records.readHeader();
                 for (Fields record; (record = input.next()) != null; current = null) {
                     current = record;
                     context.cancellation().throwIfCancelled();
-                    if (insert(record, writer)) {
+                    if (insert(record, own, writer)) {
                         scope.rows().checkUniqueKeys(); // Check each row, so that the error names its line.
                     }
                 }
@@ -150,6 +159,20 @@ record CopyFromPlan(
             return writer.result();
         }
 
+        /** Announces the size of a file whose records all become rows, unless they are invalid. */
+        private void announce(FileHandle source, RowWriter rows) {
+            rows.expectBytes(source.size());
+            if (records instanceof LineRecordReader && options.rejectLimit == 0) {
+                rows.expectInserts(
+                        table(),
+                        RecordCounter.count(
+                                source,
+                                options,
+                                count -> rows.escalatesToInsert(table(), count),
+                                context.cancellation()));
+            }
+        }
+
         /** Returns whether making a row of a record's fields evaluates no expression. */
         private boolean needsOnlyFields() {
             return filter == RowExpr.TRUE
@@ -160,106 +183,118 @@ record CopyFromPlan(
                                     && literal.value() == null);
         }
 
-        /**
-         * Does the work for a record that has no effects, on any thread. A record for which it fails stays unprepared, so
-         * that {@link #insert} finds the error in its turn.
-         *
-         * @param stampBytes the room for the stamp, or -1 if the row must not be encoded yet
-         * @return the heap size of the result
-         */
-        private long prepare(Fields record, SessionInfo session, int stampBytes) {
-            if (record.hasDefaults()) {
-                return 0;
+        /** The part of the work for records that has no effects, and can run on any thread. Not thread-safe. */
+        private final class Preparer {
+            private final @Nullable Object[] values = new @Nullable Object[defaults.size()];
+            private final PlainValue[] holders = new PlainValue[fieldOrdinals.length];
+
+            Preparer() {
+                Arrays.setAll(holders, i -> new PlainValue(table().layout().type(fieldOrdinals[i])));
             }
-            try {
-                long bytes = 0;
-                @Nullable Object[] row = new @Nullable Object[defaults.size()];
-                for (int i = 0; i < ordinals.size(); i++) {
-                    int ordinal = ordinals.get(i);
-                    Object text = record.get(i);
-                    requireDecoded(text);
-                    Object value = target.assign(ordinal, text, records.type(i), session);
-                    row[ordinal] = value;
-                    bytes += value == null || stampBytes >= 0
-                            ? 0
-                            : table().layout().type(ordinal).heapBytes(value);
-                }
-                byte[] encoded = stampBytes < 0 ? null : target.encode(row, stampBytes);
-                record.encoded = encoded;
-                record.converted = encoded == null ? row : null;
+
+            /**
+             * Converts a record, and returns the heap size of the result. A record for which that fails stays
+             * unconverted, so that {@link #complete} finds the error in its turn.
+             */
+            long prepare(Fields record, SessionInfo session) {
+                record.encoded = null;
+                record.converted = null;
                 record.convertedIn = session;
-                return encoded == null ? bytes + (long) Integer.BYTES * row.length : encoded.length;
-            } catch (RuntimeException | StackOverflowError e) {
-                return 0;
+                if (record.hasDefaults()) {
+                    return 0;
+                }
+                try {
+                    for (int i = 0; i < holders.length; i++) {
+                        record.requireValid(i);
+                        values[fieldOrdinals[i]] = stampBytes >= 0 && record.parse(i, holders[i])
+                                ? holders[i]
+                                : convert(record, i, session);
+                    }
+                    if (stampBytes < 0) {
+                        record.converted = values.clone();
+                        return heapBytes(values);
+                    }
+                    record.encoded = target.tryEncode(values, stampBytes);
+                    return record.encoded == null ? 0 : record.encoded.length;
+                } catch (RuntimeException | StackOverflowError e) {
+                    return 0;
+                }
             }
         }
 
-        private void requireDecoded(@Nullable Object value) {
-            if (value instanceof String text) {
-                CopyFiles.requireDecoded(text, options.encoding);
+        private long heapBytes(@Nullable Object[] row) {
+            long bytes = (long) Integer.BYTES * row.length;
+            for (int i = 0; i < row.length; i++) {
+                Object value = row[i];
+                bytes += value == null ? 0 : table().layout().type(i).heapBytes(value);
             }
+            return bytes;
+        }
+
+        /** Converts a {@linkplain Fields#requireValid valid} field to the type of its column, on any thread. */
+        private @Nullable Object convert(Fields record, int index, SessionInfo session) {
+            return target.assign(fieldOrdinals[index], record.get(index), records.type(index), session);
         }
 
         /** Inserts the row of a record. Returns false if it is skipped. */
-        private boolean insert(Fields record, TableWriter writer) {
+        private boolean insert(Fields record, Preparer preparer, TableWriter writer) {
             // A trigger or function of an earlier row may have changed the settings.
             SessionInfo used = record.convertedIn;
             SessionInfo session = context.session();
-            boolean isPrepared = used != null
-                    && (used == session
-                            || (used.zone().equals(session.zone())
-                                    && used.style().equals(session.style())));
-            if (isPrepared && record.encoded != null) {
+            if (used != session
+                    && (used == null
+                            || !used.zone().equals(session.zone())
+                            || !used.style().equals(session.style()))) {
+                preparer.prepare(record, session);
+            }
+            if (record.encoded != null) {
                 writer.insertEncoded(record.encoded);
                 return true;
             }
-            @Nullable Object[] row = new @Nullable Object[defaults.size()];
-            if (!convert(record, isPrepared ? record.converted : null, row)
-                    || !filter.test(ordinal -> row[ordinal], context)) {
+            @Nullable
+            Object[] row = record.converted != null ? record.converted : new @Nullable Object[defaults.size()];
+            if (!complete(record, row) || !filter.test(ordinal -> row[ordinal], context)) {
                 return false;
             }
             writer.insert(row);
             return true;
         }
 
-        /** Fills a row from a record, or from its converted values if there are any. Returns false if it is skipped. */
-        private boolean convert(Fields record, @Nullable Object @Nullable [] converted, @Nullable Object[] row) {
-            for (int i = 0; i < ordinals.size(); i++) {
-                field = record.get(i);
-                column = options.columns.get(i);
-                boolean valid = convertField(i, record.isDefault(i), converted, row);
-                column = null;
-                if (!valid) {
-                    return false;
-                }
+        /** Evaluates the defaults and domains of a record's row. Returns false if the record is skipped. */
+        private boolean complete(Fields record, @Nullable Object[] row) {
+            boolean isValid = true;
+            for (field = 0; isValid && field < fieldOrdinals.length; field++) {
+                isValid = completeField(record, row);
             }
-            for (ColumnValue value : omitted) {
-                target.assign(value, unused -> null, row, context);
+            field = -1;
+            for (int i = 0; isValid && i < omitted.size(); i++) {
+                target.assign(omitted.get(i), unused -> null, row, context);
             }
-            return true;
+            return isValid;
         }
 
-        private boolean convertField(
-                int index, boolean isDefault, @Nullable Object @Nullable [] converted, @Nullable Object[] row) {
-            int ordinal = ordinals.get(index);
-            if (isDefault) {
+        private boolean completeField(Fields record, @Nullable Object[] row) {
+            int ordinal = fieldOrdinals[field];
+            if (record.isDefault(field)) {
                 if (target.table().columns().get(ordinal).effectiveDefault() == null) {
                     throw RecordReader.badFormat("unexpected default marker for a column without a default");
                 }
                 target.assign(defaults.get(ordinal), unused -> null, row, context);
-            } else {
-                requireDecoded(converted == null ? field : null);
-                try {
-                    row[ordinal] = converted != null
-                            ? converted[ordinal]
-                            : target.assign(ordinal, field, records.type(index), context.session());
-                    target.checkDomain(ordinal, row, context);
-                } catch (TarnException e) { // The cause is the same error without the column name.
-                    skipOrThrow(e.getCause() instanceof TarnException cause ? cause : e);
-                    return false;
-                }
+                return true;
             }
-            return true;
+            if (record.converted == null) {
+                record.requireValid(field);
+            }
+            try {
+                if (record.converted == null) {
+                    row[ordinal] = convert(record, field, context.session());
+                }
+                target.checkDomain(ordinal, row, context);
+                return true;
+            } catch (TarnException e) { // The cause is the same error without the column name.
+                skipOrThrow(e.getCause() instanceof TarnException cause ? cause : e);
+                return false;
+            }
         }
 
         private void skipOrThrow(TarnException error) {
@@ -282,10 +317,11 @@ record CopyFromPlan(
         private String location() {
             String line = "COPY " + target.table().name().name() + ", line "
                     + (current == null ? records.line() : current.line);
-            if (column == null) {
+            if (current == null || field < 0 || !current.has(field)) {
                 return line;
             }
-            return line + ", column " + column + (options.binary ? "" : ": " + quote(field));
+            return line + ", column " + options.columns.get(field)
+                    + (options.binary ? "" : ": " + quote(current.get(field)));
         }
     }
 

@@ -2,6 +2,7 @@ package org.tarndb.planner.command.copy;
 
 import java.io.IOException;
 import java.io.Reader;
+import org.tarndb.storage.type.Utf8;
 
 /** A reader for the formats in which a delimiter separates fields and a line break ends a record. */
 abstract class LineRecordReader extends RecordReader {
@@ -18,6 +19,17 @@ abstract class LineRecordReader extends RecordReader {
 
     private final Reader input;
     private final char[] buffer = new char[8192];
+    /** The contents of the buffer, which the records of plain lines refer to. */
+    private String chunk = "";
+    /** Whether the chunk has no invalid character, and the statement no marker for defaults. */
+    private boolean allowsPlainLines;
+
+    // The results of the latest searches in the chunk. They are outdated once the position has passed them.
+    private int nextSpecial;
+    private int nextReturn;
+    private int nextLineFeed;
+    private int nextDelimiter;
+
     private int position;
     private int limit;
     private long line;
@@ -51,6 +63,9 @@ abstract class LineRecordReader extends RecordReader {
         if (peek() < 0) {
             return false;
         }
+        if (allowsPlainLines && readPlainLine()) {
+            return true;
+        }
         int end = nextField();
         if (end != options.delimiter && isEndMarker(text)) {
             return false;
@@ -66,13 +81,43 @@ abstract class LineRecordReader extends RecordReader {
         return true;
     }
 
+    /** Reads a line without copying its fields, if it lies within the chunk and has neither escapes nor quotes. */
+    private boolean readPlainLine() {
+        nextSpecial = find(special, nextSpecial, position);
+        nextReturn = find('\r', nextReturn, position);
+        nextLineFeed = find('\n', nextLineFeed, position);
+        int end = Math.min(nextLineFeed, nextReturn);
+        if (nextSpecial < end || nextLineFeed == limit || end < nextLineFeed - 1) {
+            return false;
+        }
+        int[] starts = new int[options.columns.size() + 1];
+        starts[0] = position;
+        int count = 0;
+        for (int start = position; start <= end; ) {
+            nextDelimiter = find(options.delimiter, nextDelimiter, start);
+            start = Math.min(nextDelimiter, end) + 1;
+            if (++count < starts.length) {
+                starts[count] = start;
+            }
+        }
+        addAll(chunk, starts, count);
+        position = nextLineFeed + 1;
+        return true;
+    }
+
+    /** Returns the first offset of a character from a start, or the limit. {@code found} is the previous result. */
+    private int find(int c, int found, int start) {
+        int offset = found >= start ? found : chunk.indexOf(c, start);
+        return offset < 0 ? limit : offset;
+    }
+
     /** Sets {@link #text}, directly from the buffer if possible. Returns the character that ends the field, or -1. */
     private int nextField() throws IOException {
         int delimiter = options.delimiter;
         for (int end = position; end < limit && buffer[end] != special; end++) {
             char c = buffer[end];
             if (c == delimiter || c == '\n' || c == '\r') {
-                text = new String(buffer, position, end - position);
+                text = chunk.substring(position, end);
                 isPlain = true;
                 position = end + 1;
                 return c;
@@ -103,9 +148,19 @@ abstract class LineRecordReader extends RecordReader {
 
     final int peek() throws IOException {
         while (position == limit) {
-            position = 0;
-            limit = input.read(buffer);
+            fill();
         }
         return limit < 0 ? -1 : buffer[position];
+    }
+
+    private void fill() throws IOException {
+        position = 0;
+        limit = input.read(buffer);
+        chunk = new String(buffer, 0, Math.max(0, limit));
+        allowsPlainLines = options.defaultText == null && Utf8.isValid(chunk);
+        nextSpecial = -1;
+        nextReturn = -1;
+        nextLineFeed = -1;
+        nextDelimiter = -1;
     }
 }

@@ -1,10 +1,11 @@
 package org.tarndb.planner.command.copy;
 
 import java.io.IOException;
-import java.util.Arrays;
 import java.util.BitSet;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.function.SessionInfo;
+import org.tarndb.storage.codec.PlainValue;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
@@ -18,9 +19,17 @@ abstract class RecordReader {
     /** The object headers of a record, or of a field and its bytes. */
     private static final int OVERHEAD_BYTES = 48;
 
-    /** One record. Not thread-safe. */
+    private static final int MAX_PLAIN_CHARS = 256;
+
+    private static final Object[] NO_VALUES = {};
+
+    /** One record, whose fields are either separate values or parts of a text. Not thread-safe. */
     final class Fields {
-        private final @Nullable Object[] values = new @Nullable Object[options.columns.size()];
+        private @Nullable Object[] values = NO_VALUES;
+        private String text = "";
+        /** See {@link #addAll}. Null if the fields are separate values. */
+        private int @Nullable [] starts;
+
         private @Nullable BitSet defaults;
         private int count;
 
@@ -29,7 +38,7 @@ abstract class RecordReader {
 
         long heapBytes = OVERHEAD_BYTES;
 
-        // The results of a worker, which depend on the settings of its session.
+        // The results of the preparation, which depend on the settings of a session.
         @Nullable
         SessionInfo convertedIn;
 
@@ -38,13 +47,51 @@ abstract class RecordReader {
 
         byte @Nullable [] encoded;
 
-        /** Returns a field. As in PostgreSQL, a missing one is an error only once the earlier ones have been converted. */
-        @Nullable
-        Object get(int index) {
-            if (index >= count) {
+        boolean has(int index) {
+            return index < count;
+        }
+
+        /**
+         * Throws if a field is missing or has invalid characters. As in PostgreSQL, that is an error only once the
+         * earlier fields have been converted.
+         */
+        void requireValid(int index) {
+            if (!has(index)) {
                 throw badFormat("missing data for column \"" + options.columns.get(index) + "\"");
             }
-            return values[index];
+            if (starts == null && values[index] instanceof String value) {
+                CopyFiles.requireDecoded(value, options.encoding);
+            }
+        }
+
+        /** Returns a field that the record {@link #has}. */
+        @Nullable
+        Object get(int index) {
+            if (starts == null) {
+                return values[index];
+            }
+            return isNull(index, starts[index], starts[index + 1] - 1)
+                    ? null
+                    : text.substring(starts[index], starts[index + 1] - 1);
+        }
+
+        /** Tries to put a field that the record {@link #has} into a holder. Returns false for NULL. */
+        boolean parse(int index, PlainValue holder) {
+            if (starts == null) {
+                // The size limit of a row does not count plain values.
+                return values[index] instanceof String value
+                        && value.length() <= MAX_PLAIN_CHARS
+                        && holder.parse(value, 0, value.length());
+            }
+            int start = starts[index];
+            int end = starts[index + 1] - 1;
+            return !isNull(index, start, end) && holder.parse(text, start, end);
+        }
+
+        private boolean isNull(int index, int start, int end) {
+            return end - start == options.nullText.length()
+                    && text.startsWith(options.nullText, start)
+                    && !options.forceNotNull.get(index);
         }
 
         boolean isDefault(int index) {
@@ -65,7 +112,7 @@ abstract class RecordReader {
         this.fields = new Fields();
     }
 
-    /** Passes the fields of the next record to {@link #add}, or returns false at the end of the data. */
+    /** Passes the fields of the next record to {@link #add} or {@link #addAll}, or returns false at the end of the data. */
     abstract boolean read() throws IOException;
 
     /** Returns the 1-based line on which the current record starts. */
@@ -78,8 +125,11 @@ abstract class RecordReader {
         }
         read();
         if (options.header == CopyOptions.Header.MATCH
-                && (fields.count != fields.values.length
-                        || !Arrays.asList(fields.values).equals(options.columns))) {
+                && (fields.count != options.columns.size()
+                        || !IntStream.range(0, fields.count)
+                                .mapToObj(fields::get)
+                                .toList()
+                                .equals(options.columns))) {
             throw badFormat("header line does not match the column names")
                     .withDetail("Expected " + String.join(", ", options.columns) + ".");
         }
@@ -93,7 +143,7 @@ abstract class RecordReader {
             return null;
         }
         // An empty line has one field, even if there are no columns.
-        if (fields.count > Math.max(1, fields.values.length)) {
+        if (fields.count > Math.max(1, options.columns.size())) {
             throw badFormat("extra data after last expected column");
         }
         fields.line = line();
@@ -106,6 +156,9 @@ abstract class RecordReader {
             throw new TarnException(ErrorCode.LIMIT_EXCEEDED, "row is longer than " + MAX_RECORD_CHARS + " characters");
         }
         int index = fields.count++;
+        if (index == 0) {
+            fields.values = new Object[options.columns.size()];
+        }
         if (index >= fields.values.length || (value == null && !isDefault)) {
             return;
         }
@@ -118,6 +171,19 @@ abstract class RecordReader {
             fields.defaults = fields.defaults == null ? new BitSet() : fields.defaults;
             fields.defaults.set(index);
         }
+    }
+
+    /**
+     * Sets all fields of the record to parts of a text, which have only valid characters and need no decoding.
+     *
+     * @param starts the offset of each field that has a column, and of the next one. One character separates two fields.
+     */
+    final void addAll(String text, int[] starts, int count) {
+        fields.text = text;
+        fields.starts = starts;
+        fields.count = count;
+        long length = starts[Math.min(count, starts.length - 1)] - starts[0];
+        fields.heapBytes += OVERHEAD_BYTES + Character.BYTES * length + (long) Integer.BYTES * starts.length;
     }
 
     /** Returns the type of a field's values. Thread-safe. */

@@ -14,6 +14,7 @@ import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.RowText;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.codec.LargeValue;
+import org.tarndb.storage.codec.PlainValue;
 import org.tarndb.storage.codec.RowLayout;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -183,8 +184,16 @@ public final class RowAssembler {
         return encode(values, null, ordinal -> values[ordinal], 0);
     }
 
-    /** Encodes a row like {@link #encode(Object[], EvaluationContext)} for a table without generated columns. */
-    public byte[] encode(@Nullable Object[] values, int stampBytes) {
+    /**
+     * Encodes a row like {@link #encode(Object[], EvaluationContext)} for a table without generated columns, but returns
+     * null if it violates NOT NULL. The values may be {@link PlainValue}s, which an error could not show.
+     */
+    public byte @Nullable [] tryEncode(@Nullable Object[] values, int stampBytes) {
+        for (int i = 0; i < values.length; i++) {
+            if (values[i] == null && !columns[i].nullable()) {
+                return null;
+            }
+        }
         return encode(values, null, ordinal -> values[ordinal], stampBytes);
     }
 
