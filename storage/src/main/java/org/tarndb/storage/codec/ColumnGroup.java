@@ -16,20 +16,23 @@ public final class ColumnGroup {
     public static final int NULL = 1;
     public static final int REFERENCE = 2;
 
+    /** The bit of an end offset that marks a reference. */
+    static final long REFERENCE_MARK = 1L << 31;
+
     /** See {@link StoredSchema#shape}. Empty if the group has no schema. */
     final byte[] shape;
 
     private final int size;
-    private final @Nullable PackedInts firstBytes;
+    final @Nullable PackedInts firstBytes;
     private final @Nullable PackedInts[] states;
     private final @Nullable PackedInts[] numbers;
     private final @Nullable PackedStrings[] strings;
 
     /** The bytes that follow the values of each row: its stamp and fills. */
-    private final PackedStrings rests;
+    final PackedStrings rests;
 
-    private final int fixedEnd;
-    private final int variableColumns;
+    final int fixedEnd;
+    final int variableColumns;
 
     public ColumnGroup(PackedInput in) {
         size = in.getInt();
@@ -63,11 +66,15 @@ public final class ColumnGroup {
         return width <= Long.BYTES && Integer.bitCount(width) == 1;
     }
 
-    private int width(int column) {
+    int columns() {
+        return states.length;
+    }
+
+    int width(int column) {
         return shape[Short.BYTES + column];
     }
 
-    private int fixedStart() {
+    int fixedStart() {
         return RowFormat.NULLS_OFFSET + (states.length + 7) / 8;
     }
 
@@ -98,7 +105,7 @@ public final class ColumnGroup {
         return Objects.requireNonNull(strings[column]);
     }
 
-    /** Reassembles a row. */
+    /** Reassembles a row. A {@link RowAssembler} is faster for many. */
     public byte[] row(int index) {
         int rest = rests.entry(index);
         if (firstBytes == null) {
@@ -136,7 +143,7 @@ public final class ColumnGroup {
             if (state == NULL) {
                 row[RowFormat.NULLS_OFFSET + (column >> 3)] |= (byte) (1 << (column & 7));
             } else if (columnNumbers != null) {
-                putNumber(row, fixed, width, columnNumbers.get(index));
+                RowAssembler.putNumber(row, fixed, width, columnNumbers.get(index));
             } else {
                 PackedStrings values = strings(column);
                 int entry = values.entry(index);
@@ -145,22 +152,14 @@ public final class ColumnGroup {
                 variable += width == 0 ? length : 0;
             }
             if (width == 0) {
-                putNumber(row, endOffset, endWidth, (variable - variableStart) | (state == REFERENCE ? 1L << 31 : 0));
+                RowAssembler.putNumber(
+                        row,
+                        endOffset,
+                        endWidth,
+                        (variable - variableStart) | (state == REFERENCE ? REFERENCE_MARK : 0));
                 endOffset += endWidth;
             }
             fixed += width;
-        }
-    }
-
-    private static void putNumber(byte[] row, int offset, int width, long value) {
-        if (width == Long.BYTES) {
-            RowFormat.LONG.set(row, offset, value);
-        } else if (width == Integer.BYTES) {
-            RowFormat.INT.set(row, offset, (int) value);
-        } else if (width == Short.BYTES) {
-            BigEndian.putShort(row, offset, (short) value);
-        } else {
-            row[offset] = (byte) value;
         }
     }
 }

@@ -83,6 +83,19 @@ public final class PackedInts {
         }
     }
 
+    /** Sets {@code target[i]} to element {@code indexes[i] + shift}, for each {@code i} below a count. */
+    void gather(int[] indexes, int shift, int count, long[] target) {
+        if (bits == 0) {
+            for (int i = 0; i < count; i++) {
+                target[i] = base + (indexes[i] + shift) * step;
+            }
+        } else {
+            for (int i = 0; i < count; i++) {
+                target[i] = get(indexes[i] + shift);
+            }
+        }
+    }
+
     /** Returns whether all elements are certainly equal. */
     public boolean isConstant() {
         return bits == 0 && step == 0;

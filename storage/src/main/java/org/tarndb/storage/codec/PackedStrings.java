@@ -28,10 +28,10 @@ public final class PackedStrings {
 
     private final byte[] bytes;
     private final int entries;
-    private final @Nullable PackedInts codes;
+    final @Nullable PackedInts codes;
     private final int prefixStart;
-    private final int prefixLength;
-    private final PackedInts offsets;
+    final int prefixLength;
+    final PackedInts offsets;
     private final int dataStart;
 
     /** The length of every entry without the prefix, as is usual for keys, or -1 if the lengths may differ. */
@@ -125,6 +125,42 @@ public final class PackedStrings {
         if (length > prefixLength) {
             int start = shiftOf(entry) + offset(entry);
             System.arraycopy(arrayOf(entry), start, target, position + prefixLength, length - prefixLength);
+        }
+    }
+
+    /**
+     * Copies one entry to each of some arrays, and advances the positions in these.
+     *
+     * @param starts the offset of each entry
+     * @param ends the offset of the entry that follows each
+     */
+    void copyAll(int[] selected, long[] starts, long[] ends, byte[][] targets, int[] positions) {
+        for (int i = 0; prefixLength > 0 && i < targets.length; i++) {
+            System.arraycopy(bytes, prefixStart, targets[i], positions[i], prefixLength);
+            positions[i] += prefixLength;
+        }
+        for (int i = 0, end; i < targets.length; i = end) {
+            end = entriesPerChunk == 0 ? targets.length : endOfChunk(selected, i, targets.length);
+            copySuffixes(arrayOf(selected[i]), shiftOf(selected[i]), starts, ends, targets, positions, i, end);
+        }
+    }
+
+    /** Returns the end of the consecutive selected entries that lie in the chunk of the first. */
+    private int endOfChunk(int[] selected, int first, int limit) {
+        int low = selected[first] - selected[first] % entriesPerChunk;
+        int end = first + 1;
+        while (end < limit && selected[end] >= low && selected[end] < low + entriesPerChunk) {
+            end++;
+        }
+        return end;
+    }
+
+    private static void copySuffixes(
+            byte[] source, int shift, long[] starts, long[] ends, byte[][] targets, int[] positions, int from, int to) {
+        for (int i = from; i < to; i++) {
+            int length = (int) (ends[i] - starts[i]);
+            System.arraycopy(source, shift + (int) starts[i], targets[i], positions[i], length);
+            positions[i] += length;
         }
     }
 

@@ -3,6 +3,7 @@ package org.tarndb.storage.run;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.codec.ColumnRanges;
+import org.tarndb.storage.codec.RowAssembler;
 import org.tarndb.storage.tree.Cursor;
 
 /** A cursor that can pass on the rows of columnar blocks without reassembling them, and skip such blocks. */
@@ -17,6 +18,9 @@ public interface BlockCursor extends Cursor<byte[]> {
 
     /** Allows the cursor to omit rows that lie outside some ranges. It never returns a replaced row instead. */
     void skipOutside(ColumnRanges ranges);
+
+    /** Allows the cursor to return rows of which only some columns are correct, and that lack their stamps and fills. */
+    void project(RowAssembler.Projection projection);
 
     /** Returns whether the cursor may have omitted rows. */
     boolean hasSkipped();

@@ -6,6 +6,7 @@ import org.tarndb.storage.codec.ColumnGroup;
 import org.tarndb.storage.codec.PackedInput;
 import org.tarndb.storage.codec.PackedInts;
 import org.tarndb.storage.codec.PackedStrings;
+import org.tarndb.storage.codec.RowAssembler;
 
 /**
  * A data block whose values are rows, in one {@link ColumnGroup} for each schema. It stays encoded on the heap, and
@@ -81,9 +82,10 @@ final class ColumnBlock extends DataBlock {
     /** Returns the same entries in a block that stores them whole. */
     Block toRows() {
         BlockBuilder rows = new BlockBuilder();
+        ValueWindow values = new ValueWindow(null);
         for (int i = 0; i < size; i++) {
             byte[] key = key(i);
-            rows.add(key, 0, key.length, value(i));
+            rows.add(key, 0, key.length, values.value(this, i, size));
         }
         int length = rows.finish();
         return new Block(Arrays.copyOf(rows.buffer(), length), length, 0, true);
@@ -124,6 +126,33 @@ final class ColumnBlock extends DataBlock {
         }
         byte[] value = group(index).row(position(index));
         return value.length == 0 ? Run.NO_VALUE : value;
+    }
+
+    /** Returns the {@linkplain #value values} of the entries in {@code [from, to)}, which must fit in the assembler. */
+    byte[][] values(int from, int to, RowAssembler assembler) {
+        if (positions == null && !hasTombstones && groups[0].hasSchema()) {
+            for (int i = from; i < to; i++) {
+                assembler.add(i);
+            }
+            return assembler.assemble(groups[0]);
+        }
+        byte[][] values = new byte[to - from][];
+        int[] members = new int[to - from];
+        for (int first = from; first < to; first++) {
+            if (isTombstone(first) || !group(first).hasSchema()) {
+                values[first - from] = value(first);
+            } else if (values[first - from] == null) {
+                long number = groupNumbers.get(first);
+                for (int i = first, count = 0; i < to; i++) {
+                    if (groupNumbers.get(i) == number) {
+                        assembler.add(position(i));
+                        members[count++] = i - from;
+                    }
+                }
+                assembler.assembleInto(group(first), members, values);
+            }
+        }
+        return values;
     }
 
     @Override

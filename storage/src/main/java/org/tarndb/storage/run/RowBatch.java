@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.codec.ColumnGroup;
+import org.tarndb.storage.codec.RowAssembler;
 import org.tarndb.storage.tree.Cursor;
 
 /**
@@ -17,6 +18,9 @@ public final class RowBatch {
 
     /** Fewer adjacent rows of a block become singles, unless they continue a stretch. */
     private static final int MIN_STRETCH_ROWS = 3;
+
+    /** Fewer rows are not worth the buffers of a {@link RowAssembler}. */
+    private static final int MIN_ASSEMBLED_ROWS = 64;
 
     /** The rows at the positions from {@link #start} to just before {@link #end()}, except for singles. */
     public static final class Stretch {
@@ -209,6 +213,36 @@ public final class RowBatch {
         }
         Stretch stretch = stretchAt(position);
         return stretch.group.row(position + stretch.shift);
+    }
+
+    /**
+     * Sets {@code target[p]} to {@link #row row(p)} for the positions in a selection.
+     *
+     * @param selection ascending positions, or null if each is its own index
+     */
+    public void rows(int @Nullable [] selection, int count, Object[] target) {
+        RowAssembler assembler = count < MIN_ASSEMBLED_ROWS || stretchCount == 0 ? null : new RowAssembler(null);
+        int[] members = new int[assembler == null ? 0 : RowAssembler.CAPACITY];
+        Stretch pending = null;
+        for (int n = 0, memberCount = 0; n < count; n++) {
+            int position = selection == null ? n : selection[n];
+            if (assembler == null || isSingle(position)) {
+                target[position] = row(position);
+                continue;
+            }
+            if (pending == null || position >= pending.end || memberCount == members.length) {
+                if (pending != null) {
+                    assembler.assembleInto(pending.group, members, target);
+                }
+                pending = stretchAt(position);
+                memberCount = 0;
+            }
+            assembler.add(position + pending.shift);
+            members[memberCount++] = position;
+        }
+        if (assembler != null && pending != null) {
+            assembler.assembleInto(pending.group, members, target);
+        }
     }
 
     /** Returns the key of a row. Calls in ascending order of position take constant time. */

@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.codec.ColumnRanges;
+import org.tarndb.storage.codec.RowAssembler;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.tree.Keys;
 
@@ -37,6 +38,9 @@ public final class RunCursor implements BlockCursor {
     private final byte[] tombstone;
     private AtomicLong loadedBytes = new AtomicLong();
     private @Nullable ReadAhead readAhead;
+
+    /** Created for the first value of a columnar block. */
+    private @Nullable ValueWindow window;
 
     private int runNumber;
     private int partition;
@@ -159,6 +163,11 @@ public final class RunCursor implements BlockCursor {
     }
 
     @Override
+    public void project(RowAssembler.Projection projection) {
+        window = new ValueWindow(projection);
+    }
+
+    @Override
     public boolean hasSkipped() {
         return hasSkipped;
     }
@@ -208,7 +217,7 @@ public final class RunCursor implements BlockCursor {
         int position = entry;
         for (int i = 0; i < count; i++) {
             position = descending ? --high : low++;
-            values[offset + i] = current.value(position);
+            values[offset + i] = valueOf(position);
             if (keys != null) {
                 keys[offset + i] = current.key(position);
             }
@@ -420,9 +429,17 @@ public final class RunCursor implements BlockCursor {
     @Override
     public byte[] value() {
         if (value == null) {
-            byte[] stored = block().value(entry);
+            byte[] stored = valueOf(entry);
             value = stored == Run.TOMBSTONE ? tombstone : stored;
         }
         return value;
+    }
+
+    private byte[] valueOf(int position) {
+        if (descending || !(block instanceof ColumnBlock columns)) {
+            return block().value(position);
+        }
+        window = window == null ? new ValueWindow(null) : window;
+        return window.value(columns, position, high);
     }
 }

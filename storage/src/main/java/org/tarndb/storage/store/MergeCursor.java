@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.codec.ColumnRanges;
+import org.tarndb.storage.codec.RowAssembler;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.run.BlockCursor;
 import org.tarndb.storage.run.RowBatch;
@@ -207,6 +208,15 @@ final class MergeCursor implements BlockCursor, DeadRanges.Scan<Representation> 
         for (Cursor<byte[]> cursor : cursors) {
             if (cursor instanceof BlockCursor blocks) {
                 blocks.shareCacheBudget(scanBytes);
+            }
+        }
+    }
+
+    @Override
+    public void project(RowAssembler.Projection projection) {
+        for (Cursor<byte[]> cursor : cursors) {
+            if (cursor instanceof BlockCursor blocks) {
+                blocks.project(projection);
             }
         }
     }

@@ -13,11 +13,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Random;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -28,6 +31,7 @@ import org.tarndb.storage.codec.PackedInput;
 import org.tarndb.storage.codec.PackedInts;
 import org.tarndb.storage.codec.PackedOutput;
 import org.tarndb.storage.codec.RandomValues;
+import org.tarndb.storage.codec.RowAssembler;
 import org.tarndb.storage.codec.RowLayout;
 import org.tarndb.storage.codec.RowSchemas;
 import org.tarndb.storage.env.SimulatedFileSystem;
@@ -128,6 +132,56 @@ class ColumnBlockTest {
         }
     }
 
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void reassemblesSelectedRowsAndColumns(long seed) {
+        Random random = new Random(seed);
+        List<RowLayout> layouts = randomHistory(random);
+        RowLayout layout = layouts.get(layouts.size() - 1);
+        List<byte[]> rows = new ArrayList<>();
+        layouts.forEach(written -> rows.addAll(randomRows(random, written)));
+        if (random.nextBoolean()) {
+            Collections.shuffle(rows, random);
+        }
+        NavigableMap<byte[], byte[]> model = StoreFixture.newMap();
+        rows.forEach(row -> model.put(key(model.size()), row));
+        List<Run> runs = write(model, layout);
+
+        RowBatch batch = new RowBatch(rows.size(), Long.MAX_VALUE, false);
+        for (RunCursor cursor = new RunCursor(runs, KeyRange.all(), false, true, Run.TOMBSTONE); cursor.next(); ) {
+            batch.add(cursor, null);
+        }
+        int[] selection = IntStream.range(0, rows.size())
+                .filter(i -> random.nextInt(3) > 0)
+                .toArray();
+        byte[][] selected = new byte[rows.size()][];
+        batch.rows(selection, selection.length, selected);
+        Arrays.stream(selection).forEach(i -> assertArrayEquals(rows.get(i), selected[i]));
+
+        long columns = random.nextLong();
+        IntPredicate isNeeded = column -> (columns >> column & 1) != 0;
+        RunCursor cursor = new RunCursor(runs, KeyRange.all(), false, false, Run.TOMBSTONE);
+        cursor.project(new RowAssembler.Projection(layout, isNeeded));
+        for (byte[] row : rows) {
+            assertTrue(cursor.next());
+            IntStream.range(0, layout.columns())
+                    .filter(isNeeded)
+                    .forEach(column -> assertTrue(layout.sameValue(row, cursor.value(), column)));
+        }
+    }
+
+    @Test
+    void omitsTheColumnsOutsideAProjection() {
+        RunCursor cursor = new RunCursor(write(events(0, 2000), EVENTS), KeyRange.all(), false, false, Run.TOMBSTONE);
+        cursor.project(new RowAssembler.Projection(EVENTS, column -> column == 0));
+        int omitted = 0;
+        for (long i = 0; cursor.next(); i++) {
+            assertEquals(i, EVENTS.getLong(cursor.value(), 0));
+            omitted += EVENTS.inlineBytes(cursor.value(), 2) == 0 ? 1 : 0;
+        }
+        assertTrue(omitted > 1900, omitted + " rows");
+    }
+
     private static List<RowLayout> randomHistory(Random random) {
         List<SqlType> types = new ArrayList<>();
         for (int count = random.nextInt(random.nextInt(4) == 0 ? 45 : 9); types.size() < count; ) {
@@ -167,6 +221,12 @@ class ColumnBlockTest {
         }
         List<byte[]> encoded = new ArrayList<>();
         for (@Nullable Object[] values : rows) {
+            for (int column = 0; column < values.length; column++) {
+                if (values[column] != null && layout.type(column).width() <= 0 && random.nextInt(200) == 0) {
+                    values[column] = layout.toLargeValue(layout.encode(values), column, column, key(column))
+                            .detach();
+                }
+            }
             byte[] row = layout.stamp(layout.encode(values), 1, 1 + random.nextInt(500), random.nextInt(2));
             encoded.add(random.nextInt(50) == 0 ? RowLayout.withFill(row, 7, new byte[] {1, 2, 3}) : row);
         }

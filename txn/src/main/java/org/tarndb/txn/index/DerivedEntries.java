@@ -9,7 +9,9 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.KeyLengths;
 import org.tarndb.storage.codec.KeyWriter;
+import org.tarndb.storage.codec.RowAssembler;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.run.BlockCursor;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.store.StoreSpace;
 import org.tarndb.storage.tree.Cursor;
@@ -82,12 +84,26 @@ final class DerivedEntries {
         this.indexes = rules.indexes.toArray(new IndexEntries[0]);
         this.cursor = cursor;
         boolean readsOnlyColumns = indexes.length > 0;
+        boolean readsWholeRows = indexes.length == 0;
         for (IndexEntries index : indexes) {
             readsOnlyColumns &= index.readsOnlyColumns();
+            readsWholeRows |= index.isTask() || index.usesFills();
+        }
+        if (!readsWholeRows && cursor instanceof BlockCursor blocks) {
+            blocks.project(new RowAssembler.Projection(indexes[0].layout(), this::isRead));
         }
         if (readsOnlyColumns) {
             cursor.reuseArrays();
         }
+    }
+
+    private boolean isRead(int ordinal) {
+        for (IndexEntries index : indexes) {
+            if (index.reads(ordinal)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /**

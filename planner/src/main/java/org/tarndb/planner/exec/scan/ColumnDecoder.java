@@ -49,9 +49,12 @@ final class ColumnDecoder {
 
     /** Decodes a column, numbered as in {@link TableColumns}, for the selected rows. */
     ColumnVector decode(int column, Batch selected) {
-        if (column < 0) {
-            return RowDecoder.decodePseudocolumn(
-                    column, selected, layout, column == TableColumns.KEY ? rows::key : rows::row);
+        if (column == TableColumns.KEY) {
+            return RowDecoder.decodePseudocolumn(column, selected, layout, rows::key);
+        } else if (column < 0) {
+            byte[][] whole = new byte[selected.positions()][];
+            rows.rows(selected.selection(), selected.size(), whole);
+            return RowDecoder.decodePseudocolumn(column, selected, layout, position -> whole[position]);
         }
         SqlType type = layout.type(column);
         if (isUnscaled(type)) {
