@@ -9,6 +9,10 @@ import org.tarndb.storage.error.TarnException;
 /** The holders and the wait queue of one key. An owner can hold the key in several modes. Guarded by its stripe. */
 final class LockEntry {
     private final LockKey key;
+
+    /** The key's hash code, which saves a cache miss for each other entry in a bucket. It fills the object's padding. */
+    final int hash;
+
     private @Nullable Grant holders;
 
     /** Waiting requests: upgrades first, then the others in arrival order. Allocated lazily. */
@@ -20,6 +24,7 @@ final class LockEntry {
 
     LockEntry(LockKey key) {
         this.key = key;
+        this.hash = key.hashCode();
     }
 
     LockKey key() {

@@ -138,14 +138,14 @@ final class LockStripe {
         }
     }
 
-    private static int bucketOf(LockKey key, int bucketCount) {
-        return (key.hashCode() ^ key.hashCode() >>> 16) & (bucketCount - 1);
+    private static int bucketOf(int hash, int bucketCount) {
+        return (hash ^ hash >>> 16) & (bucketCount - 1);
     }
 
     @GuardedBy("this")
     private @Nullable LockEntry find(LockKey key) {
-        LockEntry entry = buckets[bucketOf(key, buckets.length)];
-        while (entry != null && !entry.key().equals(key)) {
+        LockEntry entry = buckets[bucketOf(key.hashCode(), buckets.length)];
+        while (entry != null && (entry.hash != key.hashCode() || !entry.key().equals(key))) {
             entry = entry.nextInBucket;
         }
         return entry;
@@ -170,14 +170,14 @@ final class LockStripe {
     }
 
     private static void link(LockEntry entry, @Nullable LockEntry[] buckets) {
-        int bucket = bucketOf(entry.key(), buckets.length);
+        int bucket = bucketOf(entry.hash, buckets.length);
         entry.nextInBucket = buckets[bucket];
         buckets[bucket] = entry;
     }
 
     @GuardedBy("this")
     private void remove(LockEntry unused) {
-        int bucket = bucketOf(unused.key(), buckets.length);
+        int bucket = bucketOf(unused.hash, buckets.length);
         LockEntry previous = null;
         for (LockEntry entry = buckets[bucket]; entry != null && entry != unused; entry = entry.nextInBucket) {
             previous = entry;
