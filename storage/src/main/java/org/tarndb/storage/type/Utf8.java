@@ -49,10 +49,14 @@ public final class Utf8 {
      * @throws TarnException CHARACTER_NOT_IN_REPERTOIRE
      */
     public static void requireValid(@Nullable Object value) {
-        if (value instanceof String text && !isValid(text)) {
-            throw new TarnException(
-                            ErrorCode.CHARACTER_NOT_IN_REPERTOIRE, "invalid byte sequence for encoding \"UTF8\"")
-                    .withDetail("A string cannot contain U+0000 or an unpaired surrogate.");
+        if (value instanceof String text) {
+            if (!isValid(text)) {
+                throw new TarnException(
+                                ErrorCode.CHARACTER_NOT_IN_REPERTOIRE, "invalid byte sequence for encoding \"UTF8\"")
+                        .withDetail("A string cannot contain U+0000 or an unpaired surrogate.");
+            }
+        } else if (value instanceof Number) {
+            return; // A failing test for an interface is slow, because it scans all interfaces of the class.
         } else if (value instanceof List<?> elements) {
             elements.forEach(Utf8::requireValid);
         } else if (value instanceof Map<?, ?> members) {
