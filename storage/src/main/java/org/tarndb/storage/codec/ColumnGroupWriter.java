@@ -56,8 +56,10 @@ public final class ColumnGroupWriter {
 
     /** Discards the rows. */
     public void clear() {
-        Arrays.fill(rows, 0, size, null);
-        size = 0;
+        // Arrays.fill has one type profile for all callers, which would make the compiler discard the encoder's code.
+        while (size > 0) {
+            rows[--size] = null;
+        }
     }
 
     /** Writes the rows, of which there must be some, and the ranges of their columns if they have a schema. */
@@ -67,18 +69,31 @@ public final class ColumnGroupWriter {
         long stringBytes = 0;
         if (schema != null) {
             out.putRaw(schema.shape, 0, schema.shape.length);
-            for (int i = 0; i < size; i++) {
-                numbers[i] = rows[i][RowFormat.WIDTH_OFFSET];
-                stringBytes += schema.format.variableBytes(rows[i]);
-            }
+            stringBytes = collectFirstBytes(schema.format);
             PackedInts.write(numbers, size, out);
             writeColumns(schema, stringBytes, out, ranges);
         }
+        collectRests().write(true, stringBytes, out);
+    }
+
+    // Each loop over the rows has a method of its own. Otherwise its compilation would include the whole encoder.
+
+    /** Puts the first byte of each row in {@link #numbers}, and returns the size of all variable-width values. */
+    private long collectFirstBytes(RowFormat format) {
+        long stringBytes = 0;
+        for (int i = 0; i < size; i++) {
+            numbers[i] = rows[i][RowFormat.WIDTH_OFFSET];
+            stringBytes += format.variableBytes(rows[i]);
+        }
+        return stringBytes;
+    }
+
+    private PackedStringsWriter collectRests() {
         PackedStringsWriter rests = strings(strings.length - 1);
         for (int i = 0; i < size; i++) {
             rests.add(rows[i], schema == null ? 0 : schema.format.valuesEnd(rows[i]), rows[i].length);
         }
-        rests.write(true, stringBytes, out);
+        return rests;
     }
 
     private void writeColumns(StoredSchema stored, long stringBytes, PackedOutput out, PackedOutput ranges) {

@@ -75,8 +75,13 @@ public final class PackedStringsWriter {
             }
         }
         writeEntries(distinct > 0 ? distinct : size, blockStringBytes, out);
-        Arrays.fill(arrays, 0, size, null);
-        size = 0;
+        clear();
+    }
+
+    private void clear() {
+        while (size > 0) { // See ColumnGroupWriter.clear.
+            arrays[--size] = null;
+        }
     }
 
     /** Puts the entry of each element in {@link #numbers}. Returns the number of entries, or 0 if they are too many. */
@@ -133,6 +138,16 @@ public final class PackedStringsWriter {
         int prefix = commonPrefix(entries);
         out.putVarint(prefix);
         out.putRaw(arrays[0], starts[0], prefix);
+        concatenate(entries, prefix);
+        PackedInts.write(numbers, entries + 1, 0, data.length, out);
+        if (data.length < entries * MIN_COMPRESSED_LENGTH || !compress(entries, blockStringBytes, out)) {
+            out.putVarint(0);
+            out.putRaw(data.bytes, 0, data.length);
+        }
+    }
+
+    /** Copies the entries without their prefix to {@link #data}, and puts their offsets in {@link #numbers}. */
+    private void concatenate(int entries, int prefix) {
         data.clear();
         for (int entry = 0; entry < entries; entry++) {
             numbers[entry] = data.length;
@@ -140,11 +155,6 @@ public final class PackedStringsWriter {
             lengths[entry] -= prefix;
         }
         numbers[entries] = data.length;
-        PackedInts.write(numbers, entries + 1, 0, data.length, out);
-        if (data.length < entries * MIN_COMPRESSED_LENGTH || !compress(entries, blockStringBytes, out)) {
-            out.putVarint(0);
-            out.putRaw(data.bytes, 0, data.length);
-        }
     }
 
     private int commonPrefix(int entries) {

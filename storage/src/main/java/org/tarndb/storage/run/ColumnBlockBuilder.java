@@ -43,7 +43,13 @@ final class ColumnBlockBuilder {
         this.layout = layout;
     }
 
-    /** Adds an entry, copying the key but not the value. */
+    /** Adds some entries of a batch, copying the keys but not the values. */
+    void add(EntryBatch batch, int from, int to) {
+        for (int i = from; i < to; i++) {
+            add(batch.keys, batch.keyOffsets[i], batch.keyOffsets[i + 1], batch.values[i]);
+        }
+    }
+
     void add(byte[] key, int start, int end, byte[] value) {
         if (size == keyEnds.length) {
             keyEnds = Arrays.copyOf(keyEnds, 2 * size);
@@ -93,12 +99,16 @@ final class ColumnBlockBuilder {
         return isColumnar;
     }
 
-    private void encode(int contentBytes) {
-        block.putVarint(size);
-        block.putVarint(contentBytes);
+    private void collectKeys() {
         for (int i = 0; i < size; i++) {
             keys.add(keyBytes.bytes(), i == 0 ? 0 : keyEnds[i - 1], keyEnds[i]);
         }
+    }
+
+    private void encode(int contentBytes) {
+        block.putVarint(size);
+        block.putVarint(contentBytes);
+        collectKeys();
         keys.write(false, contentBytes, block);
         PackedInts.write(groupNumbers, size, block);
         block.putVarint(groups.size());

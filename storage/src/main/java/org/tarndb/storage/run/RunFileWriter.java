@@ -107,8 +107,8 @@ final class RunFileWriter {
         }
         long room = columns == null ? Math.max(0, targetBytes - sizeBytes()) : dataBlockBytes;
         int next = fillBlock(batch, from, from + maxEntries, (int) Math.min(dataBlockBytes, room));
-        for (int i = from; columns != null && i < next; i++) {
-            columns.add(batch.keys, batch.keyOffsets[i], batch.keyOffsets[i + 1], batch.values[i]);
+        if (columns != null) {
+            columns.add(batch, from, next);
         }
         if (indexKey == null) {
             hashKeys(batch, from, next);
