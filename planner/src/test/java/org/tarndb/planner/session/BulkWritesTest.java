@@ -87,6 +87,23 @@ class BulkWritesTest {
                 FROM generate_series(1, %d) i""".formatted(LINES), "SELECT * FROM t");
     }
 
+    /** Most lines are plain. The others have a quote or an escape, or lie across the end of the reader's buffer. */
+    @ParameterizedTest
+    @CsvSource({"csv, false", "csv, true", "text, false", "text, true"})
+    void copyLoadsPlainLines(String format, boolean hasReturns) {
+        run("CREATE TABLE t (s varchar(5), at timestamp, id int PRIMARY KEY, n numeric(9, 2), d date, c char(3))");
+        String[] texts = {"plain", "-1", "", "\u00e4\ud83d\ude00", format.equals("csv") ? "\"a,b\"" : "a\\,b"};
+        setInput(i -> i + "," + (i % 7 == 0 ? "-1" : i + ".125".substring(0, i % 5)) + ",2024-02-" + (10 + i % 20)
+                + ",2024-02-29 23:59:" + (10 + i % 51) + ",c," + texts[i % 5] + (hasReturns ? "\r" : ""));
+
+        run("COPY t (id, n, d, at, c, s) FROM STDIN (FORMAT " + format + ", DELIMITER ',', NULL '-1')");
+        assertSameRows("""
+                SELECT i, CASE WHEN i %% 7 > 0 THEN i + (ARRAY[0.00, 0.00, 0.10, 0.12, 0.13])[i %% 5 + 1] END,
+                    date '2024-02-10' + i %% 20, timestamp '2024-02-29 23:59:10' + i %% 51 * interval '1 second',
+                    'c  ', (ARRAY['plain', NULL, '', '\u00e4\ud83d\ude00', 'a,b'])[i %% 5 + 1]
+                FROM generate_series(1, %d) i""".formatted(LINES), "SELECT id, n, d, at, c, s FROM t");
+    }
+
     /** The later lines have every kind of error, which workers and the reader meet first. */
     @ParameterizedTest
     @CsvSource(
@@ -236,6 +253,30 @@ class BulkWritesTest {
         TarnException error = client.fails(ErrorCode.NOT_NULL_VIOLATION, "INSERT INTO required SELECT * FROM t");
         assertEquals("Failing row contains (700, null).", error.detail());
         client.fails(ErrorCode.STRING_TOO_LONG, "INSERT INTO narrow SELECT * FROM t");
+    }
+
+    /** The changes fit on the heap, and replace so many stored rows that the commit finds those by a scan. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"SELECT 1", "CREATE UNIQUE INDEX ON t (n)", "UPDATE t SET s = repeat('x', 9000) WHERE id = 8"})
+    void commitsDenseChanges(String preparation) {
+        run(
+                "CREATE TABLE t (id int PRIMARY KEY, n int, s text)",
+                "INSERT INTO t SELECT i, i, repeat('x', 300) FROM generate_series(2, 4000, 2) i",
+                preparation,
+                "CHECKPOINT",
+                "DELETE FROM t WHERE id IN (6, 16)",
+                "BEGIN",
+                "INSERT INTO t SELECT i, i FROM generate_series(1, 401, 2) i",
+                "INSERT INTO t VALUES (6, 6)",
+                "DELETE FROM t WHERE id % 8 < 2",
+                "UPDATE t SET n = -n WHERE id % 8 = 2",
+                "COMMIT");
+
+        String expected = " FROM generate_series(1, 4000) i WHERE (i % 2 = 0 OR i <= 401) AND i % 8 >= 2";
+        assertSameRows("SELECT i, CASE i % 8 WHEN 2 THEN -i ELSE i END" + expected, "SELECT id, n FROM t");
+        assertEquals(client.value("SELECT count(*)" + expected), client.value("SELECT count(*) FROM t"));
+        assertEquals("OK", client.rows("CHECK TABLE t").get(0).get(0));
     }
 
     @ParameterizedTest
