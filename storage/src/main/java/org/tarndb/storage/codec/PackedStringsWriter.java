@@ -75,8 +75,13 @@ public final class PackedStringsWriter {
             }
         }
         writeEntries(distinct > 0 ? distinct : size, blockStringBytes, out);
-        Arrays.fill(arrays, 0, size, null);
-        size = 0;
+        clear();
+    }
+
+    private void clear() {
+        while (size > 0) { // See ColumnGroupWriter.clear.
+            arrays[--size] = null;
+        }
     }
 
     /** Puts the entry of each element in {@link #numbers}. Returns the number of entries, or 0 if they are too many. */
@@ -133,6 +138,16 @@ public final class PackedStringsWriter {
         int prefix = commonPrefix(entries);
         out.putVarint(prefix);
         out.putRaw(arrays[0], starts[0], prefix);
+        concatenate(entries, prefix);
+        PackedInts.write(numbers, entries + 1, 0, data.length, out);
+        if (data.length < entries * MIN_COMPRESSED_LENGTH || !compress(entries, blockStringBytes, out)) {
+            out.putVarint(0);
+            out.putRaw(data.bytes, 0, data.length);
+        }
+    }
+
+    /** Copies the entries without their prefix to {@link #data}, and puts their offsets in {@link #numbers}. */
+    private void concatenate(int entries, int prefix) {
         data.clear();
         for (int entry = 0; entry < entries; entry++) {
             numbers[entry] = data.length;
@@ -140,11 +155,6 @@ public final class PackedStringsWriter {
             lengths[entry] -= prefix;
         }
         numbers[entries] = data.length;
-        PackedInts.write(numbers, entries + 1, 0, data.length, out);
-        if (data.length < entries * MIN_COMPRESSED_LENGTH || !compress(entries, blockStringBytes, out)) {
-            out.putVarint(0);
-            out.putRaw(data.bytes, 0, data.length);
-        }
     }
 
     private int commonPrefix(int entries) {
@@ -159,7 +169,7 @@ public final class PackedStringsWriter {
         return prefix;
     }
 
-    /** Writes the entries in compressed chunks, unless that saves less than an eighth. */
+    /** Writes the entries in compressed chunks, unless that saves less than a quarter, which PostgreSQL also requires. */
     private boolean compress(int entries, long blockStringBytes, PackedOutput out) {
         if (data.length < MIN_CHUNK_BYTES / 4 || pause-- > 0) {
             return false;
@@ -181,7 +191,7 @@ public final class PackedStringsWriter {
             out.putRaw(out.bytes, scratch, compressed);
             start += length;
         }
-        boolean isSmaller = out.length - mark <= data.length - data.length / 8;
+        boolean isSmaller = out.length - mark <= data.length - data.length / 4;
         out.length = isSmaller ? out.length : mark;
         pause = isSmaller ? 0 : 7;
         return isSmaller;
