@@ -9,6 +9,7 @@ import org.tarndb.storage.env.HeapReserve;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.txn.capture.CommitEffects;
 import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.commit.ChangesPreparation;
 import org.tarndb.txn.commit.ConcurrentRegistrations;
@@ -193,11 +194,13 @@ final class Committer {
         context.releaseDiskReserveFor(changes);
         Catalog known = state.views().firstCatalog();
         while (true) {
-            Catalog checked = context.pipeline.tipFor(state).catalog();
+            DatabaseVersion tip = context.pipeline.tipFor(state);
+            Catalog checked = tip.catalog();
             if (known != null && (known != checked || !checked.tablesWithJobs().isEmpty())) {
                 followRegistrations(known, checked, cancellation);
             }
             try {
+                CommitEffects.requireStreamable(tip, state.changes().catalogChanges(), state.operations());
                 return ChangesPreparation.prepare(
                         context.pipeline,
                         state.changes().withOperations(state.operations(), state.startId()),

@@ -12,6 +12,7 @@ import org.tarndb.storage.sort.SpillQueue;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.capture.Operation;
 import org.tarndb.txn.capture.Operation.Kind;
+import org.tarndb.txn.capture.Operations.Fact;
 import org.tarndb.txn.statement.RunningStatement;
 import org.tarndb.txn.view.WriteSet;
 
@@ -59,8 +60,11 @@ final class OperationRecorder {
             byte @Nullable [] oldRow,
             byte @Nullable [] row) {
         boolean needsOldValues = published.needsOldValues();
+        if (mixesKeys(table, key, newKey, oldRow == null)) {
+            statement.writes().record(table, Fact.MIXED_KEYS);
+        }
         if (row == null) {
-            boolean isTransient = start.contains(table.id()) && !isCommitted(table, key);
+            boolean isTransient = traceDeletion(table, key);
             add(isTransient ? Kind.DELETE_TRANSIENT : Kind.DELETE, table, oldRow, null, needsOldValues || isTransient);
         } else if (!takesKey(table, key, newKey, oldRow, row)) {
             add(oldRow == null ? Kind.INSERT : Kind.UPDATE, table, oldRow, row, needsOldValues);
@@ -73,6 +77,56 @@ final class OperationRecorder {
             }
             postponed.add(table, oldRow, row);
         }
+    }
+
+    private boolean has(TableDef table, Fact fact) {
+        return statement.transaction().operations().has(table.id(), fact);
+    }
+
+    /** Returns whether a write may leave an inserted row under a committed key, or a committed row under another. */
+    @SuppressWarnings("ReferenceEquality") // Most writes use the committed definition.
+    private boolean mixesKeys(TableDef table, byte[] key, byte[] newKey, boolean inserts) {
+        TableDef committed = statement.tip().catalog().table(table.id());
+        return (committed != null && committed != table && !hasSameKeys(committed, table))
+                || (key != newKey && !Arrays.equals(key, newKey))
+                || (inserts && has(table, Fact.CHANGED) && !has(table, Fact.MIXED_KEYS) && isCommitted(table, key));
+    }
+
+    private static boolean hasSameKeys(TableDef committed, TableDef table) {
+        List<Integer> keyIds = table.primaryKey().stream().map(table::columnId).toList();
+        return keyIds.equals(
+                        committed.primaryKey().stream().map(committed::columnId).toList())
+                && (!keyIds.isEmpty()
+                        || table.layout().canRead(committed.layout().schemaId()));
+    }
+
+    /**
+     * Returns whether a deleted row is certainly transient: the transaction has inserted it, and a consumer can hold it
+     * beside the committed rows. Records a doubt unless the row is either transient or certainly not an inserted one.
+     */
+    private boolean traceDeletion(TableDef table, byte[] key) {
+        if (!has(table, Fact.INSERTED)) {
+            return false;
+        }
+        TableVersion data = statement.tip().table(table.id());
+        if (data != null && !data.rows().isEmpty()) {
+            boolean isMixed = has(table, Fact.MIXED_KEYS);
+            if (!isMixed && isCommitted(table, key)) {
+                return false;
+            }
+            // A committed row may have given up a unique key only for a while.
+            if (isMixed
+                    || (has(table, Fact.CHANGED)
+                            && table.entries().stream()
+                                    .anyMatch(index -> index.index().unique()))) {
+                statement.writes().record(table, Fact.UNTRACED_REMOVAL);
+                return false;
+            }
+        }
+        if (table.partitionBound() != null) {
+            statement.writes().record(table, Fact.TRANSIENT_IN_PARTITION);
+        }
+        return true;
     }
 
     private boolean isCommitted(TableDef table, byte[] key) {

@@ -209,8 +209,8 @@ final class ReplicationCommands {
         PgOutput encoder = new PgOutput(
                 options(), remote.session().zone(), remote.session().style());
         try (SlotReader reader = slots.open(name, encoder.publications(), position)) {
-            ReplicationStream started =
-                    new ReplicationStream(transport, env, reader, encoder, cancellation, remote.senderTimeoutNanos());
+            ReplicationStream started = new ReplicationStream(
+                    transport, env, reader, encoder, position, cancellation, remote.senderTimeoutNanos());
             threads.execute(started::receive);
             stream = started;
             started.send();

@@ -45,6 +45,10 @@ final class ReplicationStream implements PgOutput.Sink<IOException> {
     private final PgOutput encoder;
     private final Cancellation cancellation;
     private final long timeoutNanos;
+
+    /** The requested position. A subscriber that later requests an earlier one has lost changes. */
+    private final long start;
+
     private final Signal inputEnded = new Signal();
     private final AtomicReference<Ping> ping = new AtomicReference<>(Ping.NONE);
     private volatile boolean replyRequested;
@@ -65,6 +69,7 @@ final class ReplicationStream implements PgOutput.Sink<IOException> {
             Env env,
             SlotReader reader,
             PgOutput encoder,
+            long start,
             Cancellation cancellation,
             long timeoutNanos) {
         this.transport = transport;
@@ -77,6 +82,10 @@ final class ReplicationStream implements PgOutput.Sink<IOException> {
         this.timeoutNanos = timeoutNanos;
         this.heardNanos = env.clock().nanoTime();
         this.sent = reader.position();
+        this.start = start;
+        if (!encoder.mayBeSubscriber()) {
+            reader.trackChanges(encoder::isChange);
+        }
     }
 
     /** Sends transactions until the client sends CopyDone. Throws IOException if the connection ends instead. */
@@ -99,8 +108,8 @@ final class ReplicationStream implements PgOutput.Sink<IOException> {
             cancellation.throwIfCancelled();
             nowMicros = DateTimes.toMicros(env.clock().now()) - ValueEncoder.EPOCH_MICROS;
             StreamTransaction next = reader.next();
-            if (next != null) {
-                encoder.write(next, this);
+            if (next != null && encoder.write(next, this)) {
+                reader.onSent(next);
             }
             sent = reader.position();
             if (isKeepaliveDue() || (next == null && sent != reported)) {
@@ -183,7 +192,8 @@ final class ReplicationStream implements PgOutput.Sink<IOException> {
                     if (status[STATUS_BYTES - 1] != 0) {
                         replyRequested = true;
                     }
-                    reader.report(ByteBuffer.wrap(status).getLong(1 + Long.BYTES));
+                    reader.report(ByteBuffer.wrap(status).getLong(1 + Long.BYTES), start);
+                    reader.wake();
                 }
             }
             lastMessage = type;

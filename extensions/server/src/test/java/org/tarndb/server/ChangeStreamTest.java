@@ -228,17 +228,43 @@ class ChangeStreamTest {
     }
 
     @Test
-    void sendsNoOldRowsForNewNames() throws SQLException {
+    void sendsOldRowsOnlyForNameThatConsumerKnows() throws SQLException {
         run(
                 "INSERT INTO t VALUES (1, 'old'); CREATE SCHEMA x; CREATE TABLE x.t (LIKE t INCLUDING ALL); INSERT INTO x.t VALUES (2, 'new')");
         publish("FOR TABLES IN SCHEMA public");
-        assertStream("", "DROP TABLE t", "ALTER TABLE x.t SET SCHEMA public");
+        assertStream("B; T t; I t N(2,new); C", "DROP TABLE t", "ALTER TABLE x.t SET SCHEMA public");
         assertStream("B; C; B; D u K(2,); C", "ALTER TABLE t RENAME TO u", "DELETE FROM u");
         assertStream("", "CREATE TABLE x.w AS SELECT 5 AS a", "ALTER PUBLICATION p ADD TABLE x.w");
+        assertStream("B; T w; I w N(5); C", "ALTER PUBLICATION p DROP TABLE x.w", "ALTER PUBLICATION p ADD TABLE x.w");
         assertStream("B; I n N(6); C", "CREATE TABLE n AS SELECT 6 AS a");
         assertStream(
-                "B; D n O(6); I n N(7); C",
-                "CREATE TABLE c AS SELECT a + 1 AS a FROM n; DROP TABLE n; ALTER TABLE c RENAME TO n");
+                "B; I n N(0); T n; I n N(7); C",
+                "CREATE TABLE c AS SELECT a + 1 AS a FROM n; INSERT INTO n VALUES (0); DROP TABLE n;"
+                        + " ALTER TABLE c RENAME TO n");
+        assertStream("B; T n; C", "DROP TABLE n", "CREATE TABLE n (a int)");
+    }
+
+    @Test
+    void replacesRowsOfTablesThatSwapNames() throws SQLException {
+        run("INSERT INTO t VALUES (1, 'old'); CREATE TABLE u (LIKE t INCLUDING ALL); INSERT INTO u VALUES (2, 'new')");
+        run("CREATE TABLE r (id int, v text) PARTITION BY LIST (id); CREATE TABLE r1 PARTITION OF r DEFAULT");
+        run("INSERT INTO r VALUES (3, 'part')");
+        publish("FOR ALL TABLES WITH (publish_via_partition_root)");
+        assertStream(
+                "B; T u t; I u N(1,old); I t N(2,new); C",
+                "ALTER TABLE t RENAME TO x; ALTER TABLE u RENAME TO t; ALTER TABLE x RENAME TO u");
+        assertStream("B; C; B; T t; I t N(3,part); C", "ALTER TABLE t RENAME TO old", "ALTER TABLE r RENAME TO t");
+        assertStream("B; D t O(3,part); T r1; I r1 N(3,part); C", "ALTER TABLE t DETACH PARTITION r1");
+        run("ALTER PUBLICATION p SET (publish = 'insert, update, delete')");
+        assertState("55000", () -> assertStream("", "DROP TABLE u; ALTER TABLE old RENAME TO u"));
+    }
+
+    @Test
+    void replacesRowsOnceListedTableHasSuccessor() throws SQLException {
+        run("INSERT INTO t VALUES (1, 'old'); CREATE TABLE u AS SELECT 2 AS id");
+        publish("FOR TABLE t");
+        assertStream("B; C", "ALTER TABLE t RENAME TO old; ALTER TABLE u RENAME TO t");
+        assertStream("B; T t; I t N(2); C", "ALTER PUBLICATION p SET TABLE t");
     }
 
     @Test
@@ -269,11 +295,16 @@ class ChangeStreamTest {
     void sendsOutboxRowOfOnlineMigration() throws SQLException {
         run("INSERT INTO t VALUES (1, '1'), (2, '2')");
         publish("FOR TABLE t");
+        String migration = "BEGIN; ALTER TABLE t ADD n int; UPDATE t SET n = id; INSERT INTO t VALUES (3, 'e');"
+                + " DELETE FROM t WHERE id > 1; COMMIT";
+        run("SET online_ddl = require");
+        assertState("0A000", () -> run(migration));
         assertStream(
-                "B; D t K(2,,); I t N(3,e,); D t K(3,,); U t N(1,1,1); C",
-                "SET online_ddl = require",
-                "BEGIN; ALTER TABLE t ADD n int; UPDATE t SET n = id; INSERT INTO t VALUES (3, 'e')",
-                "DELETE FROM t WHERE id > 1; COMMIT");
+                "B; U t N(1,1,1); U t N(2,2,2); I t N(3,e,); D t K(2,,); D t K(3,,); C",
+                "ROLLBACK",
+                "SET online_ddl = prefer",
+                migration,
+                "SET online_ddl = require");
         assertStream("", "EXPLAIN TRUNCATE t", "ALTER TABLE t DROP CONSTRAINT t_pkey");
         assertStream(
                 "B; D t O(1,1,1); I t N(1,1,2); C", "ALTER TABLE t ALTER n TYPE int USING n + 1, ADD PRIMARY KEY (id)");
@@ -322,33 +353,28 @@ class ChangeStreamTest {
     }
 
     @Test
-    void sendsNoTransientRowForCommittedKey() throws SQLException {
+    void rejectsTransactionWhoseInsertionComparisonCouldHide() throws SQLException {
         run("INSERT INTO t VALUES (1, 'a'), (2, 'b'), (3, 'c'), (4, 'd')");
         publish("FOR TABLE t");
-        assertStream(
-                "",
+        String convert = "; ALTER TABLE t ALTER v TYPE text USING lower(v)";
+        for (String sql : List.of(
                 "ALTER TABLE t DROP CONSTRAINT t_pkey; INSERT INTO t VALUES (1, 'x'); DELETE FROM t WHERE v = 'x';"
-                        + " ALTER TABLE t ADD PRIMARY KEY (id)");
+                        + " ALTER TABLE t ADD PRIMARY KEY (id)",
+                "ALTER TABLE t ALTER id TYPE text; INSERT INTO t VALUES ('7', 'e'); DELETE FROM t WHERE id = '7'",
+                "DELETE FROM t; INSERT INTO t VALUES (1, 'x'); DELETE FROM t" + convert,
+                "INSERT INTO t VALUES (9, 'x'); TRUNCATE t" + convert)) {
+            assertState("0A000", () -> run(sql));
+        }
+        assertStream("B; D t K(4,); C", "UPDATE t SET id = 9 WHERE id = 4; DELETE FROM t WHERE id = 9" + convert);
         assertStream(
-                "B; D t K(4,); C",
-                "UPDATE t SET id = 9 WHERE id = 4; DELETE FROM t WHERE id = 9; ALTER TABLE t ALTER v TYPE text USING lower(v)");
+                "B; D t K(3,); I t N(7,e); D t K(7,); I t N(8,f); C",
+                "INSERT INTO t VALUES (7, 'e'), (8, 'f')" + convert + "; DELETE FROM t WHERE id IN (3, 7)");
         assertStream(
-                "B; D t K(1,); D t K(2,); D t K(3,); I t N(7,e); D t K(7,); I t N(2,b); I t N(3,c); C",
-                "ALTER TABLE t ALTER id TYPE text; INSERT INTO t VALUES ('7', 'e'); DELETE FROM t WHERE id IN ('1', '7')");
-        assertStream(
-                "B; D t K(2,); D t K(3,); I t N(3,c); C",
+                "B; D t K(1,); D t K(2,); D t K(8,); I t N(1,a); I t N(8,f); C",
                 "SET online_ddl = prefer; SET online_dml = on",
-                "BEGIN; ALTER TABLE t ALTER id TYPE int USING id::int; DELETE FROM t WHERE id = 2; COMMIT");
-    }
-
-    @Test
-    void sendsNoTransientRowOfMigrationForKeyThatRemains() throws SQLException {
-        run("INSERT INTO t VALUES (1, 'a'); SET online_ddl = prefer; SET online_dml = on");
-        publish("FOR TABLE t");
-        assertStream(
-                "",
-                "BEGIN; DELETE FROM t; ALTER TABLE t ALTER v TYPE text USING lower(v); INSERT INTO t VALUES (1, 'x');"
-                        + " DELETE FROM t; INSERT INTO t VALUES (1, 'a'); COMMIT");
+                "BEGIN; ALTER TABLE t ALTER id TYPE text; DELETE FROM t WHERE id = '2'; COMMIT");
+        run("SELECT pg_drop_replication_slot('s')");
+        run("INSERT INTO t VALUES ('9', 'x'); TRUNCATE t" + convert);
     }
 
     @Test
@@ -522,7 +548,47 @@ class ChangeStreamTest {
         }
     }
 
+    @Test
+    void rejectsStartBeforeAcknowledgedChange() throws SQLException {
+        run("CREATE TABLE other (a int); CREATE PUBLICATION q FOR TABLE other");
+        publish("FOR TABLE t");
+        long created = position();
+        run("INSERT INTO t VALUES (1)");
+        long first = position();
+        run("INSERT INTO other VALUES (1)");
+        long unrelated = position();
+        run("INSERT INTO t VALUES (2)");
+        long second = position();
+        try (Connection replication =
+                DriverManager.getConnection(InProcessSocketFactory.url(name) + REPLICATION, "tarn", "")) {
+            readAndAcknowledge(start(replication, created), 2, unrelated);
+            assertState("55000", () -> start(replication, created));
+            // A subscriber acknowledges changes that it ignores, so only its own start positions bind it.
+            readAndAcknowledge(start(replication, first, 4), 1, second);
+            start(replication, first, 4).close();
+            readAndAcknowledge(start(replication, second, 4), 0, second);
+            assertState("55000", () -> start(replication, first, 4));
+        }
+    }
+
+    private long position() throws SQLException {
+        return LogSequenceNumber.valueOf(run("SELECT pg_current_wal_lsn()")).asLong();
+    }
+
+    private void readAndAcknowledge(PGReplicationStream stream, int transactions, long position) throws SQLException {
+        for (int i = 0; i < transactions; i++) {
+            readChange(stream);
+        }
+        stream.setFlushedLSN(LogSequenceNumber.valueOf(position));
+        stream.forceUpdateStatus();
+        stream.close();
+    }
+
     private static PGReplicationStream start(Connection replication, long position) throws SQLException {
+        return start(replication, position, 1);
+    }
+
+    private static PGReplicationStream start(Connection replication, long position, int protocol) throws SQLException {
         return replication
                 .unwrap(PGConnection.class)
                 .getReplicationAPI()
@@ -530,7 +596,7 @@ class ChangeStreamTest {
                 .logical()
                 .withSlotName("s")
                 .withStartPosition(LogSequenceNumber.valueOf(position))
-                .withSlotOption("proto_version", 1)
+                .withSlotOption("proto_version", protocol)
                 .withSlotOption("publication_names", "p")
                 .start();
     }

@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.analyzer.SettingValues;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.error.ErrorCode;
@@ -43,6 +44,7 @@ public final class PgOutput {
     private final ZoneId zone;
     private final TextStyle style;
     private final Map<Long, Relation> described = new HashMap<>();
+    private final boolean mayBeSubscriber;
     private boolean binary;
     private boolean messages;
 
@@ -73,12 +75,12 @@ public final class PgOutput {
         });
         require(options.containsKey("proto_version"), "option \"proto_version\" missing");
         require(!publications.isEmpty(), "option \"publication_names\" missing");
+        this.mayBeSubscriber = !"1".equals(options.get("proto_version"));
     }
 
     /** Parses a Boolean option, for which an empty value means true. */
     public static boolean isOn(String name, String value) {
-        require(value.matches("(?i)|true|on|1|false|off|0"), name + " requires a Boolean value");
-        return value.matches("(?i)|true|on|1");
+        return value.isEmpty() || SettingValues.parseBoolean(name, value);
     }
 
     private static void require(boolean condition, String message) {
@@ -96,10 +98,29 @@ public final class PgOutput {
         return (int) (3 + transaction.csn() % (Integer.MAX_VALUE - 3));
     }
 
-    /** Writes the messages of a transaction, or none if the publications exclude all of its changes. */
-    public <E extends Exception> void write(StreamTransaction transaction, Sink<E> sink) throws E {
+    /**
+     * Returns whether the client may be a PostgreSQL subscriber, which asks for a newer protocol than the first. It
+     * acknowledges the transactions that it ignores without storing their position.
+     */
+    public boolean mayBeSubscriber() {
+        return mayBeSubscriber;
+    }
+
+    /** Returns whether an event becomes a message that is more than a description. */
+    public boolean isChange(StreamEvent event) {
+        return event.relation() != null
+                ? event.kind() != StreamEvent.Kind.DEFINITION
+                : messages && event.kind() != StreamEvent.Kind.PROGRESS;
+    }
+
+    /**
+     * Writes the messages of a transaction, or none if the publications exclude all of its changes. Returns whether
+     * one of them {@linkplain #isChange is a change}.
+     */
+    public <E extends Exception> boolean write(StreamTransaction transaction, Sink<E> sink) throws E {
         long micros = transaction.commitMicros() - ValueEncoder.EPOCH_MICROS;
         boolean begun = false;
+        boolean hasChange = false;
         Map<ObjectName, Relation> truncated = new LinkedHashMap<>();
         long truncation = 0;
         for (StreamEvent event; (event = transaction.next()) != null; ) {
@@ -107,6 +128,7 @@ public final class PgOutput {
                 sink.onProgress();
                 continue;
             }
+            hasChange |= isChange(event);
             Relation relation = event.relation();
             long position = event.kind() == StreamEvent.Kind.NONTRANSACTIONAL_MESSAGE
                     ? transaction.end()
@@ -158,6 +180,7 @@ public final class PgOutput {
                     .int64(micros);
             sink.end();
         }
+        return hasChange;
     }
 
     /** Truncates tables in one message, because foreign keys may connect them. It may name each only once. */

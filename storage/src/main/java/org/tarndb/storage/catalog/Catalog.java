@@ -8,11 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -31,9 +29,6 @@ import org.tarndb.storage.type.ExtensionType;
  */
 @StoredAs(CatalogCodec.StoredCatalog.class)
 public final class Catalog implements NameSource {
-    /** The lowest ID of a retained table. Commits derive these IDs, so they are above those that sessions draw. */
-    public static final long FIRST_RETAINED_ID = 1L << 34;
-
     /** The name of the main database, which is the first part of its fully qualified table names. */
     public static final String SQL_NAME = "tarn";
 
@@ -61,8 +56,8 @@ public final class Catalog implements NameSource {
     private final AccessControl access;
     private final ChangeStreams streams;
 
-    /** The results of {@link #published}, once there is one. */
-    private volatile @Nullable Map<Long, Optional<StreamedTable>> published;
+    private final StreamedTables published = new StreamedTables();
+
     /** The result of {@link #objects()}, once computed. */
     private volatile @Nullable List<SchemaObject> objects;
     /** The result of {@link #tables()}, once computed. */
@@ -188,7 +183,7 @@ public final class Catalog implements NameSource {
         return new Catalog(
                 schemas,
                 graph.withShadow(table),
-                table.id() < FIRST_RETAINED_ID ? Math.max(lastObjectId, table.id()) : lastObjectId,
+                table.id() < ChangeStreams.FIRST_RETAINED_ID ? Math.max(lastObjectId, table.id()) : lastObjectId,
                 properties,
                 publications,
                 comments,
@@ -229,8 +224,8 @@ public final class Catalog implements NameSource {
             }
         }
         return other.idsNotSharedWith(this).stream().allMatch(id -> object(id) != null)
-                && shadows().stream().allMatch(shadow -> streams.ownsTable(shadow.id()))
-                && other.shadows().stream().allMatch(shadow -> other.streams.ownsTable(shadow.id()))
+                && streams.ownsAll(shadows())
+                && other.streams.ownsAll(other.shadows())
                 && schemas.equals(other.schemas)
                 && properties.equals(other.properties)
                 && hasSameCommentsAndPrivileges(other);
@@ -681,25 +676,13 @@ public final class Catalog implements NameSource {
     }
 
     public Catalog withStreams(ChangeStreams changed) {
-        long highestId = changed.publications().values().stream()
-                .map(LogicalPublication::id)
-                .reduce(lastObjectId, Math::max);
+        long highestId = Math.max(lastObjectId, changed.highestId());
         return new Catalog(schemas, graph, highestId, properties, publications, comments, access, changed);
     }
 
     /** Returns a table as change streams present it, or null if no publication includes it. */
     public @Nullable StreamedTable published(long tableId) {
-        if (streams.publications().isEmpty()) {
-            return null;
-        }
-        Map<Long, Optional<StreamedTable>> known = Objects.requireNonNullElseGet(published, ConcurrentHashMap::new);
-        Optional<StreamedTable> found = known.get(tableId);
-        if (found == null) {
-            found = StreamedTable.of(this, tableId);
-            known.put(tableId, found);
-            published = known;
-        }
-        return found.orElse(null);
+        return streams.publications().isEmpty() ? null : published.get(this, tableId);
     }
 
     /** Returns the publications by name. */

@@ -26,6 +26,9 @@ public record ChangeStreams(
     /** The table ID under which a write set passes the chunks of its operations to the commit. No table has it. */
     public static final long OPERATIONS_ID = 0;
 
+    /** The lowest ID of a retained table. Commits derive these IDs, so they are above those that sessions draw. */
+    public static final long FIRST_RETAINED_ID = 1L << 34;
+
     public ChangeStreams {
         publications = Collections.unmodifiableSortedMap(new TreeMap<>(publications));
     }
@@ -45,7 +48,18 @@ public record ChangeStreams(
 
     /** Returns whether a shadow table is a segment of the change log, or a table that the log retains. */
     public boolean ownsTable(long tableId) {
-        return tableId == logId || tableId == secondLogId || tableId >= Catalog.FIRST_RETAINED_ID;
+        return tableId == logId || tableId == secondLogId || tableId >= FIRST_RETAINED_ID;
+    }
+
+    long highestId() {
+        return publications.values().stream()
+                .mapToLong(LogicalPublication::id)
+                .max()
+                .orElse(0);
+    }
+
+    boolean ownsAll(List<TableDef> shadows) {
+        return shadows.stream().allMatch(shadow -> ownsTable(shadow.id()));
     }
 
     public ChangeStreams withCapturing(boolean value) {

@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ChangeStreams;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.run.Run;
 import org.tarndb.storage.store.SortedStore;
@@ -21,7 +22,7 @@ public final class RetainedTables {
     /**
      * Returns a version that retains a table of another one. Reads no rows.
      *
-     * @param id an unused ID of at least {@link Catalog#FIRST_RETAINED_ID}, on which all nodes must agree
+     * @param id an unused ID of at least {@link ChangeStreams#FIRST_RETAINED_ID}, on which all nodes must agree
      */
     public static DatabaseVersion retain(DatabaseVersion version, long id, DatabaseVersion source, long tableId) {
         // Without options, the copy of a memory table also moves to runs.

@@ -69,9 +69,10 @@ public final class ChangeLog {
             @Stored(3) long boundary,
             @Stored(4) long boundaryBytes,
             @Stored(5) List<Retained> retained,
-            @Stored(6) long retainedCount) {
+            @Stored(6) long retainedCount,
+            @Stored(7) List<VacatedNames.Entry> vacated) {
         State with(List<Slot> newSlots, List<Retained> newRetained, long count) {
-            return new State(newSlots, isSecond, boundary, boundaryBytes, newRetained, count);
+            return new State(newSlots, isSecond, boundary, boundaryBytes, newRetained, count, vacated);
         }
     }
 
@@ -111,7 +112,7 @@ public final class ChangeLog {
         }
         byte[] stored = first.get(STATE_KEY);
         State state = stored == null
-                ? new State(List.of(), false, 0, 0, List.of(), 0)
+                ? new State(List.of(), false, 0, 0, List.of(), 0, List.of())
                 : RecordCodec.read(reader(stored), State.class);
         SortedStore current = state.isSecond ? second : first;
         CapturedCommit last = lastIn(current, Long.MAX_VALUE);
@@ -152,7 +153,7 @@ public final class ChangeLog {
                 CatalogChange.NO_TABLE);
     }
 
-    /** Returns the changes that drop the slots that match, and the log if no other remains. */
+    /** Returns the changes that drop the slots that match, and end the log if no other remains. */
     public static List<CatalogChange> removal(DatabaseVersion version, Predicate<Slot> dropped) {
         ChangeStreams streams = version.catalog().streams();
         List<CatalogChange> changes = new ArrayList<>();
@@ -166,23 +167,38 @@ public final class ChangeLog {
         }
         if (streams.hasLog() && slots.stream().allMatch(dropped)) {
             changes.add(new CatalogChange.SetChangeLog(0, 0));
-            changes.add(new CatalogChange.DropTable(streams.logId()));
-            changes.add(new CatalogChange.DropTable(streams.secondLogId()));
         }
         return changes;
     }
 
-    /** Returns a version without a log and retained tables, as for a copy that starts another history. */
-    public static DatabaseVersion withoutSlots(DatabaseVersion version) {
-        ChangeStreams streams = version.catalog().streams();
+    /**
+     * Returns a version without slots, segments and retained tables. This is the only way in which a log is dropped:
+     * by the commit that ends it, and for a copy that starts another history.
+     *
+     * @param streams the state that names the segments
+     */
+    private static DatabaseVersion drop(DatabaseVersion version, ChangeStreams streams) {
+        if (!streams.hasLog()) {
+            return version;
+        }
         DatabaseVersion result = version;
         for (TableDef table : version.catalog().shadows()) {
             result = streams.ownsTable(table.id()) ? RetainedTables.release(result, table.id()) : result;
         }
-        return result == version
-                ? version
-                : result.withCatalog(
-                        result.catalog().withStreams(new ChangeStreams(streams.visiblePublications(), 0, 0, false)));
+        return result.withCatalog(result.catalog()
+                .withStreams(new ChangeStreams(version.catalog().streams().visiblePublications(), 0, 0, false)));
+    }
+
+    /** Returns the version after a commit, without the tables of a log that the commit has ended. */
+    public static DatabaseVersion dropIfEnded(DatabaseVersion before, DatabaseVersion after) {
+        return after.catalog().streams().hasLog()
+                ? after
+                : drop(after, before.catalog().streams());
+    }
+
+    /** Returns a version without its log, for a copy that starts another history. */
+    public static DatabaseVersion withoutSlots(DatabaseVersion version) {
+        return drop(version, version.catalog().streams());
     }
 
     /** Returns the size of the unacknowledged changes above which any slot is lost. */
@@ -227,6 +243,10 @@ public final class ChangeLog {
                 .filter(slot -> slot.name().equals(name))
                 .findFirst()
                 .orElse(null);
+    }
+
+    VacatedNames vacatedNames() {
+        return new VacatedNames(state.vacated);
     }
 
     public boolean retainsTables() {
@@ -332,6 +352,23 @@ public final class ChangeLog {
             return table.hash();
         }
 
+        VacatedNames vacatedNames() {
+            return new VacatedNames(state.vacated);
+        }
+
+        void setVacatedNames(VacatedNames names) {
+            if (!names.entries().equals(state.vacated)) {
+                state = new State(
+                        state.slots,
+                        state.isSecond,
+                        state.boundary,
+                        state.boundaryBytes,
+                        state.retained,
+                        state.retainedCount,
+                        names.entries());
+            }
+        }
+
         /** Counts a definition toward the backlog, whether or not this node has had to store it. */
         void charge(StreamedTable table) {
             totalBytes += table.encode().length;
@@ -339,7 +376,7 @@ public final class ChangeLog {
 
         /** Retains a table of a version for the commit that is appended next, and returns the ID of the copy. */
         long retain(DatabaseVersion source, long tableId) {
-            long id = Catalog.FIRST_RETAINED_ID + state.retainedCount;
+            long id = ChangeStreams.FIRST_RETAINED_ID + state.retainedCount;
             version = RetainedTables.retain(version, id, source, tableId);
             retainedRows += rowsOf(source, tableId).size();
             List<Retained> retained = new ArrayList<>(state.retained);
@@ -466,7 +503,8 @@ public final class ChangeLog {
                 older = obsolete == head ? SortedStore.empty() : current;
                 current = SortedStore.empty();
                 definitions = Tree.empty();
-                state = new State(state.slots, !state.isSecond, head, totalBytes, retained, state.retainedCount);
+                state = new State(
+                        state.slots, !state.isSecond, head, totalBytes, retained, state.retainedCount, state.vacated);
             }
             ChangeStreams streams = version.catalog().streams();
             if (streams.capturing() == valid.isEmpty()) {

@@ -24,7 +24,7 @@ public record Operation(
         INSERT,
         UPDATE,
         DELETE,
-        /** The deletion of a row whose key is not committed, which a comparison of two versions may not show. */
+        /** The deletion of a row that the transaction has inserted, and that conflicts with no committed row. */
         DELETE_TRANSIENT,
         /** The first half of an update to a key that another row still has. */
         VACATE,

@@ -31,6 +31,29 @@ public final class Operations {
     private static final int STAGED = 2;
     private static final int FLAG_BITS = 2;
 
+    /** The position of the {@link Fact}s in an element of the tables. They are not stored. */
+    private static final int FIRST_FACT_BIT = 56;
+
+    private static final long STORED_BITS = (1L << FIRST_FACT_BIT) - 1;
+
+    /** What a transaction has done to a table so far. It determines whether a comparison could replace the operations. */
+    public enum Fact {
+        INSERTED,
+        /** A row that may be committed has been updated or removed. */
+        CHANGED,
+        /** A key no longer tells an inserted row from a committed one. */
+        MIXED_KEYS,
+        /** A {@linkplain Operation.Kind#DELETE_TRANSIENT transient row} has been in the table while it was a partition. */
+        TRANSIENT_IN_PARTITION,
+        /** A row that may have been inserted has been removed, and not as a transient row. */
+        UNTRACED_REMOVAL;
+
+        @SuppressWarnings("EnumOrdinal")
+        private long bit() {
+            return 1L << (FIRST_FACT_BIT + ordinal());
+        }
+    }
+
     /** The list of the operations that are in no chunk yet, from the newest. */
     private final @Nullable Operation last;
 
@@ -86,17 +109,58 @@ public final class Operations {
             return this;
         }
         long size = operation.sizeBytes();
-        long[] changed = operation.isMessage()
-                ? tables
-                : tablesWith(operation.tableId(), operation.kind() == Operation.Kind.TRUNCATE ? TRUNCATED : 0);
+        long[] changed = operation.isMessage() ? tables : tablesWith(operation.tableId(), flagsOf(operation));
         Operations next =
                 new Operations(operation, this, listedBytes + size, changed, count + 1, bytes + size, chunks, entries);
         return next.listedBytes < CHUNK_BYTES ? next : next.withChunk(id);
     }
 
+    private long flagsOf(Operation operation) {
+        return switch (operation.kind()) {
+            case INSERT -> Fact.INSERTED.bit();
+            case DELETE_TRANSIENT -> 0;
+            case TRUNCATE ->
+                TRUNCATED
+                        | Fact.CHANGED.bit()
+                        | (has(operation.tableId(), Fact.INSERTED) ? Fact.UNTRACED_REMOVAL.bit() : 0);
+            default -> Fact.CHANGED.bit();
+        };
+    }
+
     /** Returns a copy which states that the stages of a migration have changed a table without operations. */
     public Operations withStagedTable(long tableId) {
-        return new Operations(last, earlier, listedBytes, tablesWith(tableId, STAGED), count, bytes, chunks, entries);
+        return withTables(tablesWith(tableId, STAGED | Fact.CHANGED.bit() | Fact.MIXED_KEYS.bit()));
+    }
+
+    public Operations with(long tableId, Fact fact) {
+        return withTables(tablesWith(tableId, fact.bit()));
+    }
+
+    private Operations withTables(long[] changed) {
+        return changed == tables || bytes == TOO_LARGE
+                ? this
+                : new Operations(last, earlier, listedBytes, changed, count, bytes, chunks, entries);
+    }
+
+    public boolean has(long tableId, Fact fact) {
+        int position = positionOf(tableId);
+        return position >= 0 && (tables[position] & fact.bit()) != 0;
+    }
+
+    /** Returns whether the transaction has truncated a table. */
+    boolean truncates() {
+        for (long table : tables) {
+            if ((table & TRUNCATED) != 0) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns the part of the header that describes the tables. */
+    Header summary() {
+        return new Header(
+                Arrays.stream(tables).map(table -> table & STORED_BITS).toArray(), count, bytes, 0, 0, 0);
     }
 
     /** Returns the operations of a transaction whose commit invalidates all slots. */
@@ -104,11 +168,16 @@ public final class Operations {
         return new Operations(null, null, 0, NONE.tables, 0, TOO_LARGE, 0, SortedStore.empty());
     }
 
-    private long[] tablesWith(long tableId, int flags) {
+    private int positionOf(long tableId) {
         int position = tables.length - 1;
-        while (position >= 0 && tables[position] >>> FLAG_BITS != tableId) {
+        while (position >= 0 && (tables[position] & STORED_BITS) >>> FLAG_BITS != tableId) {
             position--;
         }
+        return position;
+    }
+
+    private long[] tablesWith(long tableId, long flags) {
+        int position = positionOf(tableId);
         if (position >= 0 && (tables[position] & flags) == flags) {
             return tables;
         }
@@ -158,7 +227,7 @@ public final class Operations {
     public byte[] header(TransactionId id) {
         ByteWriter out = new ByteWriter().putVarint(tables.length);
         for (long table : tables) {
-            out.putVarint(table);
+            out.putVarint(table & STORED_BITS);
         }
         out.putVarint(count).putVarint(bytes).putVarint(chunks);
         if (chunks > 0) {

@@ -12,7 +12,7 @@ import org.tarndb.storage.format.Stored;
  * @param acknowledged whether the consumer has acknowledged anything, even its initial snapshot
  * @param lost whether the slot has exceeded the size limit, and its changes have been discarded
  * @param stamp a {@link Lineage} stamp, which a copy of the directory has not issued
- * @param delivered the last acknowledged transaction that a Java listener has received, or 0
+ * @param delivered the position before which a start would skip acknowledged changes, or 0
  * @param maxBytes a limit that applies in addition to that of the database
  */
 public record Slot(

@@ -26,7 +26,6 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.TableVersion;
-import org.tarndb.txn.capture.Operation;
 import org.tarndb.txn.commit.WriteDelayControl;
 import org.tarndb.txn.ddl.BlockingRequiredException;
 import org.tarndb.txn.ddl.CatalogChange;
@@ -38,7 +37,6 @@ import org.tarndb.txn.statement.DeferredStage;
 import org.tarndb.txn.statement.RunningStatement;
 import org.tarndb.txn.statement.TransactionState;
 import org.tarndb.txn.statement.WorkRecorder;
-import org.tarndb.txn.statement.WriteBuffer;
 import org.tarndb.txn.view.WriteSet;
 
 /**
@@ -223,39 +221,12 @@ public final class Stages {
             throw e;
         }
         TableVersion result = stage.result();
-        if (input != null
-                && result != null
-                && !stage.replacesRows()
-                && result.rows().size() < input.rows().size()) {
-            recordTransientRows(round, stage.inputs.table(stage.tableId()), input, result);
-        }
         long bytes = result == null
                 ? 0
                 : result.bytesNotIn(input != null ? input : round.version().table(stage.tableId()));
         transaction.setDeferred(transaction.deferred().withStage(stage, bytes));
         reusable = new Completed(round, transaction.deferred().stages());
         transaction.reserveMemory(0);
-    }
-
-    /** Tells the change streams of the rows that a stage deletes and an earlier one has inserted, as in an outbox. */
-    private void recordTransientRows(Round round, TableDef table, TableVersion input, TableVersion result) {
-        WriteBuffer writes = round.statement().writes();
-        if (writes.published(table) != null) {
-            TableVersion committed = stages().stream()
-                    .filter(earlier -> earlier.tableId() == table.id() && earlier.replacesRows())
-                    .map(Stage::result) // The committed rows may have other keys since then.
-                    .filter(Objects::nonNull)
-                    .reduce(
-                            Objects.requireNonNullElse(round.version().table(table.id()), TableVersion.empty()),
-                            (a, b) -> b);
-            round.runUncounted(() -> round.forEachChange(input, result, change -> {
-                if (change.after() == null && committed.rows().get(change.key()) == null) {
-                    byte[] row = Round.attach(table, input, change.before());
-                    writes.record(new Operation(Operation.Kind.INSERT, table.id(), null, row, List.of()));
-                    writes.record(new Operation(Operation.Kind.DELETE_TRANSIENT, table.id(), row, null, List.of()));
-                }
-            }));
-        }
     }
 
     /** Gives up the values of a stage whose statement must block. Only a replay can take back those of a new sequence. */
@@ -707,8 +678,11 @@ public final class Stages {
                 .forEach(values -> values.addCurrentValues(currentValues));
         currentValues.forEach(migration.session()::setCurrentValue);
         List<StagedTable> synced = sync(round);
-
-        return () -> synced.forEach(table -> table.adopt(round));
+        List<Stage> finished = stages();
+        return () -> {
+            synced.forEach(table -> table.adopt(round));
+            StagedRows.requireStreamable(round, finished);
+        };
     }
 
     /** Gives up the shadow tables of the transaction, which has ended. */

@@ -8,6 +8,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.journal.JournalRecord;
 import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.txn.capture.ChangeLog;
 import org.tarndb.txn.commit.ChangeApplier;
 import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.commit.CommitRecord;
@@ -65,7 +66,9 @@ public final class Replay {
                     ? ChangeApplier.replay(version, commit.changes(), sorts)
                     : recover(version, commit.changes());
             long micros = CommitRecord.commitMicros(record);
-            DatabaseVersion logged = captures ? commit.changes().capture(version, changed, csn, micros) : changed;
+            DatabaseVersion logged = captures
+                    ? commit.changes().capture(version, changed, csn, micros)
+                    : ChangeLog.dropIfEnded(version, changed);
             return new Commit(logged.withCommit(csn, micros), commit.id(), commit.changes());
         } catch (TarnException | IllegalArgumentException e) {
             if (e instanceof TarnException error && ErrorCategory.of(error) == ErrorCategory.DATA) {

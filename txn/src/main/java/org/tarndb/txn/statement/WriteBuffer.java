@@ -171,6 +171,13 @@ public final class WriteBuffer {
         transaction.setOperations(after);
     }
 
+    /** Notes a fact about the rows of a table, if a slot may need it. */
+    public void record(TableDef table, Operations.Fact fact) {
+        if (isCapturing()) {
+            transaction.setOperations(transaction.operations().with(table.id(), fact));
+        }
+    }
+
     /** Tells the change streams that a table has changes for which there are no operations. */
     public void recordStages(TableDef table) {
         if (isCapturing()) {

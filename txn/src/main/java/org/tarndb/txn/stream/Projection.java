@@ -1,6 +1,5 @@
 package org.tarndb.txn.stream;
 
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -97,27 +96,6 @@ final class Projection {
     /** Returns whether the consumer receives rows, but none from a comparison. */
     boolean needsOperations() {
         return !publishes(Action.UPDATE) && routes.stream().anyMatch(Route::needsOperations);
-    }
-
-    /** Returns a hash of the values of a row, which does not depend on their types. Reads no large value. */
-    long digest(byte[] row) {
-        TableDef table = source.table();
-        RowLayout layout = table.layout();
-        long digest = 0;
-        for (int i = 0; i < table.columns().size(); i++) {
-            LargeValue large = LargeValue.isReferencedBy(row) ? layout.largeValue(row, i) : null;
-            Object value = large == null ? layout.get(row, i) : null;
-            if (large != null) {
-                digest += HashFilter.mix(table.columnNumber(i), (long) large.checksum() << Integer.SIZE);
-            } else if (value != null) {
-                digest += layout.type(i)
-                        .format(value, ZoneOffset.UTC)
-                        .chars()
-                        .asLongStream()
-                        .reduce(HashFilter.mix(0, table.columnNumber(i)), HashFilter::mix);
-            }
-        }
-        return digest;
     }
 
     /** Returns whether a publication sends an action for a row. */

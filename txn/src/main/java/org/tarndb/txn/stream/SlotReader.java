@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.env.Signal;
 import org.tarndb.storage.error.ErrorCode;
@@ -38,7 +39,7 @@ public final class SlotReader implements AutoCloseable {
 
     private static final ChangeSlot NO_CHANGE = new ChangeSlot("", ChangeSlot.Operation.ADVANCE);
 
-    /** A position that the consumer has processed, and the last transaction before it that a listener has received. */
+    /** A position that the consumer has processed, and the position before which it cannot start again, or 0. */
     private record Report(long position, long delivered) {}
 
     final Signal released = new Signal();
@@ -58,6 +59,13 @@ public final class SlotReader implements AutoCloseable {
     private long acknowledgeNanos;
     private boolean hasFound;
     private long created;
+    private @Nullable Predicate<StreamEvent> tracked;
+
+    /** The ends of the first and the last transaction of {@link #onSent}, and the start of the last. */
+    private long firstSent;
+
+    private long lastSent;
+    private long lastSentBegin;
 
     SlotReader(Slots slots, String name, List<String> publications, int processId) {
         this.slots = slots;
@@ -80,7 +88,8 @@ public final class SlotReader implements AutoCloseable {
             if (requested != 0) {
                 requireOwnHistory(log, slot, requested);
                 if (requested < slot.delivered()) {
-                    throw lost("It has already acknowledged and discarded transactions after the requested position.");
+                    throw lost("It has already acknowledged and discarded transactions after the requested position "
+                            + SystemType.formatLsn(requested) + ".");
                 }
             }
             return Math.max(requested, slot.confirmed());
@@ -164,6 +173,12 @@ public final class SlotReader implements AutoCloseable {
             }
         }
         CapturedCommit commit = batch.next();
+        StreamTransaction transaction = decode(commit);
+        position = commit.end();
+        return transaction;
+    }
+
+    private StreamTransaction decode(CapturedCommit commit) {
         if (decoders.size() > MAX_CACHED_TABLES) {
             decoders.clear();
         }
@@ -172,9 +187,7 @@ public final class SlotReader implements AutoCloseable {
             tables.add(decoders.computeIfAbsent(
                     section, same -> read(version -> new TableDecoder(ChangeLog.of(version), section, publications))));
         }
-        StreamTransaction transaction = new StreamTransaction(this, commit, tables);
-        position = commit.end();
-        return transaction;
+        return new StreamTransaction(this, commit, tables);
     }
 
     /**
@@ -196,15 +209,52 @@ public final class SlotReader implements AutoCloseable {
         }
     }
 
-    /** Notes a position for {@link #next} or {@link #close} to {@link #acknowledge} soon. Thread-safe. */
-    public void report(long processed) {
-        report(processed, 0);
-        wake();
-    }
-
-    /** Also notes the last transaction that the consumer has received, before which it cannot start again. */
+    /**
+     * Notes a position for {@link #next} or {@link #close} to {@link #acknowledge} soon. Thread-safe.
+     *
+     * @param delivered the position before which the consumer cannot start again without a gap, or 0
+     */
     public void report(long processed, long delivered) {
         reported = new Report(processed, delivered);
+    }
+
+    /**
+     * Makes acknowledgments find the last transaction with changes for a consumer that does not report it.
+     *
+     * @param isChange tests whether the consumer receives an event and must store its effect
+     */
+    public void trackChanges(Predicate<StreamEvent> isChange) {
+        tracked = isChange;
+    }
+
+    /** Notes that the consumer has been sent a change of a transaction. */
+    public void onSent(StreamTransaction transaction) {
+        firstSent = firstSent == 0 ? transaction.end() : firstSent;
+        lastSent = transaction.end();
+        lastSentBegin = transaction.begin();
+    }
+
+    /** Returns the start of the last sent transaction with a change that ends at or before a position, or 0. */
+    private long lastChangeUpTo(long processed, Predicate<StreamEvent> isChange) {
+        if (processed >= lastSent) {
+            return lastSentBegin;
+        }
+        long confirmed =
+                read(version -> Slots.require(ChangeLog.of(version), name).confirmed());
+        for (long end = processed; ; ) {
+            long upTo = end;
+            CapturedCommit commit = read(version -> ChangeLog.of(version).lastUpTo(upTo));
+            if (commit == null || commit.end() <= confirmed || commit.end() < firstSent) {
+                return 0;
+            }
+            StreamTransaction transaction = decode(commit);
+            for (StreamEvent event; (event = transaction.next()) != null; ) {
+                if (isChange.test(event)) {
+                    return transaction.begin();
+                }
+            }
+            end = commit.start();
+        }
     }
 
     private boolean hasReport() {
@@ -213,7 +263,7 @@ public final class SlotReader implements AutoCloseable {
 
     private void acknowledgeReport() {
         Report report = Objects.requireNonNull(reported);
-        acknowledge(report.position, report.delivered);
+        acknowledge(report.position, tracked == null ? report.delivered : lastChangeUpTo(report.position, tracked));
         acknowledged = report;
     }
 
@@ -226,7 +276,8 @@ public final class SlotReader implements AutoCloseable {
         ChangeSlot change = read(version -> {
             ChangeLog log = ChangeLog.of(version);
             Slot slot = Slots.require(log, name);
-            if (processed < slot.confirmed() || (processed == slot.confirmed() && slot.acknowledged())) {
+            if (processed < slot.confirmed()
+                    || (processed == slot.confirmed() && slot.acknowledged() && delivered <= slot.delivered())) {
                 return NO_CHANGE;
             }
             requireOwnHistory(log, slot, processed);

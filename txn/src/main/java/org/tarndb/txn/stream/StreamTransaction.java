@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
-import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -36,7 +35,6 @@ public final class StreamTransaction {
     private final CapturedCommit commit;
     private final Map<Long, TableDecoder> tables = new HashMap<>(4);
     private final Map<Long, TableComparison> compared = new LinkedHashMap<>();
-    private final Map<Long, TransientRows> transients = new HashMap<>();
     private final Queue<StreamEvent> events = new ArrayDeque<>(2);
     private final Consumer<StreamEvent> sink = events::add;
 
@@ -52,9 +50,7 @@ public final class StreamTransaction {
         for (TableDecoder table : decoders) {
             tables.put(table.tableId, table);
             if (table.effect != null) {
-                TableComparison comparison = new TableComparison(table);
-                compared.put(table.tableId, comparison);
-                transients.put(table.tableId, new TransientRows(table, comparison));
+                compared.put(table.tableId, new TableComparison(table));
             }
         }
         steps.add(() -> {
@@ -65,12 +61,18 @@ public final class StreamTransaction {
             steps.add(new OperationCursor(this::decode));
             return;
         }
-        addTransients(TransientRows::observe);
+        addTransients(operation ->
+                Objects.requireNonNull(compared.get(operation.tableId())).expectTransients());
         addPass(Pass.KEYS, table -> true);
         addPass(Pass.DELETE, TableComparison::wasPartition);
         steps.add(new OperationCursor(this::decode));
         addPass(Pass.DELETE, table -> !table.wasPartition());
-        addTransients((rows, operation) -> rows.decode(operation, reader, sink));
+        steps.add(() -> {
+            decoders.forEach(table -> table.clearName(sink));
+            return false;
+        });
+        addTransients(operation ->
+                Objects.requireNonNull(tables.get(operation.tableId())).decodeTransient(operation, sink));
         addPass(Pass.UPDATE, table -> true);
         addPass(Pass.INSERT, table -> true);
     }
@@ -83,11 +85,10 @@ public final class StreamTransaction {
         }
     }
 
-    private void addTransients(BiConsumer<TransientRows, Operation> action) {
+    private void addTransients(Consumer<Operation> action) {
         steps.add(new OperationCursor(operation -> {
-            TransientRows rows = transients.get(operation.tableId());
-            if (rows != null) {
-                action.accept(rows, operation);
+            if (operation.kind() == Operation.Kind.DELETE_TRANSIENT && compared.containsKey(operation.tableId())) {
+                action.accept(operation);
             }
         }));
     }

@@ -57,8 +57,7 @@ final class TableComparison {
     /** For each new column, whether it has a source of the same type. */
     private final boolean[] keepsType;
 
-    /** The unique keys that updates give up. A false positive only splits an update needlessly. */
-    private final HashFilter freedKeys = new HashFilter();
+    private final FreedKeys freedKeys = new FreedKeys();
 
     private Pass pass = Pass.KEYS;
     private byte @Nullable [] lastKey;
@@ -72,8 +71,9 @@ final class TableComparison {
 
     TableComparison(TableDecoder table) {
         BulkChange.Effect effect = Objects.requireNonNull(table.effect);
-        Projection from = effect.hasOld() ? table.before : null;
         Projection to = effect.hasNew() ? table.after : null;
+        boolean isCleared = effect.takesName() && to != null && table.before != null && to.continues(table.before);
+        Projection from = effect.hasOld() && !isCleared ? table.before : null;
         this.bulk = Objects.requireNonNull(table.bulk);
         this.old = from;
         this.now = to;
@@ -103,23 +103,6 @@ final class TableComparison {
     /** Returns whether the consumer has the old rows under the name of an ancestor. */
     boolean wasPartition() {
         return old != null && !old.isTarget();
-    }
-
-    /** Returns whether the consumer may, after the deletions, have a row with the key of an intermediate one. */
-    boolean mayKeepKeyOf(Projection format, StreamedRow row, SlotReader reader) {
-        TableDef table = format.source.table();
-        if (!pairs || !format.hasSameRowKeys(Objects.requireNonNull(old))) {
-            return pairs;
-        }
-        if (!table.hasPrimaryKey()) {
-            return false;
-        }
-        byte[] key = table.keyCodec()
-                .encode(table.primaryKey().stream()
-                        .map(ordinal -> format.getStored(row, ordinal))
-                        .toArray());
-        return reader.read(version -> data(version, bulk.beforeId()).rows().get(key) != null
-                && data(version, bulk.afterId()).rows().get(key) != null);
     }
 
     /** Starts a pass, and returns whether it can find anything. */
@@ -325,7 +308,7 @@ final class TableComparison {
             }
             long hash = k;
             for (String part : records ? oldKey : key) {
-                hash = HashFilter.mix(hash, Objects.hashCode(part));
+                hash = FreedKeys.mix(hash, Objects.hashCode(part));
             }
             if (records) {
                 freedKeys.add(hash);

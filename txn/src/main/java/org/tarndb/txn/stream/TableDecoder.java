@@ -55,11 +55,12 @@ final class TableDecoder {
                         a.hasOld() || b.hasOld(),
                         a.hasNew() || b.hasNew(),
                         a.empties() || b.empties(),
-                        a.fails() || b.fails()))
+                        a.fails() || b.fails(),
+                        a.takesName() || b.takesName()))
                 .orElse(null);
         if (all != null && bulk.staged() && table.needsOperations()) {
             // The publication has changed while the stages were running, which would otherwise have blocked.
-            return new Effect("", false, false, false, true);
+            return new Effect("", false, false, false, true, false);
         }
         // Without updates, a consumer does not mirror the table, and gets only what the statements have done.
         return table.publishes(Action.UPDATE) ? all : null;
@@ -84,6 +85,30 @@ final class TableDecoder {
                 && after.continues(before)
                 && !after.hasSameDefinition(before)) {
             events.accept(StreamEvent.definition(after.relation, after.earlierNames(before)));
+        }
+    }
+
+    /** Makes the consumer discard the rows of the table that had this one's name. */
+    void clearName(Consumer<StreamEvent> events) {
+        if (effect != null && effect.takesName() && after != null) {
+            if (after.mirrors() && !after.publishes(Action.TRUNCATE)) {
+                throw after.cannotStream("Another table has had its name, and the publication lacks truncate.");
+            }
+            truncate(after, events);
+        }
+    }
+
+    /** Passes on the insertion and the deletion of a transient row of a compared table. */
+    void decodeTransient(Operation operation, Consumer<StreamEvent> events) {
+        byte[] bytes = Objects.requireNonNull(operation.before());
+        Projection format = formatOf(bytes);
+        // The row has not been in the reader's publications if there is no format, or before its table was attached.
+        if (format != null
+                && after != null
+                && (after.isTarget() || !Objects.requireNonNull(bulk).moved())) {
+            StreamedRow row = new StreamedRow(bytes, operation::find);
+            format.insert(row, events);
+            format.delete(row, events);
         }
     }
 
@@ -148,8 +173,7 @@ final class TableDecoder {
     }
 
     /** Returns the latest definition that can read a row, or null. */
-    @Nullable
-    Projection formatOf(byte[] row) {
+    private @Nullable Projection formatOf(byte[] row) {
         for (Projection format : formats) {
             if (format.source.table().layout().canRead(row)) {
                 return format;

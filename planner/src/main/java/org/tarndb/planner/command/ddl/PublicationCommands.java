@@ -22,6 +22,7 @@ import org.tarndb.parser.ast.statement.Option;
 import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.NameResolver;
+import org.tarndb.planner.analyzer.SettingValues;
 import org.tarndb.planner.analyzer.SnapshotLocationParser;
 import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.collect.Lists;
@@ -99,8 +100,10 @@ public final class PublicationCommands {
             String value = SqlPrinter.print(option.value()).replace("'", "").toLowerCase(Locale.ROOT);
             switch (option.name().text()) {
                 case "publish" -> actions = actions(option, value);
-                case "publish_via_partition_root" -> viaRoot = choose(option, value, "true|on|1", "false|off|0");
-                case "publish_generated_columns" -> generated = choose(option, value, "stored", "none");
+                case "publish_via_partition_root" ->
+                    viaRoot = SettingValues.parseBoolean("publish_via_partition_root", value);
+                case "publish_generated_columns" ->
+                    generated = oneOf(option, value, "stored|none").equals("stored");
                 default ->
                     throw errorAt(
                             option,
@@ -114,20 +117,20 @@ public final class PublicationCommands {
     private static List<Action> actions(Option option, String list) {
         Set<Action> actions = EnumSet.noneOf(Action.class);
         for (String word : list.isBlank() ? new String[0] : list.split(",", -1)) {
-            choose(option, word.strip(), "insert|update|delete|truncate", "(?!)");
-            actions.add(Action.valueOf(word.strip().toUpperCase(Locale.ROOT)));
+            actions.add(Action.valueOf(
+                    oneOf(option, word.strip(), "insert|update|delete|truncate").toUpperCase(Locale.ROOT)));
         }
         return List.copyOf(actions);
     }
 
-    private static boolean choose(Option option, String value, String yes, String no) {
-        if (!value.matches(yes) && !value.matches(no)) {
+    private static String oneOf(Option option, String value, String choices) {
+        if (!value.matches(choices)) {
             throw errorAt(
                     option,
                     ErrorCode.SYNTAX_ERROR,
                     "invalid value for publication parameter \"" + option.name() + "\": \"" + value + "\"");
         }
-        return value.matches(yes);
+        return value;
     }
 
     private static LogicalPublication withObjects(DdlContext ddl, ChangePublication node, LogicalPublication old) {

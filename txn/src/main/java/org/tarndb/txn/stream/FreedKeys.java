@@ -3,8 +3,11 @@ package org.tarndb.txn.stream;
 import java.util.HashMap;
 import java.util.Map;
 
-/** A Bloom filter of hash values that takes at most 8 MB, and little while it is nearly empty. Not thread-safe. */
-final class HashFilter {
+/**
+ * A Bloom filter of the unique keys that updates give up. It takes at most 8 MB, and little while it is nearly empty. A
+ * false positive only turns an update into a deletion and an insertion. Not thread-safe.
+ */
+final class FreedKeys {
     private static final int HASHES = 4;
     private static final int INDEX_BITS = 26;
     private static final int PAGE_WORDS = 64;
@@ -15,10 +18,6 @@ final class HashFilter {
     static long mix(long hash, long part) {
         long mixed = (hash + part) * 0x9E3779B97F4A7C15L + 1;
         return (mixed ^ mixed >>> 31) * 0xBF58476D1CE4E5B9L;
-    }
-
-    boolean isEmpty() {
-        return pages.isEmpty();
     }
 
     void add(long hash) {
