@@ -38,7 +38,12 @@ public final class CurrentCache {
                             }
                         }
                         case TRUNCATE -> prices.clear();
-                        default -> {}
+                        case DEFINITION -> {
+                            Map<String, String> previous = change.previousNames();
+                            if (!"id".equals(previous.get("id")) || !"price".equals(previous.get("price"))) {
+                                throw new IllegalStateException("a cached column has been renamed or dropped");
+                            }
+                        }
                     }
                 }
             });

@@ -17,7 +17,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -93,6 +95,43 @@ class SubscriptionsTest {
             String message = assertThrows(TarnException.class, () -> catchUp(connection, 0))
                     .getMessage();
             assertTrue(message.contains("cannot stream a change of table"), message);
+        }
+    }
+
+    @Test
+    void resendsValuesWhoseClassChanges() throws Exception {
+        try (Connection connection = open("db")) {
+            run(connection, "CREATE TABLE t (id int PRIMARY KEY, n int); INSERT INTO t VALUES (1, 2)");
+            Map<Object, Object> cache = new ConcurrentHashMap<>();
+            try (Subscription subscription = connection
+                    .unwrap(Subscriptions.class)
+                    .subscribe(
+                            TABLES,
+                            transaction -> transaction.forEach(change -> {
+                                cache.remove(change.before().getOrDefault("id", ""));
+                                if (!change.after().isEmpty()) {
+                                    cache.put(
+                                            change.after().get("id"),
+                                            change.after().get("n"));
+                                }
+                            }))) {
+                run(connection, "ALTER TABLE t ALTER id TYPE bigint");
+                run(connection, "ALTER TABLE t ALTER n TYPE bigint");
+                assertTrue(subscription.awaitCurrent(TIMEOUT));
+            }
+            assertEquals(Map.of(1L, 2L), cache);
+        }
+    }
+
+    @Test
+    void rejectsPartitionBesideItsRoot() throws Exception {
+        try (Connection connection = open("db")) {
+            run(connection, "CREATE TABLE p (id int) PARTITION BY LIST (id); CREATE TABLE t PARTITION OF p DEFAULT");
+            Subscriptions subscriptions = connection.unwrap(Subscriptions.class);
+            assertEquals(
+                    "22023",
+                    assertThrows(SQLException.class, () -> subscriptions.subscribe(List.of("p", "t"), this::receive))
+                            .getSQLState());
         }
     }
 

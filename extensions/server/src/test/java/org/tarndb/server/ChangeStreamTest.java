@@ -99,10 +99,14 @@ class ChangeStreamTest {
         assertStream(
                 "B; D t K(0,); U t N(2,c); I t N(0,b); C",
                 "ALTER TABLE t ALTER v TYPE text USING chr(ascii(v) + 1) ONLINE");
+        String outbox = "INSERT INTO t VALUES (7, 'x'); DELETE FROM t WHERE id = 7";
+        assertState(
+                "0A000",
+                () -> run("UPDATE t SET v = 'y' WHERE id = 0; " + outbox
+                        + "; ALTER TABLE t ALTER v TYPE text USING lower(v)"));
         assertStream(
-                "B; D t K(0,); I t N(7,b); D t K(7,); I t N(0,x); C",
-                "UPDATE t SET v = 'x' WHERE id = 0; INSERT INTO t VALUES (7, 'b'); DELETE FROM t WHERE id = 7;"
-                        + " ALTER TABLE t ALTER v TYPE text USING lower(v)");
+                "B; D t K(0,); D t K(2,); I t N(7,b); D t K(7,); I t N(0,B); I t N(2,C); C",
+                "ALTER TABLE t ALTER v TYPE text USING upper(v); " + outbox.replace("x", "b"));
         assertStream(
                 "B; D t K(0,); D t K(2,); I t N(0,1.0); I t N(2,2.0); C; B; D t K(0,); D t K(2,); I t N(0,2.00); I t N(2,3.00); C",
                 "ALTER TABLE t ALTER v TYPE numeric(5, 1) USING id / 2 + 1",
@@ -346,10 +350,9 @@ class ChangeStreamTest {
                 "B; D r K(60); I r N(60); C",
                 "CREATE TABLE r3 (LIKE r INCLUDING ALL); INSERT INTO r3 TABLE rd; DELETE FROM r3 WHERE id < 50;"
                         + " DELETE FROM rd WHERE id >= 50; " + attach);
-        assertStream(
-                "",
-                "ALTER TABLE r DETACH PARTITION r3; INSERT INTO r3 VALUES (20); DELETE FROM r3 WHERE id = 20;"
-                        + " INSERT INTO r VALUES (60); DELETE FROM r WHERE id = 60; " + attach);
+        String detach = "ALTER TABLE r DETACH PARTITION r3; ";
+        assertStream("", detach + "INSERT INTO r3 VALUES (20); DELETE FROM r3 WHERE id = 20; " + attach);
+        assertState("0A000", () -> run(detach + "INSERT INTO r VALUES (60); DELETE FROM r WHERE id = 60; " + attach));
     }
 
     @Test
@@ -469,6 +472,8 @@ class ChangeStreamTest {
         assertEquals("idle,lost,s,reserved", run("SELECT slot_name, wal_status FROM pg_replication_slots"));
         assertState("55000", () -> PgOutputText.changes(db, "idle", "p"));
         assertState("55000", () -> assertStream("", "UPDATE t SET v = v || 'y'"));
+        assertEquals("1MB", run("SHOW max_slot_wal_keep_size"));
+        assertEquals("f", run("SELECT bool_or(confirmed_flush_lsn >= pg_current_wal_lsn()) FROM pg_replication_slots"));
         assertEquals("0", run("SELECT sum(retained_bytes) FROM information_schema.tarn_replication_slots"));
     }
 

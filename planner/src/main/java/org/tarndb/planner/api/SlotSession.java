@@ -11,10 +11,12 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Authorizer;
+import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ChangeStreams;
 import org.tarndb.storage.catalog.LogicalPublication;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.env.ThreadScope;
 import org.tarndb.storage.error.Cancellation;
@@ -160,6 +162,7 @@ public final class SlotSession {
         if (names.isEmpty()) {
             throw new TarnException(ErrorCode.INVALID_PARAMETER_VALUE, "a subscription needs at least one table");
         }
+        requireDisjoint(names);
         String slot = name != null ? name : "tarn_subscription_" + processId + "_" + ++lastSubscription;
         String publication = ChangeStreams.publicationOfSlot(slot);
         Slot existing = name == null ? null : slots.find(slot);
@@ -204,6 +207,21 @@ public final class SlotSession {
         subscriptions.add(subscription);
         subscription.start(threads);
         return subscription;
+    }
+
+    /** Rejects a partition beside its ancestor, under whose name alone its rows would arrive. */
+    private void requireDisjoint(List<ObjectName> names) {
+        Catalog catalog = database.confirmedVersion().catalog();
+        for (ObjectName name : names) {
+            for (TableDef above = catalog.table(name); (above = catalog.parentOf(above)) != null; ) {
+                if (names.contains(above.name())) {
+                    throw new TarnException(
+                            ErrorCode.INVALID_PARAMETER_VALUE,
+                            "cannot subscribe to both " + above.describe() + " and its partition \"" + name.name()
+                                    + "\"");
+                }
+            }
+        }
     }
 
     private ObjectName resolve(String table) {

@@ -56,6 +56,7 @@ import org.tarndb.storage.type.RegconfigType;
 import org.tarndb.storage.type.TextStyle;
 import org.tarndb.storage.type.Utf8;
 import org.tarndb.txn.Database;
+import org.tarndb.txn.capture.ChangeLog;
 import org.tarndb.txn.memory.SessionMemory;
 import org.tarndb.txn.schema.OnlineDdl;
 
@@ -115,7 +116,8 @@ public final class SessionSettings {
             Map.entry("plpgsql.variable_conflict", "error"));
 
     /** The read-only parameters that {@link #value} computes. */
-    private static final List<String> COMPUTED = List.of("is_superuser", "in_hot_standby", "fsync", "archive_mode");
+    private static final List<String> COMPUTED =
+            List.of("is_superuser", "in_hot_standby", "fsync", "archive_mode", "max_slot_wal_keep_size");
 
     /** The value that RESET restores, as SHOW prints it, and its source as {@code pg_settings} names it. */
     private record Reset(String value, String source) {}
@@ -254,6 +256,9 @@ public final class SessionSettings {
             case "is_superuser" -> onOff(identity.isAdministrator());
             case "in_hot_standby" -> onOff(!database.isLeader());
             case "fsync" -> onOff(database.syncsJournal());
+            case "max_slot_wal_keep_size" ->
+                SettingSyntax.printInteger(
+                        ChangeLog.limitBytes(database.confirmedVersion().catalog()) >> 20, "MB");
             case "archive_mode" ->
                 onOff(database.confirmedVersion().catalog().property(DatabaseProperty.ARCHIVE) != null);
             default -> {

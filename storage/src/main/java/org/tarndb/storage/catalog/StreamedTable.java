@@ -50,6 +50,19 @@ public final class StreamedTable {
                     && (actions.contains(Action.INSERT) || actions.contains(Action.DELETE));
         }
 
+        /** Returns whether values stay the same for the readers. In Java, the class of an integer depends on its size. */
+        public boolean isSameType(SqlType earlier, SqlType later) {
+            return hasSameMeaning(earlier, later)
+                    && (!ChangeStreams.isPublicationOfSlot(publication)
+                            || bigints(earlier).equals(bigints(later)));
+        }
+
+        private static List<Boolean> bigints(SqlType type) {
+            return type.withNestedTypes()
+                    .map(part -> part.kind() == TypeKind.BIGINT)
+                    .toList();
+        }
+
         public boolean hasSameTarget(Route other) {
             return targetId == other.targetId && name.equals(other.name);
         }
@@ -205,7 +218,7 @@ public final class StreamedTable {
             if ((earlierRoute.columns.contains(name) && earlier.table.ordinalOf(name) != source)
                     || (source < 0
                             ? table.missingValue(ordinal) != null
-                            : !isSameType(
+                            : !route.isSameType(
                                     earlier.table.columns().get(source).type(),
                                     table.columns().get(ordinal).type()))) {
                 return false;
@@ -215,7 +228,7 @@ public final class StreamedTable {
     }
 
     /** Returns whether the values of a type keep their meaning and text in a later one. */
-    public static boolean isSameType(SqlType earlier, SqlType later) {
+    private static boolean hasSameMeaning(SqlType earlier, SqlType later) {
         List<SqlType> before = earlier.withNestedTypes().toList();
         List<SqlType> after = later.withNestedTypes().toList();
         return before.size() == after.size()

@@ -18,7 +18,7 @@ public final class ByteWriter {
     /** The largest array length that all JVMs support. */
     private static final int MAX_ARRAY_BYTES = Integer.MAX_VALUE - 8;
 
-    private static final int INITIAL_CAPACITY = 256;
+    public static final int INITIAL_CAPACITY = 256;
 
     private final int partBytes;
     private final List<byte[]> fullParts = new ArrayList<>();
@@ -31,8 +31,13 @@ public final class ByteWriter {
 
     /** Creates a writer whose parts hold at most {@code partBytes} bytes, which must be positive. */
     public ByteWriter(int partBytes) {
+        this(partBytes, INITIAL_CAPACITY);
+    }
+
+    /** Creates a writer that need not grow for output of an expected size. */
+    public ByteWriter(int partBytes, long expectedBytes) {
         this.partBytes = partBytes;
-        this.part = new byte[Math.min(INITIAL_CAPACITY, partBytes)];
+        this.part = new byte[(int) Math.min(Math.max(1, expectedBytes), partBytes)];
     }
 
     public ByteWriter putByte(int value) {

@@ -211,10 +211,19 @@ public final class SortedStore {
         return editor.build();
     }
 
+    /** Adds a key that the store has never had. Takes constant time while nobody reads the results. */
+    public SortedStore append(byte[] key, byte[] value) {
+        Representation base = writable();
+        return new SortedStore(new Representation(base.memtable().append(key, value), base.stack()), size + 1);
+    }
+
     public StoreEditor edit() {
+        return new StoreEditor(writable(), this);
+    }
+
+    private Representation writable() {
         // A stack identifies the versions of one store, so unrelated stores must not share that of the empty store.
-        return new StoreEditor(
-                this == EMPTY ? Representation.onHeap(Memtable.EMPTY) : representation.advanced(KeyRange.all()), this);
+        return this == EMPTY ? Representation.onHeap(Memtable.EMPTY) : representation.advanced(KeyRange.all());
     }
 
     /** Returns this store with changes applied. The layers are ordered newest first. */

@@ -87,6 +87,29 @@ class SortedStoreModelTest {
         }
     }
 
+    /** Appends to old and new versions, with long and short lists of entries that nobody has read. */
+    @Test
+    void appendsLikeModel() {
+        files.createDirectories(DIRECTORY);
+        for (int next = 0, step = 1; next < KEYS - 100; step++) {
+            Version version = recent();
+            SortedStore store = version.store;
+            NavigableMap<byte[], byte[]> model = new TreeMap<>(version.model);
+            for (int i = random.nextInt(random.nextBoolean() ? 4 : 100); i >= 0; i--, next++) {
+                byte[] value = {(byte) next};
+                store = store.append(key(next), value);
+                model.put(key(next), value);
+            }
+            versions.add(new Version(store, model));
+            if (step % 8 == 0) {
+                StoreTransitions.freeze(store);
+                space.dumpFrozen(store, () -> {});
+            }
+            verify(recent(), versions.get(random.nextInt(versions.size())));
+        }
+        versions.forEach(version -> StoreFixture.assertEntries(version.model, version.store.cursor(KeyRange.all())));
+    }
+
     @Test
     void spillKeepsRunsOfBase() {
         files.createDirectories(DIRECTORY);

@@ -1,6 +1,7 @@
 package org.tarndb.txn.capture;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.StreamedTable;
@@ -26,12 +27,18 @@ public record CapturedCommit(
     public record Section(
             long tableId, long before, long after, @Nullable BulkChange bulk) {}
 
+    /** The size that suffices for all but the operations of a commit with one or two tables. */
+    private static final int PREFIX_BYTES = 64;
+
     private static final int SAME = 1;
     private static final int HAS_BULK = 2;
 
     byte[] encode() {
-        ByteWriter out =
-                new ByteWriter().putByte(0).putLong(end).putVarint(end - start).putVarint(csn);
+        ByteWriter out = new ByteWriter(ByteWriter.DEFAULT_PART_BYTES, PREFIX_BYTES)
+                .putByte(0)
+                .putLong(end)
+                .putVarint(end - start)
+                .putVarint(csn);
         out.putLong(commitMicros).putVarint(totalBytes).putVarint(sections.size());
         for (int i = 0; i < sections.size(); i++) {
             Section section = sections.get(i);
@@ -45,7 +52,10 @@ public record CapturedCommit(
                 RecordCodec.write(out, BulkChange.class, section.bulk);
             }
         }
-        return out.putBytes(operations).toBytes();
+        byte[] prefix = out.putVarint(operations.length).toBytes();
+        byte[] entry = Arrays.copyOf(prefix, prefix.length + operations.length);
+        System.arraycopy(operations, 0, entry, prefix.length, operations.length);
+        return entry;
     }
 
     private static int readFlags(ByteReader in, int known) {

@@ -1,6 +1,5 @@
 package org.tarndb.txn.capture;
 
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -17,6 +16,7 @@ import org.tarndb.storage.catalog.DatabaseProperty;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.StreamedTable;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.format.BigEndian;
 import org.tarndb.storage.format.ByteReader;
 import org.tarndb.storage.format.ByteWriter;
 import org.tarndb.storage.format.FileErrors;
@@ -216,9 +216,15 @@ public final class ChangeLog {
         return Math.min(limitBytes(catalog), slot.maxBytes());
     }
 
-    /** Returns the position of a version: the end of the last captured commit or, without a slot, its commit time. */
+    /**
+     * Returns the position of a version: the end of the last captured commit or, without a valid slot, its commit time.
+     * A lost slot is thus always behind.
+     */
     public static long positionOf(DatabaseVersion version) {
-        return version.catalog().streams().hasLog() ? of(version).head : version.commitMicros() << POSITION_BITS;
+        long head = of(version).head;
+        return version.catalog().streams().capturing()
+                ? head
+                : Math.max(head + 1, version.commitMicros() << POSITION_BITS);
     }
 
     public static ByteReader reader(byte[] bytes) {
@@ -226,7 +232,10 @@ public final class ChangeLog {
     }
 
     private static byte[] key(byte kind, long number) {
-        return ByteBuffer.allocate(1 + Long.BYTES).put(kind).putLong(number).array();
+        byte[] key = new byte[1 + Long.BYTES];
+        key[0] = kind;
+        BigEndian.putLong(key, 1, number);
+        return key;
     }
 
     /** Returns the end of the last commit. */
@@ -414,11 +423,9 @@ public final class ChangeLog {
             long start = earliest > head ? earliest : head + (micros * 0x9E3779B97F4A7C15L >>> 44);
             head = start + 3 + maxEvents;
             totalBytes += ENTRY_BYTES;
-            StoreEditor editor = current.edit();
-            editor.insert(
+            current = current.append(
                     key(COMMIT, head),
                     new CapturedCommit(start, head, csn, micros, totalBytes, sections, operations).encode());
-            current = editor.build();
         }
 
         void apply(CatalogChange.ChangeSlot change) {

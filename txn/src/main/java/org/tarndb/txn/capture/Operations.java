@@ -225,7 +225,7 @@ public final class Operations {
 
     /** Returns the {@link Header} followed by the last chunk, which has no large arrays. */
     public byte[] header(TransactionId id) {
-        ByteWriter out = new ByteWriter().putVarint(tables.length);
+        ByteWriter out = new ByteWriter(ByteWriter.DEFAULT_PART_BYTES, listedBytes + 16).putVarint(tables.length);
         for (long table : tables) {
             out.putVarint(table & STORED_BITS);
         }

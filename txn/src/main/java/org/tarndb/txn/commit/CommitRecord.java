@@ -110,10 +110,12 @@ public final class CommitRecord {
     }
 
     private static List<byte[]> encode(JournalEntry entry, @Nullable Consumer<byte[]> sink) {
-        ByteWriter writer = new ByteWriter(JournalRecord.MAX_PART_BYTES);
         TransactionId id = entry.id();
         List<CatalogChange> catalogChanges = entry.changes().catalogChanges();
         byte[] operations = entry.changes().operations();
+        ByteWriter writer = new ByteWriter(
+                JournalRecord.MAX_PART_BYTES,
+                ByteWriter.INITIAL_CAPACITY + (operations == null ? 0L : operations.length));
         int flags = (id == null ? 0 : HAS_ID)
                 | (catalogChanges.isEmpty() ? 0 : HAS_FIELDS)
                 | (sink != null && entry.changes().writeSet().isSpilled() ? MAY_HAVE_COLUMNS : 0)

@@ -136,7 +136,7 @@ final class Projection {
                     int ordinal = table.primaryKey().get(i);
                     int oldOrdinal = old.primaryKey().get(i);
                     return table.columnNumber(ordinal) == old.columnNumber(oldOrdinal)
-                            && StreamedTable.isSameType(
+                            && route.isSameType(
                                     old.columns().get(oldOrdinal).type(),
                                     table.columns().get(ordinal).type());
                 });
@@ -220,7 +220,7 @@ final class Projection {
                     || large.isAttached() // The values that one transaction writes to a row can have equal references.
                     || namesake < 0
                     || !large.equals(old.largeValue(oldRow, namesake))
-                    || !StreamedTable.isSameType(old.type(namesake), type(i))) {
+                    || !route.isSameType(old.type(namesake), type(i))) {
                 values[i] = get(row, i);
             } else {
                 values[i] = followsNames || relation.key().contains(i) ? oldValues[i] : StreamEvent.UNCHANGED;

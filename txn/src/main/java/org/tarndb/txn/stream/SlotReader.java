@@ -11,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.ChangeStreams;
 import org.tarndb.storage.env.Signal;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -140,7 +141,10 @@ public final class SlotReader implements AutoCloseable {
     private TarnException lost(String reason) {
         return new TarnException(ErrorCode.OBJECT_NOT_IN_STATE, "can no longer access " + Slots.describe(name))
                 .withDetail(reason)
-                .withHint("Drop the slot, create a new one, and copy the tables again.");
+                .withHint(
+                        publications.stream().anyMatch(ChangeStreams::isPublicationOfSlot)
+                                ? "Subscribe again for a new snapshot. First drop the slot of a named subscription."
+                                : "Drop the slot, create a new one, and copy the tables again.");
     }
 
     public String name() {

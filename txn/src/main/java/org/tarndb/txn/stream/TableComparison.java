@@ -7,7 +7,6 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.LogicalPublication.Action;
-import org.tarndb.storage.catalog.StreamedTable;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.codec.LargeValue;
 import org.tarndb.storage.store.SortedStore;
@@ -83,7 +82,7 @@ final class TableComparison {
         boolean replaces = false;
         for (int i = 0; from != null && to != null && i < sources.length; i++) {
             int namesake = from.route.columns().indexOf(to.route.columns().get(i));
-            keepsType[i] = sources[i] >= 0 && StreamedTable.isSameType(from.type(sources[i]), to.type(i));
+            keepsType[i] = sources[i] >= 0 && to.route.isSameType(from.type(sources[i]), to.type(i));
             replaces |= to.relation.fullIdentity()
                     && !to.followsNames
                     && ((sources[i] >= 0 && !keepsType[i]) || (namesake >= 0 && namesake != sources[i]));
