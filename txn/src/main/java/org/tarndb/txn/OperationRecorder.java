@@ -84,20 +84,9 @@ final class OperationRecorder {
     }
 
     /** Returns whether a write may leave an inserted row under a committed key, or a committed row under another. */
-    @SuppressWarnings("ReferenceEquality") // Most writes use the committed definition.
     private boolean mixesKeys(TableDef table, byte[] key, byte[] newKey, boolean inserts) {
-        TableDef committed = statement.tip().catalog().table(table.id());
-        return (committed != null && committed != table && !hasSameKeys(committed, table))
-                || (key != newKey && !Arrays.equals(key, newKey))
+        return (key != newKey && !Arrays.equals(key, newKey))
                 || (inserts && has(table, Fact.CHANGED) && !has(table, Fact.MIXED_KEYS) && isCommitted(table, key));
-    }
-
-    private static boolean hasSameKeys(TableDef committed, TableDef table) {
-        List<Integer> keyIds = table.primaryKey().stream().map(table::columnId).toList();
-        return keyIds.equals(
-                        committed.primaryKey().stream().map(committed::columnId).toList())
-                && (!keyIds.isEmpty()
-                        || table.layout().canRead(committed.layout().schemaId()));
     }
 
     /**

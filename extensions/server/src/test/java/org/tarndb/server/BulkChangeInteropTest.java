@@ -34,7 +34,7 @@ import org.tarndb.storage.testkit.Sweep;
 @Tag("interop")
 class BulkChangeInteropTest {
     private static final List<String> TABLES = List.of("item", "child", "part", "outbox");
-    private static final Pattern CHANGE = Pattern.compile("([IUD]) (\\w+)(?: K\\((\\d+).*?\\))?(?: N\\((.*)\\))?");
+    private static final Pattern CHANGE = Pattern.compile("([IUD]) (\\w+)(?: K\\((-?\\d+).*?\\))?(?: N\\((.*)\\))?");
 
     private static final String SCHEMA = """
             CREATE TABLE item (id int PRIMARY KEY, tag text, v int UNIQUE, pad text);
@@ -58,6 +58,7 @@ class BulkChangeInteropTest {
                     + " ON CONFLICT DO NOTHING; DELETE FROM @ WHERE id BETWEEN 101 AND 129",
             "INSERT INTO child SELECT id, '%' || id FROM item WHERE id < 12 ON CONFLICT DO NOTHING",
             "DELETE FROM @ WHERE id = #",
+            "DELETE FROM @ WHERE id NOT BETWEEN 0 AND 11",
             "DELETE FROM @ WHERE mod(id, 3) = mod(#, 3)",
             "UPDATE @ SET v = -v WHERE id = #",
             "UPDATE @ SET id = id + 1 WHERE id = # AND NOT EXISTS (SELECT FROM @ WHERE id = # + 1)",
@@ -68,7 +69,7 @@ class BulkChangeInteropTest {
             "ALTER TABLE @ ALTER v TYPE int USING v + 1",
             "ALTER TABLE @ ALTER v TYPE int USING v - 1",
             "ALTER TABLE @ DROP pad, ADD pad text DEFAULT 'd#'",
-            "ALTER TABLE outbox ALTER id TYPE int USING abs(11 - id) + 12 * (id > 11)::int * 2",
+            "ALTER TABLE outbox ALTER id TYPE int USING 11 - id",
             "TRUNCATE @ CASCADE",
             "TRUNCATE low",
             "ALTER TABLE part DETACH PARTITION low; ALTER TABLE part ATTACH PARTITION low FOR VALUES FROM (0) TO (6)");
@@ -91,7 +92,7 @@ class BulkChangeInteropTest {
             }
             TABLES.forEach(table -> copy.put(table, new TreeMap<>()));
             Random random = new Random(Sweep.seed());
-            int rounds = Integer.getInteger("rounds", 200);
+            int rounds = Integer.getInteger("rounds", 300);
             int rejected = 0;
             for (int round = 0; round < rounds; round++) {
                 rejected += runTransaction(tarn, postgres, random, round) ? 0 : 1;
@@ -105,6 +106,7 @@ class BulkChangeInteropTest {
         List<String> statements = new ArrayList<>(List.of("BEGIN", "SAVEPOINT a"));
         boolean hasBulkChange = false;
         String table = TABLES.get(random.nextInt(TABLES.size()));
+        table = table.equals("child") && random.nextBoolean() ? "outbox" : table;
         for (int i = random.nextInt(6); i >= 0; i--) {
             boolean isBulk = random.nextInt(4) == 0;
             List<String> choices = isBulk ? BULK_CHANGES : WRITES;

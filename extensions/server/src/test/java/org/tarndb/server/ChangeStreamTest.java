@@ -364,6 +364,7 @@ class ChangeStreamTest {
                 "ALTER TABLE t DROP CONSTRAINT t_pkey; INSERT INTO t VALUES (1, 'x'); DELETE FROM t WHERE v = 'x';"
                         + " ALTER TABLE t ADD PRIMARY KEY (id)",
                 "ALTER TABLE t ALTER id TYPE text; INSERT INTO t VALUES ('7', 'e'); DELETE FROM t WHERE id = '7'",
+                "ALTER TABLE t ALTER id TYPE int USING id + 10; INSERT INTO t VALUES (7); DELETE FROM t WHERE id = 11",
                 "DELETE FROM t; INSERT INTO t VALUES (1, 'x'); DELETE FROM t" + convert,
                 "INSERT INTO t VALUES (9, 'x'); TRUNCATE t" + convert)) {
             assertState("0A000", () -> run(sql));

@@ -88,7 +88,20 @@ public final class Operations {
     }
 
     public boolean isEmpty() {
-        return this == NONE;
+        return this == NONE || (bytes == 0 && writtenTables() == 0);
+    }
+
+    /** Returns whether an element of the tables has operations or stages, rather than only a fact about its keys. */
+    private static boolean isWritten(long table) {
+        return (table & (Fact.INSERTED.bit() | Fact.CHANGED.bit())) != 0;
+    }
+
+    private int writtenTables() {
+        int written = 0;
+        for (long table : tables) {
+            written += isWritten(table) ? 1 : 0;
+        }
+        return written;
     }
 
     public SortedStore entries() {
@@ -160,7 +173,15 @@ public final class Operations {
     /** Returns the part of the header that describes the tables. */
     Header summary() {
         return new Header(
-                Arrays.stream(tables).map(table -> table & STORED_BITS).toArray(), count, bytes, 0, 0, 0);
+                Arrays.stream(tables)
+                        .filter(Operations::isWritten)
+                        .map(table -> table & STORED_BITS)
+                        .toArray(),
+                count,
+                bytes,
+                0,
+                0,
+                0);
     }
 
     /** Returns the operations of a transaction whose commit invalidates all slots. */
@@ -225,9 +246,11 @@ public final class Operations {
 
     /** Returns the {@link Header} followed by the last chunk, which has no large arrays. */
     public byte[] header(TransactionId id) {
-        ByteWriter out = new ByteWriter(ByteWriter.DEFAULT_PART_BYTES, listedBytes + 16).putVarint(tables.length);
+        ByteWriter out = new ByteWriter(ByteWriter.DEFAULT_PART_BYTES, listedBytes + 16).putVarint(writtenTables());
         for (long table : tables) {
-            out.putVarint(table & STORED_BITS);
+            if (isWritten(table)) {
+                out.putVarint(table & STORED_BITS);
+            }
         }
         out.putVarint(count).putVarint(bytes).putVarint(chunks);
         if (chunks > 0) {

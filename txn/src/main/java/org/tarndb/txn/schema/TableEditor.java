@@ -32,6 +32,7 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.txn.capture.Operations;
 import org.tarndb.txn.constraint.ForeignKeyEnforcer;
 import org.tarndb.txn.constraint.ReferencedKey;
 import org.tarndb.txn.ddl.CatalogChange;
@@ -264,6 +265,7 @@ final class TableEditor {
                 rows == null && using != null && using.fill() ? schema.freshId() : 0);
         if (step.changesRowKey()) {
             schema.forgetKeys(table);
+            statement.writes().record(table, Operations.Fact.MIXED_KEYS);
         }
         if (!step.after().rowChecks().isEmpty()) {
             transaction.evaluator().checkOf(step.after()); // Even a NOT VALID constraint must still compile.

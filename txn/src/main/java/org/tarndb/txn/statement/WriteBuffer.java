@@ -171,11 +171,9 @@ public final class WriteBuffer {
         transaction.setOperations(after);
     }
 
-    /** Notes a fact about the rows of a table, if a slot may need it. */
+    /** Notes a fact about the rows of a table, which a slot may need now or later in the transaction. */
     public void record(TableDef table, Operations.Fact fact) {
-        if (isCapturing()) {
-            transaction.setOperations(transaction.operations().with(table.id(), fact));
-        }
+        transaction.setOperations(transaction.operations().with(table.id(), fact));
     }
 
     /** Tells the change streams that a table has changes for which there are no operations. */
