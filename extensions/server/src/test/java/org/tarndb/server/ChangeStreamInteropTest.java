@@ -1,6 +1,7 @@
 package org.tarndb.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.tarndb.server.TestServer.run;
 
@@ -243,6 +244,41 @@ class ChangeStreamInteropTest {
         }
         TestServer.assertState("23503", () -> run(postgres, "INSERT INTO orders (customer) VALUES (0)"));
         tarn.await("", "SELECT slot_name FROM pg_replication_slots");
+    }
+
+    /** The subscriber acknowledges a change of a table that it lacks, but starts before it again. */
+    @Test
+    void resumesSubscriberAfterIgnoredChangeAndSwap() throws SQLException {
+        both("CREATE TABLE t (id int PRIMARY KEY)");
+        tarn.run("CREATE PUBLICATION p FOR ALL TABLES");
+        run(postgres, "CREATE SUBSCRIPTION s CONNECTION $$" + address() + "$$ PUBLICATION p WITH (copy_data = off)");
+        try {
+            String isCurrent = "SELECT confirmed_flush_lsn = pg_current_wal_lsn() FROM pg_replication_slots";
+            both("CREATE TABLE next (id int PRIMARY KEY)");
+            tarn.run("INSERT INTO t VALUES (1)");
+            tarn.run("INSERT INTO next VALUES (2)");
+            awaitSubscriber("1", "TABLE t");
+            run(postgres, "CHECKPOINT");
+            tarn.await("t", isCurrent);
+            run(postgres, "ALTER SUBSCRIPTION s DISABLE");
+            tarn.await("f", "SELECT active FROM pg_replication_slots");
+            assertNotEquals(
+                    tarn.run("SELECT pg_current_wal_lsn()"),
+                    run(postgres, "SELECT remote_lsn FROM pg_replication_origin_status"));
+            tarn.run("ALTER TABLE t RENAME TO x; ALTER TABLE next RENAME TO t; ALTER TABLE x RENAME TO next");
+            run(postgres, "ALTER SUBSCRIPTION s ENABLE");
+            awaitSubscriber("2", "TABLE t");
+        } finally {
+            run(postgres, "DROP SUBSCRIPTION s");
+        }
+    }
+
+    private void awaitSubscriber(String expected, String query) throws SQLException {
+        for (long start = System.nanoTime();
+                !expected.equals(run(postgres, query));
+                LockSupport.parkNanos(10_000_000)) {
+            assertTrue(System.nanoTime() - start < Duration.ofMinutes(1).toNanos(), query);
+        }
     }
 
     private static List<String> blocks(String markdown, String language) {

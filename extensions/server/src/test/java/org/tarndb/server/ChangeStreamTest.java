@@ -242,9 +242,8 @@ class ChangeStreamTest {
         assertStream("B; T w; I w N(5); C", "ALTER PUBLICATION p DROP TABLE x.w", "ALTER PUBLICATION p ADD TABLE x.w");
         assertStream("B; I n N(6); C", "CREATE TABLE n AS SELECT 6 AS a");
         assertStream(
-                "B; I n N(0); T n; I n N(7); C",
-                "CREATE TABLE c AS SELECT a + 1 AS a FROM n; INSERT INTO n VALUES (0); DROP TABLE n;"
-                        + " ALTER TABLE c RENAME TO n");
+                "B; D n O(6); I n N(7); C",
+                "CREATE TABLE c AS SELECT a + 1 AS a FROM n; DROP TABLE n; ALTER TABLE c RENAME TO n");
         assertStream("B; T n; C", "DROP TABLE n", "CREATE TABLE n (a int)");
     }
 
@@ -260,7 +259,7 @@ class ChangeStreamTest {
         assertStream("B; C; B; T t; I t N(3,part); C", "ALTER TABLE t RENAME TO old", "ALTER TABLE r RENAME TO t");
         assertStream("B; D t O(3,part); T r1; I r1 N(3,part); C", "ALTER TABLE t DETACH PARTITION r1");
         run("ALTER PUBLICATION p SET (publish = 'insert, update, delete')");
-        assertState("55000", () -> assertStream("", "DROP TABLE u; ALTER TABLE old RENAME TO u"));
+        assertState("55000", () -> assertStream("", "DROP TABLE u", "ALTER TABLE old RENAME TO u"));
     }
 
     @Test
@@ -574,6 +573,8 @@ class ChangeStreamTest {
             start(replication, first, 4).close();
             readAndAcknowledge(start(replication, second, 4), 0, second);
             assertState("55000", () -> start(replication, first, 4));
+            assertStream("B; I t N(3,); C", "INSERT INTO t VALUES (3)");
+            assertState("55000", () -> start(replication, second, 4));
         }
     }
 

@@ -30,7 +30,7 @@ public record BulkChange(
      * @param hasNew whether the consumer must end up with the new rows
      * @param empties whether the table has lost the name under which a Java subscription knows it
      * @param fails whether the name now denotes a relation that cannot be streamed
-     * @param takesName whether the consumer must first discard the rows that it has under the table's new name
+     * @param clearsName whether the consumer must first discard the rows that it has under the table's new name
      */
     public record Effect(
             @Stored(1) String publication,
@@ -38,7 +38,7 @@ public record BulkChange(
             @Stored(3) boolean hasNew,
             @Stored(4) boolean empties,
             @Stored(5) boolean fails,
-            @Stored(6) boolean takesName) {}
+            @Stored(6) boolean clearsName) {}
 
     /**
      * A unique key or exclusion constraint that a consumer may have too.

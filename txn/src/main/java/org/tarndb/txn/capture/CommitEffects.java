@@ -288,13 +288,16 @@ public final class CommitEffects {
                 && !isBelow(catalog, id, was.targetId())
                 && keepsRows(name, was, followsNames);
         boolean isAttached = now != null && now.height() > 0 && !isBelow(old, id, now.targetId());
-        boolean lacksOperations = staged.contains(id) || rewritten.containsKey(id);
-        boolean hasOld =
-                isDetached || (!followsNames && isAttached && was != null && !truncated.contains(was.targetId()));
-        boolean hasNew =
-                now != null && (followsNames || isAttached || takesName || (old.object(id) == null && lacksOperations));
-        boolean vacates =
-                was != null && (followsNames || (now == null && lacksOperations && hasOtherTable(catalog, name, was)));
+        boolean isReplaced = was != null && now == null && hasOtherTable(catalog, name, was);
+        boolean hasOld = isDetached
+                || (!followsNames
+                        && (isReplaced || (isAttached && was != null && !truncated.contains(was.targetId()))));
+        boolean hasNew = now != null
+                && (followsNames
+                        || isAttached
+                        || takesName
+                        || (old.object(id) == null && (staged.contains(id) || rewritten.containsKey(id))));
+        boolean vacates = followsNames && was != null;
         if (!hasOld && !hasNew && !vacates) {
             return null;
         }
@@ -305,7 +308,14 @@ public final class CommitEffects {
                 hasNew,
                 followsNames && was != null && was.height() == 0,
                 successor != null && !LogicalPublication.isPublishable(successor),
-                takesName);
+                takesName && !replacesRemovedTable(Objects.requireNonNull(now)));
+    }
+
+    /** Returns whether the previous table with a name leaves in this commit, which sends the deletions of its rows. */
+    private boolean replacesRemovedTable(Route now) {
+        return hasOtherTable(old, now.publication(), now)
+                && routes(catalog, Objects.requireNonNull(old.table(now.name())).id())
+                        .noneMatch(route -> route.publication().equals(now.publication()));
     }
 
     private boolean changesValues(long id, StreamedTable from, Route was, StreamedTable to, Route now) {

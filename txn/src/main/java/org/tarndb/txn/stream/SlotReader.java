@@ -267,7 +267,7 @@ public final class SlotReader implements AutoCloseable {
 
     private void acknowledgeReport() {
         Report report = Objects.requireNonNull(reported);
-        acknowledge(report.position, tracked == null ? report.delivered : lastChangeUpTo(report.position, tracked));
+        acknowledge(report.position, report.delivered);
         acknowledged = report;
     }
 
@@ -276,7 +276,8 @@ public final class SlotReader implements AutoCloseable {
         acknowledge(processed, 0);
     }
 
-    private void acknowledge(long processed, long delivered) {
+    private void acknowledge(long processed, long reportedDelivery) {
+        long delivered = tracked == null ? reportedDelivery : lastChangeUpTo(processed, tracked);
         ChangeSlot change = read(version -> {
             ChangeLog log = ChangeLog.of(version);
             Slot slot = Slots.require(log, name);

@@ -71,7 +71,7 @@ final class TableComparison {
     TableComparison(TableDecoder table) {
         BulkChange.Effect effect = Objects.requireNonNull(table.effect);
         Projection to = effect.hasNew() ? table.after : null;
-        boolean isCleared = effect.takesName() && to != null && table.before != null && to.continues(table.before);
+        boolean isCleared = effect.clearsName() && to != null && table.before != null && to.continues(table.before);
         Projection from = effect.hasOld() && !isCleared ? table.before : null;
         this.bulk = Objects.requireNonNull(table.bulk);
         this.old = from;

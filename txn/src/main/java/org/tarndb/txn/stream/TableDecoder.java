@@ -56,7 +56,7 @@ final class TableDecoder {
                         a.hasNew() || b.hasNew(),
                         a.empties() || b.empties(),
                         a.fails() || b.fails(),
-                        a.takesName() || b.takesName()))
+                        a.clearsName() || b.clearsName()))
                 .orElse(null);
         if (all != null && bulk.staged() && table.needsOperations()) {
             // The publication has changed while the stages were running, which would otherwise have blocked.
@@ -90,7 +90,7 @@ final class TableDecoder {
 
     /** Makes the consumer discard the rows of the table that had this one's name. */
     void clearName(Consumer<StreamEvent> events) {
-        if (effect != null && effect.takesName() && after != null) {
+        if (effect != null && effect.clearsName() && after != null) {
             if (after.mirrors() && !after.publishes(Action.TRUNCATE)) {
                 throw after.cannotStream("Another table has had its name, and the publication lacks truncate.");
             }

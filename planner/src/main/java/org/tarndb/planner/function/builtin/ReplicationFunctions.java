@@ -187,10 +187,13 @@ final class ReplicationFunctions implements FunctionLibrary {
                             && (next = reader.next()) != null
                             && Long.compareUnsigned(next.end(), end) <= 0; ) {
                 rows.xid = Integer.toUnsignedString(PgOutput.xidOf(next));
-                encoder.write(next, rows);
+                if (encoder.write(next, rows)) {
+                    reader.onSent(next);
+                }
                 done = next.end();
             }
             if (acknowledges) {
+                reader.trackChanges(encoder::isChange);
                 reader.acknowledge(done);
             }
         }
