@@ -381,6 +381,15 @@ class ChangeStreamTest {
     }
 
     @Test
+    void sendsInsertionOfMigrationThatDropsTable() throws SQLException {
+        run("INSERT INTO t VALUES (1, 'a'); SET online_ddl = prefer; SET online_dml = on");
+        publish("FOR TABLE t");
+        assertStream(
+                "B; I t N(2,e); C",
+                "BEGIN; CREATE INDEX ON t (v); INSERT INTO t VALUES (2, 'e'); DROP TABLE t; COMMIT");
+    }
+
+    @Test
     void sendsEachInsertionOfMigrationWithoutUpdates() throws SQLException {
         run("INSERT INTO t VALUES (1, 'a'), (2, 'b'); SET online_ddl = prefer; SET online_dml = on");
         publish("FOR TABLE t WITH (publish = 'insert')");

@@ -115,7 +115,7 @@ public final class ChangeCapture {
         for (long id : commit.changedIds) {
             StreamedTable from = old.published(id);
             StreamedTable to = catalog.published(id);
-            BulkChange bulk = describeBulk(id, from, to);
+            BulkChange bulk = describeBulk(id);
             if (bulk != null
                     || (commit.written.contains(id) && (from != null || to != null))
                     || (from != null && to != null && from.hash() != to.hash())) {
@@ -129,7 +129,7 @@ public final class ChangeCapture {
         return sections;
     }
 
-    private @Nullable BulkChange describeBulk(long id, @Nullable StreamedTable from, @Nullable StreamedTable to) {
+    private @Nullable BulkChange describeBulk(long id) {
         List<Effect> effects = commit.effectsOn(id);
         List<StreamedTable> ended =
                 commit.written.contains(id) ? commit.rewritten.getOrDefault(id, List.of()) : List.of();

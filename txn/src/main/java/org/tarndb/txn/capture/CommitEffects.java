@@ -108,6 +108,9 @@ public final class CommitEffects {
     }
 
     private @Nullable Route routeThatLacksInsertion(long id, Operations operations) {
+        if (staged.contains(id) && catalog.object(id) == null) { // Neither operations nor a version has the rows.
+            return routes(old, id).findFirst().orElse(null);
+        }
         for (Effect effect : isCompared(id) ? effectsOn(id) : List.<Effect>of()) {
             Route route = Stream.concat(routes(catalog, id), routes(old, id))
                     .filter(each -> each.publication().equals(effect.publication()))

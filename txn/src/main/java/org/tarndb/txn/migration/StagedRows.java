@@ -23,8 +23,9 @@ final class StagedRows {
         }
         Map<Long, TableVersion> results = new HashMap<>();
         for (Stage stage : stages) {
-            TableDef table = statement.catalog().table(stage.tableId());
             TableVersion result = stage.result();
+            TableDef current = statement.catalog().table(stage.tableId());
+            TableDef table = current != null ? current : stage.inputs.catalog().table(stage.tableId());
             if (table == null || result == null || statement.writes().published(table) == null) {
                 continue;
             }
@@ -38,6 +39,7 @@ final class StagedRows {
             boolean isDraft = last.version().table(table.id()) == null
                     && !stage.inputs.table(table.id()).name().equals(table.name());
             if (growth > 0) {
+                statement.writes().recordStages(table); // A dropped table has not been adopted.
                 statement.writes().record(table, Fact.INSERTED);
             } else if (growth < 0 && !isDraft && transaction.operations().has(table.id(), Fact.INSERTED)) {
                 statement.writes().record(table, Fact.UNTRACED_REMOVAL);
