@@ -1,6 +1,5 @@
 package org.tarndb.txn.stream;
 
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -99,27 +98,6 @@ final class Projection {
         return !publishes(Action.UPDATE) && routes.stream().anyMatch(Route::needsOperations);
     }
 
-    /** Returns a hash of the values of a row, which does not depend on their types. Reads no large value. */
-    long digest(byte[] row) {
-        TableDef table = source.table();
-        RowLayout layout = table.layout();
-        long digest = 0;
-        for (int i = 0; i < table.columns().size(); i++) {
-            LargeValue large = LargeValue.isReferencedBy(row) ? layout.largeValue(row, i) : null;
-            Object value = large == null ? layout.get(row, i) : null;
-            if (large != null) {
-                digest += HashFilter.mix(table.columnNumber(i), (long) large.checksum() << Integer.SIZE);
-            } else if (value != null) {
-                digest += layout.type(i)
-                        .format(value, ZoneOffset.UTC)
-                        .chars()
-                        .asLongStream()
-                        .reduce(HashFilter.mix(0, table.columnNumber(i)), HashFilter::mix);
-            }
-        }
-        return digest;
-    }
-
     /** Returns whether a publication sends an action for a row. */
     boolean matches(Action action, StreamedRow row) {
         for (int i = 0; i < routes.size(); i++) {
@@ -158,7 +136,7 @@ final class Projection {
                     int ordinal = table.primaryKey().get(i);
                     int oldOrdinal = old.primaryKey().get(i);
                     return table.columnNumber(ordinal) == old.columnNumber(oldOrdinal)
-                            && StreamedTable.isSameType(
+                            && route.isSameType(
                                     old.columns().get(oldOrdinal).type(),
                                     table.columns().get(ordinal).type());
                 });
@@ -242,7 +220,7 @@ final class Projection {
                     || large.isAttached() // The values that one transaction writes to a row can have equal references.
                     || namesake < 0
                     || !large.equals(old.largeValue(oldRow, namesake))
-                    || !StreamedTable.isSameType(old.type(namesake), type(i))) {
+                    || !route.isSameType(old.type(namesake), type(i))) {
                 values[i] = get(row, i);
             } else {
                 values[i] = followsNames || relation.key().contains(i) ? oldValues[i] : StreamEvent.UNCHANGED;

@@ -7,7 +7,6 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.LogicalPublication.Action;
-import org.tarndb.storage.catalog.StreamedTable;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.codec.LargeValue;
 import org.tarndb.storage.store.SortedStore;
@@ -57,8 +56,7 @@ final class TableComparison {
     /** For each new column, whether it has a source of the same type. */
     private final boolean[] keepsType;
 
-    /** The unique keys that updates give up. A false positive only splits an update needlessly. */
-    private final HashFilter freedKeys = new HashFilter();
+    private final FreedKeys freedKeys = new FreedKeys();
 
     private Pass pass = Pass.KEYS;
     private byte @Nullable [] lastKey;
@@ -72,8 +70,9 @@ final class TableComparison {
 
     TableComparison(TableDecoder table) {
         BulkChange.Effect effect = Objects.requireNonNull(table.effect);
-        Projection from = effect.hasOld() ? table.before : null;
         Projection to = effect.hasNew() ? table.after : null;
+        boolean isCleared = effect.clearsName() && to != null && table.before != null && to.continues(table.before);
+        Projection from = effect.hasOld() && !isCleared ? table.before : null;
         this.bulk = Objects.requireNonNull(table.bulk);
         this.old = from;
         this.now = to;
@@ -83,7 +82,7 @@ final class TableComparison {
         boolean replaces = false;
         for (int i = 0; from != null && to != null && i < sources.length; i++) {
             int namesake = from.route.columns().indexOf(to.route.columns().get(i));
-            keepsType[i] = sources[i] >= 0 && StreamedTable.isSameType(from.type(sources[i]), to.type(i));
+            keepsType[i] = sources[i] >= 0 && to.route.isSameType(from.type(sources[i]), to.type(i));
             replaces |= to.relation.fullIdentity()
                     && !to.followsNames
                     && ((sources[i] >= 0 && !keepsType[i]) || (namesake >= 0 && namesake != sources[i]));
@@ -103,23 +102,6 @@ final class TableComparison {
     /** Returns whether the consumer has the old rows under the name of an ancestor. */
     boolean wasPartition() {
         return old != null && !old.isTarget();
-    }
-
-    /** Returns whether the consumer may, after the deletions, have a row with the key of an intermediate one. */
-    boolean mayKeepKeyOf(Projection format, StreamedRow row, SlotReader reader) {
-        TableDef table = format.source.table();
-        if (!pairs || !format.hasSameRowKeys(Objects.requireNonNull(old))) {
-            return pairs;
-        }
-        if (!table.hasPrimaryKey()) {
-            return false;
-        }
-        byte[] key = table.keyCodec()
-                .encode(table.primaryKey().stream()
-                        .map(ordinal -> format.getStored(row, ordinal))
-                        .toArray());
-        return reader.read(version -> data(version, bulk.beforeId()).rows().get(key) != null
-                && data(version, bulk.afterId()).rows().get(key) != null);
     }
 
     /** Starts a pass, and returns whether it can find anything. */
@@ -325,7 +307,7 @@ final class TableComparison {
             }
             long hash = k;
             for (String part : records ? oldKey : key) {
-                hash = HashFilter.mix(hash, Objects.hashCode(part));
+                hash = FreedKeys.mix(hash, Objects.hashCode(part));
             }
             if (records) {
                 freedKeys.add(hash);
