@@ -439,7 +439,7 @@ public final class Database implements AutoCloseable {
         if (runtime.log != null) {
             runtime.log.awaitCurrent(runtime.quorumTimeoutNanos, cancellation);
         } else if (runtime.files != null) {
-            env().files().requireLock(runtime.files.directory()); // Another process may have committed since.
+            runtime.files.requireLock(); // Another process may have committed since.
         }
     }
 

@@ -401,6 +401,11 @@ public final class DatabaseFiles implements AutoCloseable {
         return directory;
     }
 
+    /** Throws DATABASE_IN_USE if another process has taken over the directory. */
+    public void requireLock() {
+        lease.requireHeld();
+    }
+
     public UUID databaseId() {
         return databaseId;
     }

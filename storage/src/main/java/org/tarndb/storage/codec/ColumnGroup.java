@@ -105,7 +105,7 @@ public final class ColumnGroup {
         return Objects.requireNonNull(strings[column]);
     }
 
-    /** Reassembles a row. A {@link RowAssembler} is faster for many. */
+    /** Reassembles a row. A {@link RowReassembler} is faster for many. */
     public byte[] row(int index) {
         int rest = rests.entry(index);
         if (firstBytes == null) {
@@ -143,7 +143,7 @@ public final class ColumnGroup {
             if (state == NULL) {
                 row[RowFormat.NULLS_OFFSET + (column >> 3)] |= (byte) (1 << (column & 7));
             } else if (columnNumbers != null) {
-                RowAssembler.putNumber(row, fixed, width, columnNumbers.get(index));
+                RowReassembler.putNumber(row, fixed, width, columnNumbers.get(index));
             } else {
                 PackedStrings values = strings(column);
                 int entry = values.entry(index);
@@ -152,7 +152,7 @@ public final class ColumnGroup {
                 variable += width == 0 ? length : 0;
             }
             if (width == 0) {
-                RowAssembler.putNumber(
+                RowReassembler.putNumber(
                         row,
                         endOffset,
                         endWidth,

@@ -184,6 +184,13 @@ final class LocalLease implements FileLease {
     }
 
     @Override
+    public void requireHeld() {
+        if (ownerFile != null) {
+            ownerFile.requireOwned();
+        }
+    }
+
+    @Override
     public void close() {
         synchronized (HELD) {
             if (!HELD.remove(key, this)) {

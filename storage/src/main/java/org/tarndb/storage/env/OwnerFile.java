@@ -26,7 +26,7 @@ import org.tarndb.storage.error.TarnException;
  *
  * <p>A newcomer is rejected while the named process has the file open. It cannot see a process on another host or in
  * another PID namespace, and must assume a crash. It therefore replaces the file before it reads anything else, and an
- * owner {@linkplain #requireOwned stops writing} once the name refers to another file. The owner keeps its file open, so
+ * owner {@linkplain #requireOwned() stops writing} once the name refers to another file. The owner keeps its file open, so
  * that the inode number is not reused.
  */
 final class OwnerFile implements AutoCloseable {
@@ -189,16 +189,20 @@ final class OwnerFile implements AutoCloseable {
         for (Path directory = path; directory != null; directory = directory.getParent()) {
             OwnerFile owned = OWNED.get(directory);
             if (owned != null) {
-                if (!owned.renewLease()) {
-                    throw new TarnException(
-                                    ErrorCode.DATABASE_IN_USE,
-                                    "lost the lock on database directory \"" + directory + "\"")
-                            .withDetail("Another process has opened the database, or \"" + owned.path
-                                    + "\" was moved or deleted.")
-                            .withHint("Close the database and open it again.");
-                }
+                owned.requireOwned();
                 return;
             }
+        }
+    }
+
+    /** Throws DATABASE_IN_USE if the file has been lost before it was closed. */
+    void requireOwned() {
+        if (!renewLease() && OWNED.get(path.getParent()) == this) {
+            throw new TarnException(
+                            ErrorCode.DATABASE_IN_USE,
+                            "lost the lock on database directory \"" + path.getParent() + "\"")
+                    .withDetail("Another process has opened the database, or \"" + path + "\" was moved or deleted.")
+                    .withHint("Close the database and open it again.");
         }
     }
 

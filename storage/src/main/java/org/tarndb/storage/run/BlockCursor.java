@@ -3,7 +3,7 @@ package org.tarndb.storage.run;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.codec.ColumnRanges;
-import org.tarndb.storage.codec.RowAssembler;
+import org.tarndb.storage.codec.RowReassembler;
 import org.tarndb.storage.tree.Cursor;
 
 /** A cursor that can pass on the rows of columnar blocks without reassembling them, and skip such blocks. */
@@ -20,7 +20,7 @@ public interface BlockCursor extends Cursor<byte[]> {
     void skipOutside(ColumnRanges ranges);
 
     /** Allows the cursor to return rows of which only some columns are correct, and that lack their stamps and fills. */
-    void project(RowAssembler.Projection projection);
+    void project(RowReassembler.Projection projection);
 
     /** Returns whether the cursor may have omitted rows. */
     boolean hasSkipped();

@@ -6,7 +6,7 @@ import org.tarndb.storage.codec.ColumnGroup;
 import org.tarndb.storage.codec.PackedInput;
 import org.tarndb.storage.codec.PackedInts;
 import org.tarndb.storage.codec.PackedStrings;
-import org.tarndb.storage.codec.RowAssembler;
+import org.tarndb.storage.codec.RowReassembler;
 
 /**
  * A data block whose values are rows, in one {@link ColumnGroup} for each schema. It stays encoded on the heap, and
@@ -129,7 +129,7 @@ final class ColumnBlock extends DataBlock {
     }
 
     /** Returns the {@linkplain #value values} of the entries in {@code [from, to)}, which must fit in the assembler. */
-    byte[][] values(int from, int to, RowAssembler assembler) {
+    byte[][] values(int from, int to, RowReassembler assembler) {
         if (positions == null && !hasTombstones && groups[0].hasSchema()) {
             for (int i = from; i < to; i++) {
                 assembler.add(i);

@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.codec.ColumnGroup;
-import org.tarndb.storage.codec.RowAssembler;
+import org.tarndb.storage.codec.RowReassembler;
 import org.tarndb.storage.tree.Cursor;
 
 /**
@@ -19,7 +19,7 @@ public final class RowBatch {
     /** Fewer adjacent rows of a block become singles, unless they continue a stretch. */
     private static final int MIN_STRETCH_ROWS = 3;
 
-    /** Fewer rows are not worth the buffers of a {@link RowAssembler}. */
+    /** Fewer rows are not worth the buffers of a {@link RowReassembler}. */
     private static final int MIN_ASSEMBLED_ROWS = 64;
 
     /** The rows at the positions from {@link #start} to just before {@link #end()}, except for singles. */
@@ -216,33 +216,43 @@ public final class RowBatch {
     }
 
     /**
-     * Sets {@code target[p]} to {@link #row row(p)} for the positions in a selection.
+     * Sets {@code target[p]} to {@link #row row(p)} for the positions in a selection. Those elements must be null.
      *
      * @param selection ascending positions, or null if each is its own index
      */
-    public void rows(int @Nullable [] selection, int count, Object[] target) {
-        RowAssembler assembler = count < MIN_ASSEMBLED_ROWS || stretchCount == 0 ? null : new RowAssembler(null);
-        int[] members = new int[assembler == null ? 0 : RowAssembler.CAPACITY];
-        Stretch pending = null;
-        for (int n = 0, memberCount = 0; n < count; n++) {
-            int position = selection == null ? n : selection[n];
-            if (assembler == null || isSingle(position)) {
-                target[position] = row(position);
-                continue;
+    public void rows(int @Nullable [] selection, int count, byte[][] target) {
+        if (count >= MIN_ASSEMBLED_ROWS && stretchCount > 0) {
+            RowReassembler assembler = new RowReassembler(null);
+            int[] members = new int[RowReassembler.CAPACITY];
+            for (int i = 0, next = 0; i < stretchCount && next < count; i++) {
+                do {
+                    next = select(stretches[i], selection, next, count, assembler, members);
+                    assembler.assembleInto(stretches[i].group, members, target);
+                } while (next < count && positionAt(selection, next) < stretches[i].end);
             }
-            if (pending == null || position >= pending.end || memberCount == members.length) {
-                if (pending != null) {
-                    assembler.assembleInto(pending.group, members, target);
-                }
-                pending = stretchAt(position);
-                memberCount = 0;
+        }
+        for (int n = 0; n < count; n++) {
+            int position = positionAt(selection, n);
+            target[position] = target[position] == null ? row(position) : target[position];
+        }
+    }
+
+    /** Passes the next selected rows of a stretch to an assembler, and returns the index at which to continue. */
+    private int select(
+            Stretch stretch, int @Nullable [] selection, int from, int to, RowReassembler assembler, int[] members) {
+        int next = from;
+        for (int count = 0; next < to && count < members.length && positionAt(selection, next) < stretch.end; next++) {
+            int position = positionAt(selection, next);
+            if (!isSingle(position)) {
+                assembler.add(position + stretch.shift);
+                members[count++] = position;
             }
-            assembler.add(position + pending.shift);
-            members[memberCount++] = position;
         }
-        if (assembler != null && pending != null) {
-            assembler.assembleInto(pending.group, members, target);
-        }
+        return next;
+    }
+
+    private static int positionAt(int @Nullable [] selection, int index) {
+        return selection == null ? index : selection[index];
     }
 
     /** Returns the key of a row. Calls in ascending order of position take constant time. */

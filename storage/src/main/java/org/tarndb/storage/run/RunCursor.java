@@ -6,7 +6,7 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.codec.ColumnRanges;
-import org.tarndb.storage.codec.RowAssembler;
+import org.tarndb.storage.codec.RowReassembler;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.tree.Keys;
 
@@ -163,7 +163,7 @@ public final class RunCursor implements BlockCursor {
     }
 
     @Override
-    public void project(RowAssembler.Projection projection) {
+    public void project(RowReassembler.Projection projection) {
         window = new ValueWindow(projection);
     }
 

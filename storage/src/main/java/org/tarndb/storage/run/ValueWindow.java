@@ -1,7 +1,7 @@
 package org.tarndb.storage.run;
 
 import org.jspecify.annotations.Nullable;
-import org.tarndb.storage.codec.RowAssembler;
+import org.tarndb.storage.codec.RowReassembler;
 
 /**
  * The values that a cursor is about to read from a columnar block. The longer it has read nearly every value in
@@ -11,10 +11,13 @@ final class ValueWindow {
     /** A merge passes over the rows that newer layers replace. */
     private static final int MAX_STEP = 4;
 
+    /** Fewer rows are faster to reassemble one by one. */
+    private static final int MIN_STREAK = 8;
+
     private static final byte[][] EMPTY = {};
 
-    private final RowAssembler.@Nullable Projection projection;
-    private @Nullable RowAssembler assembler;
+    private final RowReassembler.@Nullable Projection projection;
+    private @Nullable RowReassembler assembler;
     private @Nullable ColumnBlock block;
     private byte[][] values = EMPTY;
     private int first;
@@ -23,8 +26,9 @@ final class ValueWindow {
     /** The number of values that were read in sequence, up to the size of the largest window. */
     private int streak;
 
-    ValueWindow(RowAssembler.@Nullable Projection projection) {
+    ValueWindow(RowReassembler.@Nullable Projection projection) {
         this.projection = projection;
+        this.streak = projection == null ? 0 : RowReassembler.CAPACITY;
     }
 
     /**
@@ -41,17 +45,17 @@ final class ValueWindow {
     }
 
     private byte[] move(ColumnBlock current, int entry, int limit) {
-        int step = current == block ? entry - latest : entry + 1;
-        streak = step > 0 && step <= MAX_STEP ? Math.min(RowAssembler.CAPACITY, streak + values.length + 1) : 0;
+        int step = current == block ? entry - latest : block == null ? 1 : entry + 1;
+        streak = step > 0 && step <= MAX_STEP ? Math.min(RowReassembler.CAPACITY, streak + values.length + 1) : 0;
         int count = Math.min(streak, limit - entry);
         block = current;
         first = entry;
         latest = entry;
         values = EMPTY;
-        if (count < RowAssembler.MIN_ROWS) {
+        if (streak < MIN_STREAK) {
             return current.value(entry);
         }
-        assembler = assembler == null ? new RowAssembler(projection) : assembler;
+        assembler = assembler == null ? new RowReassembler(projection) : assembler;
         values = current.values(entry, entry + count, assembler);
         return values[0];
     }

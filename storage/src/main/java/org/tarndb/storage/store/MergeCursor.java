@@ -6,7 +6,7 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.codec.ColumnRanges;
-import org.tarndb.storage.codec.RowAssembler;
+import org.tarndb.storage.codec.RowReassembler;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.run.BlockCursor;
 import org.tarndb.storage.run.RowBatch;
@@ -213,7 +213,7 @@ final class MergeCursor implements BlockCursor, DeadRanges.Scan<Representation> 
     }
 
     @Override
-    public void project(RowAssembler.Projection projection) {
+    public void project(RowReassembler.Projection projection) {
         for (Cursor<byte[]> cursor : cursors) {
             if (cursor instanceof BlockCursor blocks) {
                 blocks.project(projection);

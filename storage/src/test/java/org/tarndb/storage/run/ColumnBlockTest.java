@@ -31,8 +31,8 @@ import org.tarndb.storage.codec.PackedInput;
 import org.tarndb.storage.codec.PackedInts;
 import org.tarndb.storage.codec.PackedOutput;
 import org.tarndb.storage.codec.RandomValues;
-import org.tarndb.storage.codec.RowAssembler;
 import org.tarndb.storage.codec.RowLayout;
+import org.tarndb.storage.codec.RowReassembler;
 import org.tarndb.storage.codec.RowSchemas;
 import org.tarndb.storage.env.SimulatedFileSystem;
 import org.tarndb.storage.error.ErrorCode;
@@ -161,7 +161,7 @@ class ColumnBlockTest {
         long columns = random.nextLong();
         IntPredicate isNeeded = column -> (columns >> column & 1) != 0;
         RunCursor cursor = new RunCursor(runs, KeyRange.all(), false, false, Run.TOMBSTONE);
-        cursor.project(new RowAssembler.Projection(layout, isNeeded));
+        cursor.project(new RowReassembler.Projection(layout, isNeeded));
         for (byte[] row : rows) {
             assertTrue(cursor.next());
             IntStream.range(0, layout.columns())
@@ -173,7 +173,7 @@ class ColumnBlockTest {
     @Test
     void omitsTheColumnsOutsideAProjection() {
         RunCursor cursor = new RunCursor(write(events(0, 2000), EVENTS), KeyRange.all(), false, false, Run.TOMBSTONE);
-        cursor.project(new RowAssembler.Projection(EVENTS, column -> column == 0));
+        cursor.project(new RowReassembler.Projection(EVENTS, column -> column == 0));
         int omitted = 0;
         for (long i = 0; cursor.next(); i++) {
             assertEquals(i, EVENTS.getLong(cursor.value(), 0));

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.KeyLengths;
 import org.tarndb.storage.codec.KeyWriter;
-import org.tarndb.storage.codec.RowAssembler;
+import org.tarndb.storage.codec.RowReassembler;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.run.BlockCursor;
 import org.tarndb.storage.store.SortedStore;
@@ -90,7 +90,7 @@ final class DerivedEntries {
             readsWholeRows |= index.isTask() || index.usesFills();
         }
         if (!readsWholeRows && cursor instanceof BlockCursor blocks) {
-            blocks.project(new RowAssembler.Projection(indexes[0].layout(), this::isRead));
+            blocks.project(new RowReassembler.Projection(indexes[0].layout(), this::isRead));
         }
         if (readsOnlyColumns) {
             cursor.reuseArrays();

@@ -13,6 +13,7 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.LargeValues;
+import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.commit.ChangeApplier;
 import org.tarndb.txn.index.DuplicateKeys;
 import org.tarndb.txn.statement.RowCheck;
@@ -112,12 +113,17 @@ final class TableRewriter {
                     ? check
                     : (key, row) -> schema.runAsOwner(after, () -> conditions.checkStored(after, key, row));
         }
+        TableVersion stored = version.table(table.id());
+        if (stored != null) {
+            statement.writes().expectBytes(stored.rows().size() * stored.rows().meanRunEntryBytes());
+        }
+        boolean changesKey = step.changesRowKey();
         for (int i = 1; rows.next(); i++) {
             byte[] row = convert(converter, rows.key(), values.attach(table, rows.row(), ordinal -> true));
-            byte[] key = newKey(after, row, rows.key());
+            byte[] key = changesKey ? newKey(after, row, rows.key()) : rows.key();
             check.check(key, row);
             KeyLengths.check(after, key.length);
-            if (transaction.ownRow(table.id(), key) != null) {
+            if (changesKey && transaction.ownRow(table.id(), key) != null) {
                 throw DuplicateKeys.primaryKeyViolation(after, key);
             }
             statement
@@ -126,7 +132,7 @@ final class TableRewriter {
             pollCancellation(i);
         }
 
-        if (step.changesRowKey() || after.entries().stream().anyMatch(index -> index.usesColumn(step.ordinal()))) {
+        if (changesKey || after.entries().stream().anyMatch(index -> index.usesColumn(step.ordinal()))) {
             checkIndexKeys(after);
         }
     }

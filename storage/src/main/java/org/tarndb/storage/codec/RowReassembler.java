@@ -10,12 +10,11 @@ import org.tarndb.storage.format.BigEndian;
  * A reusable decoder for several rows of a {@link ColumnGroup}. It returns the same bytes as {@link ColumnGroup#row},
  * but goes column by column, in short loops that the JVM compiles early. Not thread-safe.
  */
-public final class RowAssembler {
+public final class RowReassembler {
     /** The most rows of one call. */
     public static final int CAPACITY = 256;
 
-    /** Fewer rows are faster to reassemble one by one. */
-    public static final int MIN_ROWS = 8;
+    private static final byte[][] NO_ROWS = {};
 
     /** The columns that a reader needs, by their ordinals in a layout. */
     public record Projection(RowLayout layout, IntPredicate columns) {}
@@ -41,7 +40,7 @@ public final class RowAssembler {
     private int count;
 
     /** @param projection if not null, the rows may lack their stamps and fills, and have zero or empty other columns */
-    public RowAssembler(@Nullable Projection projection) {
+    public RowReassembler(@Nullable Projection projection) {
         this.projection = projection;
     }
 
@@ -50,21 +49,54 @@ public final class RowAssembler {
         indexes[count++] = index;
     }
 
-    /** Returns the selected rows, and clears the selection. */
+    /** Returns the selected rows of a group that has a schema, and clears the selection. */
     public byte[][] assemble(ColumnGroup group) {
-        byte[][] rows = new byte[count][];
-        if (count >= MIN_ROWS && group.firstBytes != null) {
-            assemble(group, neededColumns(group), rows);
-        } else {
-            Arrays.setAll(rows, i -> group.row(indexes[i]));
+        boolean[] columns = neededColumns(group);
+        Objects.requireNonNull(group.firstBytes).gather(indexes, 0, count, firstBytes);
+        startRows(group.fixedEnd, group.variableColumns);
+        for (int column = 0; column < group.columns(); column++) {
+            if (group.width(column) == 0 && (columns == null || columns[column])) {
+                addLengths(group.strings(column));
+            }
+        }
+        if (columns == null) {
+            addLengths(group.rests);
+        }
+        byte[][] rows = allocate(group.shape[0], group.shape[1]);
+        for (int column = 0, fixed = group.fixedStart(), variable = 0; column < group.columns(); column++) {
+            boolean isNeeded = columns == null || columns[column];
+            int width = group.width(column);
+            PackedInts columnNumbers = isNeeded ? group.numbers(column) : null;
+            PackedInts columnStates = isNeeded ? group.states(column) : null;
+            if (columnNumbers != null) {
+                columnNumbers.gather(indexes, 0, count, numbers);
+            } else if (isNeeded && width == 0) {
+                putStrings(group.strings(column), rows, positions);
+            } else if (isNeeded) {
+                Arrays.fill(fixedPositions, 0, count, fixed);
+                putStrings(group.strings(column), rows, fixedPositions);
+            }
+            if (columnStates != null) {
+                columnStates.gather(indexes, 0, count, states);
+                putNulls(rows, column);
+            }
+            if (columnNumbers != null) {
+                putNumbers(rows, fixed, width);
+            } else if (width == 0) {
+                putEnds(rows, group.fixedEnd, variable++, columnStates != null);
+            }
+            fixed += width;
+        }
+        if (columns == null) {
+            putStrings(group.rests, rows, positions);
         }
         count = 0;
         return rows;
     }
 
     /** Behaves like {@link #assemble}, but stores the rows at some positions of an array. */
-    public void assembleInto(ColumnGroup group, int[] targetPositions, Object[] target) {
-        byte[][] rows = assemble(group);
+    public void assembleInto(ColumnGroup group, int[] targetPositions, byte[][] target) {
+        byte[][] rows = count == 0 ? NO_ROWS : assemble(group);
         for (int i = 0; i < rows.length; i++) {
             target[targetPositions[i]] = rows[i];
         }
@@ -86,33 +118,6 @@ public final class RowAssembler {
             schema = stored;
         }
         return needed;
-    }
-
-    private void assemble(ColumnGroup group, boolean @Nullable [] columns, byte[][] rows) {
-        Objects.requireNonNull(group.firstBytes).gather(indexes, 0, count, firstBytes);
-        startRows(group.fixedEnd, group.variableColumns);
-        for (int column = 0; column < group.columns(); column++) {
-            if (group.width(column) == 0 && (columns == null || columns[column])) {
-                addLengths(group.strings(column));
-            }
-        }
-        if (columns == null) {
-            addLengths(group.rests);
-        }
-        allocate(rows, group.shape[0], group.shape[1]);
-        for (int column = 0, fixed = group.fixedStart(), variable = 0; column < group.columns(); column++) {
-            boolean isNeeded = columns == null || columns[column];
-            if (isNeeded) {
-                putValues(group, column, fixed, rows);
-            }
-            if (group.width(column) == 0) {
-                putEnds(rows, group.fixedEnd, variable++, isNeeded && group.states(column) != null);
-            }
-            fixed += group.width(column);
-        }
-        if (columns == null) {
-            putStrings(group.rests, rows, positions);
-        }
     }
 
     private void startRows(int fixedEnd, int variableColumns) {
@@ -148,7 +153,8 @@ public final class RowAssembler {
         values.offsets.gather(entries, 1, count, ends);
     }
 
-    private void allocate(byte[][] rows, byte schemaHigh, byte schemaLow) {
+    private byte[][] allocate(byte schemaHigh, byte schemaLow) {
+        byte[][] rows = new byte[count][];
         for (int i = 0; i < count; i++) {
             byte[] row = new byte[positions[i]];
             row[RowFormat.WIDTH_OFFSET] = (byte) firstBytes[i];
@@ -157,27 +163,7 @@ public final class RowAssembler {
             rows[i] = row;
             positions[i] = variableStarts[i];
         }
-    }
-
-    /** Writes a column. A NULL has an empty string, but an arbitrary number. */
-    private void putValues(ColumnGroup group, int column, int fixed, byte[][] rows) {
-        PackedInts columnNumbers = group.numbers(column);
-        if (columnNumbers != null) {
-            columnNumbers.gather(indexes, 0, count, numbers);
-        } else if (group.width(column) == 0) {
-            putStrings(group.strings(column), rows, positions);
-        } else {
-            Arrays.fill(fixedPositions, 0, count, fixed);
-            putStrings(group.strings(column), rows, fixedPositions);
-        }
-        PackedInts columnStates = group.states(column);
-        if (columnStates != null) {
-            columnStates.gather(indexes, 0, count, states);
-            putNulls(rows, column);
-        }
-        if (columnNumbers != null) {
-            putNumbers(rows, fixed, group.width(column));
-        }
+        return rows;
     }
 
     private void putStrings(PackedStrings values, byte[][] rows, int[] targetPositions) {
@@ -185,6 +171,7 @@ public final class RowAssembler {
         values.copyAll(entries, starts, ends, rows, targetPositions);
     }
 
+    /** Marks the NULLs of a column. Their strings are already empty, but their numbers are arbitrary. */
     private void putNulls(byte[][] rows, int column) {
         for (int i = 0; i < count; i++) {
             if (states[i] == ColumnGroup.NULL) {
