@@ -186,6 +186,31 @@ class ColumnarScanTest {
         run("CHECKPOINT");
     }
 
+    /** A build decodes only the columns of its index, whereas CHECK TABLE derives the entries from whole rows. */
+    @Test
+    void buildsIndexesFromSomeColumns() throws SQLException {
+        open("");
+        StringJoiner definitions = new StringJoiner(", ");
+        COLUMNS.forEach(column -> definitions.add(column.name + " " + column.type));
+        run("CREATE TABLE disk (id int PRIMARY KEY, dropped text DEFAULT 'x', " + definitions + ")");
+        run(insert("0, 3000, 2").replace("$", "disk"));
+        run("ALTER TABLE disk DROP dropped, ADD e int DEFAULT 5, ALTER i TYPE bigint");
+        run(insert("2001, 4000, 2").replace("$", "disk"));
+        run("VACUUM disk");
+        List<String> indexes = List.of(
+                "(i DESC, e)",
+                "(u, s) INCLUDE (w, x)",
+                "((length(w) + sm), n) WHERE b",
+                "(length(l))",
+                "USING gin (j)");
+        for (int i = 0; i < indexes.size(); i++) {
+            run("CREATE INDEX ON disk " + indexes.get(i) + (i % 2 == 0 ? " ONLINE" : ""));
+        }
+        List<String> checks = run("CHECK TABLE disk");
+        assertTrue(checks.size() > indexes.size(), checks::toString);
+        assertTrue(checks.stream().allMatch(check -> check.startsWith("|OK|")), checks::toString);
+    }
+
     @Test
     void explainReportsSkippedBlocks() throws SQLException {
         createEvents();

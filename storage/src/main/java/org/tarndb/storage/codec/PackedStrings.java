@@ -139,7 +139,7 @@ public final class PackedStrings {
             System.arraycopy(bytes, prefixStart, targets[i], positions[i], prefixLength);
             positions[i] += prefixLength;
         }
-        for (int i = 0, end; i < targets.length; i = end) {
+        for (int i = 0, end; suffixLength != 0 && i < targets.length; i = end) {
             end = entriesPerChunk == 0 ? targets.length : endOfChunk(selected, i, targets.length);
             copySuffixes(arrayOf(selected[i]), shiftOf(selected[i]), starts, ends, targets, positions, i, end);
         }

@@ -197,9 +197,9 @@ public final class RowReassembler {
 
     static void putNumber(byte[] row, int offset, int width, long value) {
         if (width == Long.BYTES) {
-            BigEndian.putLong(row, offset, value);
+            RowFormat.LONG.set(row, offset, value);
         } else if (width == Integer.BYTES) {
-            BigEndian.putInt(row, offset, (int) value);
+            RowFormat.INT.set(row, offset, (int) value);
         } else if (width == Short.BYTES) {
             BigEndian.putShort(row, offset, (short) value);
         } else {
