@@ -13,7 +13,6 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.LargeValues;
-import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.commit.ChangeApplier;
 import org.tarndb.txn.index.DuplicateKeys;
 import org.tarndb.txn.statement.RowCheck;
@@ -112,10 +111,6 @@ final class TableRewriter {
             check = checked.rowChecks().isEmpty()
                     ? check
                     : (key, row) -> schema.runAsOwner(after, () -> conditions.checkStored(after, key, row));
-        }
-        TableVersion stored = version.table(table.id());
-        if (stored != null) {
-            statement.writes().expectBytes(stored.rows().size() * stored.rows().meanRunEntryBytes());
         }
         boolean changesKey = step.changesRowKey();
         for (int i = 1; rows.next(); i++) {
