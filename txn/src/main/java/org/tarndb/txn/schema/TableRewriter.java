@@ -112,12 +112,13 @@ final class TableRewriter {
                     ? check
                     : (key, row) -> schema.runAsOwner(after, () -> conditions.checkStored(after, key, row));
         }
+        boolean changesKey = step.changesRowKey();
         for (int i = 1; rows.next(); i++) {
             byte[] row = convert(converter, rows.key(), values.attach(table, rows.row(), ordinal -> true));
-            byte[] key = newKey(after, row, rows.key());
+            byte[] key = changesKey ? newKey(after, row, rows.key()) : rows.key();
             check.check(key, row);
             KeyLengths.check(after, key.length);
-            if (transaction.ownRow(table.id(), key) != null) {
+            if (changesKey && transaction.ownRow(table.id(), key) != null) {
                 throw DuplicateKeys.primaryKeyViolation(after, key);
             }
             statement
@@ -126,7 +127,7 @@ final class TableRewriter {
             pollCancellation(i);
         }
 
-        if (step.changesRowKey() || after.entries().stream().anyMatch(index -> index.usesColumn(step.ordinal()))) {
+        if (changesKey || after.entries().stream().anyMatch(index -> index.usesColumn(step.ordinal()))) {
             checkIndexKeys(after);
         }
     }
