@@ -342,6 +342,47 @@ class DiskFaultTest {
         cluster.run(cluster.leader(), backup);
     }
 
+    /** Node b stays down while the original continues, so its own stamp in the repository is current. */
+    @Test
+    @Tag("slow")
+    void laggingNodeWaitsToArchiveAndItsCloneIsRejected() throws Exception {
+        String allowed = ";allowed_locations=" + directory.resolve("backups");
+        String location = "'" + directory.resolve("backups") + "'";
+        cluster.startAll("abc", allowed);
+        cluster.write("CREATE TABLE IF NOT EXISTS t (v int)");
+        cluster.write("SET DATABASE archive " + location);
+        cluster.run("b", "BACKUP TO " + location);
+        cluster.stop("b");
+        cluster.start("b", "abc", ""); // Its records must wait.
+        cluster.write("INSERT INTO t VALUES (0)");
+        cluster.assertReads("0", "b", "SELECT max(v) FROM t");
+        cluster.close();
+        copy("a", "a-copy");
+        Path stopped = directory.resolve("b/tarn.unarchived");
+        assertTrue(Files.exists(stopped));
+
+        cluster.start("a", "abc", allowed);
+        cluster.start("c", "abc", allowed);
+        for (int i = 0; i < 20; i++) {
+            cluster.write("INSERT INTO t VALUES (1)");
+        }
+        cluster.close();
+        cluster.start("b", "abc", allowed);
+        cluster.stop("b");
+        assertFalse(Files.exists(stopped), "a missed election is not an error");
+
+        replace("a", "a-copy");
+        Files.delete(file("a", "origin"));
+        cluster.start("a", "abc", allowed);
+        cluster.start("b", "abc", allowed);
+        cluster.write("INSERT INTO t VALUES (2)");
+        cluster.assertReads("2", "b", "SELECT max(v) FROM t");
+        assertFails("42710", "another copy of this cluster", () -> cluster.run("b", "BACKUP TO " + location));
+        cluster.await(
+                () -> cluster.run(cluster.leader(), "SELECT count(archive_error) FROM information_schema.tarn_database")
+                        .equals("1"));
+    }
+
     /** A new node cannot know whether it has joined the cluster that wrote there, or a copy. */
     @Test
     @Tag("slow")

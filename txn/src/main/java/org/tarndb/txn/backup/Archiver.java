@@ -249,11 +249,6 @@ public final class Archiver implements AutoCloseable {
         return commit.csn() != sealed.csn() || commit.equals(sealed);
     }
 
-    /** Returns whether this node archives, and has not applied the commit that a cluster's stamp names. */
-    boolean archivesBefore(String stamp) {
-        return enabled && Lineage.numberOf(stamp) > confirmed.csn();
-    }
-
     /** Returns why this database cannot archive to a repository, or null if it can or does not try to. */
     @Nullable
     TarnException failureAt(BackupRepository repository) {
@@ -509,6 +504,7 @@ public final class Archiver implements AutoCloseable {
             LOGGER.log(System.Logger.Level.WARNING, "Archiving is off; deleting {0} pending files", batch.size());
             batch.forEach(this::forget);
         }
+        long csn = confirmed.csn();
         TarnException failure = null;
         for (int i = 0; i < locations.size(); i++) {
             boolean isLast = i == locations.size() - 1;
@@ -522,6 +518,10 @@ public final class Archiver implements AutoCloseable {
                 }
                 upload(batch, locations.get(i), isLast && failure == null);
             } catch (TarnException e) {
+                if (e.code() == ErrorCode.BACKUP_TARGET_NOT_EMPTY
+                        && backups.get().lagsBehind(repository(locations.get(i)), csn)) {
+                    return; // The node may have missed an election. In a clone, the leader reports the error.
+                }
                 failure = e;
             }
         }

@@ -214,7 +214,7 @@ final class BackupRepository implements AutoCloseable {
                 if (!isRecorded && completed(NODES).isEmpty()) {
                     deleteStampsExcept(position.clusterId(), node.cluster::hasIssued);
                 }
-                stamp(position.clusterId(), node.cluster, clusterStamps(node, isRecorded), this::otherCluster);
+                stamp(position.clusterId(), node.cluster, node.cluster::hasIssued, this::otherCluster);
             }
             stamp(nodeId, node.lineage, node.lineage::hasIssued, () -> otherCopy(node));
             if (!isRecorded) {
@@ -263,13 +263,9 @@ final class BackupRepository implements AutoCloseable {
         stampsOf(issuer).stream().filter(isOwn.negate()).forEach(stamp -> store.delete(stampKey(issuer, stamp)));
     }
 
-    /**
-     * Returns the stamps that a node accepts as its cluster's. It may lag behind an election if it has archived here
-     * before, because the same node of a clone would then have replaced its own stamp too.
-     */
-    private static Predicate<String> clusterStamps(Archiver node, boolean isRecorded) {
-        return stamp ->
-                Objects.requireNonNull(node.cluster).hasIssued(stamp) || (isRecorded && node.archivesBefore(stamp));
+    /** Returns whether a cluster has left a stamp that names a commit after a CSN. */
+    boolean hasStampAfter(UUID clusterId, long csn) {
+        return stampsOf(clusterId).stream().anyMatch(stamp -> Lineage.numberOf(stamp) > csn);
     }
 
     /** Returns false if only releases without stamps have written here, and no cluster. */
@@ -385,9 +381,8 @@ final class BackupRepository implements AutoCloseable {
             // Only a node that has written here can show that a cluster without stamps continues the database, and only
             // if it has the last commit that the previous cluster has stamped.
             List<String> stamps = stampsOf(position.clusterId());
-            if (stamps.isEmpty()
-                    ? !isRecorded || !stampsOfAdmittedCluster().stream().allMatch(node.cluster::hasIssued)
-                    : !stamps.stream().allMatch(clusterStamps(node, isRecorded))) {
+            List<String> previous = stamps.isEmpty() ? stampsOfAdmittedCluster() : stamps;
+            if ((stamps.isEmpty() && !isRecorded) || !previous.stream().allMatch(node.cluster::hasIssued)) {
                 throw otherCluster();
             }
         }

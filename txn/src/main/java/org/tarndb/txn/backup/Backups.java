@@ -277,6 +277,12 @@ public final class Backups {
         repository.requireAvailable(ownerId(), Objects.requireNonNull(archiver), pipeline.position());
     }
 
+    /** Returns whether this node is a follower, and a repository has its cluster's stamp of a commit after a CSN. */
+    boolean lagsBehind(BackupRepository repository, long csn) {
+        LogPosition position = pipeline.position();
+        return position != null && !pipeline.isLeader() && repository.hasStampAfter(position.clusterId(), csn);
+    }
+
     /** Prepares to write to a repository. Throws BACKUP_TARGET_NOT_EMPTY. */
     void claim(BackupRepository repository) {
         repository.claim(ownerId(), archiver, pipeline.position());

@@ -12,8 +12,8 @@ import org.tarndb.txn.ddl.CatalogChange;
 
 /**
  * The lineage that the nodes of a cluster share. Each leader first commits a random ID, and a stamp names a commit under
- * that ID. A clone of the cluster must elect a leader, so its IDs differ from then on. A stamp is
- * recognized only if that commit is in this cluster's own history. Thread-safe.
+ * that ID. A clone of the cluster must elect a leader, so its IDs differ from then on. A stamp is recognized only if
+ * that commit is in this cluster's own history. Thread-safe.
  */
 public final class ClusterLineage implements Lineage {
     /** Catalog property: the latest leaderships, oldest first. */
@@ -69,7 +69,10 @@ public final class ClusterLineage implements Lineage {
 
     @Override
     public boolean isOfFamily(String stamp) {
-        return Lineage.sharesFamily(stamp, lastOf(leadersOf(confirmed.get().catalog())).id);
+        List<Leadership> leaders = leadersOf(confirmed.get().catalog());
+        // An earlier release recorded a founder of several families without an ID, and then started a new family.
+        return Lineage.sharesFamily(stamp, lastOf(leaders).id)
+                || leaders.stream().anyMatch(each -> each.id == NO_ISSUER && Lineage.numberOf(stamp) <= each.last);
     }
 
     @Override

@@ -144,6 +144,27 @@ class ClusterLineageTest {
         assertFalse(old.copy().elect(1).lineage().isOfFamily(stamp));
     }
 
+    /** The founder's entry has the ID 0 or its family, and a recovery has added an entry with the cluster's family. */
+    @Test
+    void continuesHistoryOfEarlierRelease() {
+        long leader = 0x7_0000_0005L;
+        long family = 0x7_0000_0000L;
+        for (long founder : new long[] {0, family}) {
+            String leaders = "0:" + founder + ":4,1:" + leader + ":9,1001:" + family + ":" + Long.MAX_VALUE;
+            State old = new State(DatabaseVersion.empty().withCsn(9), 0)
+                    .change(catalog -> catalog.withProperty("lineage", leaders), 1001);
+            String slot = founder == 0 ? "4-300000001" : "4-700000001";
+            for (State upgraded : new State[] {old, old.elect(1), old.recover().elect(1)}) {
+                assertTrue(upgraded.hasIssued("9-700000005-1"));
+                assertTrue(upgraded.hasIssued(old.issue()));
+                assertFalse(upgraded.hasIssued("9-700000003-2"), "a leader of a clone");
+                assertTrue(upgraded.lineage().isOfFamily(slot));
+                assertFalse(upgraded.lineage().isOfFamily("5-300000001"));
+                assertFalse(upgraded.copy().elect(1).lineage().isOfFamily(slot));
+            }
+        }
+    }
+
     @Test
     void copyStaysForeignAfterRecovery() {
         State original = empty().elect(1);

@@ -3,6 +3,7 @@ package org.tarndb.snapshots.publication;
 import java.util.Map;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.checkpoint.Lineage;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
@@ -48,7 +49,9 @@ public record TableOwner(SourceDatabase database, Catalog catalog, TableDef tabl
     public void requireContinues(String location, Map<String, String> snapshot) {
         if (!database.lineage().hasIssued(snapshot.getOrDefault(STAMP, ""))) {
             throw notOwned(location)
-                    .withDetail("Another copy of this database has published the latest version.")
+                    .withDetail("Another copy of this database has published the latest version. This error also occurs"
+                            + " after a recovery that lost commits, and if that version is more than "
+                            + Lineage.MAX_ISSUERS + " restarts or elections old.")
                     .withHint(TAKEOVER_HINT);
         }
     }
