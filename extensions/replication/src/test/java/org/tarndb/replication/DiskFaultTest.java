@@ -228,7 +228,7 @@ class DiskFaultTest {
     @Tag("slow")
     void filesFromBeforeTheSecondMemberDoNotLead() throws Exception {
         cluster.startAll("a", "");
-        cluster.write("CREATE TABLE t AS SELECT 1 AS v");
+        cluster.write("CREATE TABLE IF NOT EXISTS t AS SELECT 1 AS v");
         cluster.stop("a");
         copy("a", "old");
         cluster.startAll("a", "");
@@ -299,7 +299,7 @@ class DiskFaultTest {
         String backup = "BACKUP TO '" + directory.resolve("out/backups") + "'";
         String publish = "PUBLISH TABLE t TO '" + directory.resolve("out/lake") + "'";
         cluster.startAll("abc", allowed);
-        cluster.write("CREATE TABLE t AS SELECT 1 AS v");
+        cluster.write("CREATE TABLE IF NOT EXISTS t AS SELECT 1 AS v");
         cluster.write(publish);
         cluster.run("a", backup);
         if (kind.equals("recovered snapshot")) {
@@ -428,7 +428,7 @@ class DiskFaultTest {
         String location = "'" + directory.resolve("backups") + "'";
         cluster.startAll("a", allowed);
         cluster.write("SET DATABASE archive " + location);
-        cluster.write("CREATE TABLE t AS SELECT 1 AS v");
+        cluster.write("CREATE TABLE IF NOT EXISTS t AS SELECT 1 AS v");
         cluster.write("BACKUP TO " + location);
         cluster.stop("a");
         if (joinsCopy) {
