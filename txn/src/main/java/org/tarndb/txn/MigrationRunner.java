@@ -191,12 +191,17 @@ public final class MigrationRunner {
 
     /**
      * Takes the locks that provisional statements have deferred, so that the transaction can access their tables. From
-     * then on, other writers wait. Does nothing if no lock is deferred.
+     * then on, other writers wait. Falls back if change streams need the operations of the stages.
      */
     public void cutOver(Cancellation cancellation) {
         if (!state.deferred().isEmpty()) {
             transaction.execute("the cut-over of its schema changes", cancellation, scope -> {
                 migration().cutOver(scope.statement());
+                return true;
+            });
+        } else if (state.operations().hasStages()) {
+            transaction.execute("the check of its change streams", cancellation, scope -> {
+                migration().stages().requireStreamable(scope.statement());
                 return true;
             });
         }

@@ -4,14 +4,18 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
+import org.tarndb.storage.catalog.Partitions;
 import org.tarndb.storage.catalog.StreamedTable;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.codec.LargeValue;
 import org.tarndb.storage.sort.SpillQueue;
+import org.tarndb.storage.store.StoreSpace;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.capture.Operation;
 import org.tarndb.txn.capture.Operation.Kind;
+import org.tarndb.txn.capture.Operations;
 import org.tarndb.txn.capture.Operations.Fact;
 import org.tarndb.txn.statement.RunningStatement;
 import org.tarndb.txn.view.WriteSet;
@@ -60,12 +64,14 @@ final class OperationRecorder {
             byte @Nullable [] oldRow,
             byte @Nullable [] row) {
         boolean needsOldValues = published.needsOldValues();
-        if (mixesKeys(table, key, newKey, oldRow == null)) {
+        if (oldRow == null) {
+            traceInsertion(table, key);
+        } else if (key != newKey && !Arrays.equals(key, newKey)) {
             statement.writes().record(table, Fact.MIXED_KEYS);
         }
         if (row == null) {
-            boolean isTransient = traceDeletion(table, key);
-            add(isTransient ? Kind.DELETE_TRANSIENT : Kind.DELETE, table, oldRow, null, needsOldValues || isTransient);
+            Kind kind = traceDeletion(table, key);
+            add(kind, table, oldRow, null, needsOldValues || kind != Kind.DELETE);
         } else if (!takesKey(table, key, newKey, oldRow, row)) {
             add(oldRow == null ? Kind.INSERT : Kind.UPDATE, table, oldRow, row, needsOldValues);
         } else {
@@ -79,43 +85,67 @@ final class OperationRecorder {
         }
     }
 
+    private Operations operations() {
+        return statement.transaction().operations();
+    }
+
     private boolean has(TableDef table, Fact fact) {
-        return statement.transaction().operations().has(table.id(), fact);
+        return operations().has(table.id(), fact);
     }
 
-    /** Returns whether a write may leave an inserted row under a committed key, or a committed row under another. */
-    private boolean mixesKeys(TableDef table, byte[] key, byte[] newKey, boolean inserts) {
-        return (key != newKey && !Arrays.equals(key, newKey))
-                || (inserts && has(table, Fact.CHANGED) && !has(table, Fact.MIXED_KEYS) && isCommitted(table, key));
+    /** Notes what {@link #traceDeletion} needs to know of an inserted row. */
+    private void traceInsertion(TableDef table, byte[] key) {
+        if (table.partitionBound() != null && !has(table, Fact.INSERTED_IN_PARTITION)) {
+            statement.writes().record(table, Fact.INSERTED_IN_PARTITION);
+        }
+        if (has(table, Fact.CHANGED)
+                && table.hasPrimaryKey()
+                && !has(table, Fact.MIXED_KEYS)
+                && !operations().truncates(table.id())
+                && isCommitted(table, key)) {
+            byte[] qualified = Partitions.qualify(key, table.id());
+            if (qualified.length <= StoreSpace.MAX_KEY_BYTES) {
+                statement.writes().recordReinsertion(table, qualified);
+            } else {
+                statement.writes().record(table, Fact.MIXED_KEYS);
+            }
+        }
     }
 
-    /**
-     * Returns whether a deleted row is certainly transient: the transaction has inserted it, and a consumer can hold it
-     * beside the committed rows. Records a doubt unless the row is either transient or certainly not an inserted one.
-     */
-    private boolean traceDeletion(TableDef table, byte[] key) {
+    /** Returns the kind of a deletion. Records a doubt if the row may or may not be an inserted one. */
+    private Kind traceDeletion(TableDef table, byte[] key) {
         if (!has(table, Fact.INSERTED)) {
-            return false;
+            return Kind.DELETE;
         }
         TableVersion data = statement.tip().table(table.id());
-        if (data != null && !data.rows().isEmpty()) {
-            boolean isMixed = has(table, Fact.MIXED_KEYS);
-            if (!isMixed && isCommitted(table, key)) {
-                return false;
-            }
-            // A committed row may have given up a unique key only for a while.
-            if (isMixed
-                    || (has(table, Fact.CHANGED)
-                            && table.entries().stream()
-                                    .anyMatch(index -> index.index().unique()))) {
-                statement.writes().record(table, Fact.UNTRACED_REMOVAL);
-                return false;
+        if (data == null || data.rows().isEmpty()) {
+            return Kind.DELETE_TRANSIENT;
+        }
+        if (operations().truncates(table.id())) {
+            return Kind.DELETE_CONFLICTING;
+        }
+        if (has(table, Fact.MIXED_KEYS)) {
+            statement.writes().record(table, Fact.UNTRACED_REMOVAL);
+            return Kind.DELETE;
+        }
+        if (data.rows().get(key) == null) {
+            return mayHaveFreedUniqueKey(table) ? Kind.DELETE_CONFLICTING : Kind.DELETE_TRANSIENT;
+        }
+        return operations().reinserted().get(Partitions.qualify(key, table.id())) != null
+                ? Kind.DELETE_CONFLICTING
+                : Kind.DELETE;
+    }
+
+    /** Returns whether a committed row may have given up a unique key, which it could take again before the commit. */
+    private boolean mayHaveFreedUniqueKey(TableDef table) {
+        boolean isChanged =
+                has(table, Fact.CHANGED) || start.writesOf(table.id()).isTruncated(); // Or rewritten.
+        for (IndexDef index : statement.tip().catalog().requireTable(table.id()).indexes()) {
+            if (index.unique() && (isChanged || !table.indexes().contains(index))) {
+                return true;
             }
         }
-        if (table.partitionBound() != null) {
-            statement.writes().record(table, Fact.TRANSIENT_IN_PARTITION);
-        }
-        return true;
+        return false;
     }
 
     private boolean isCommitted(TableDef table, byte[] key) {

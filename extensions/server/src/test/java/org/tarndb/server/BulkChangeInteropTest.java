@@ -62,6 +62,7 @@ class BulkChangeInteropTest {
             "DELETE FROM @ WHERE mod(id, 3) = mod(#, 3)",
             "UPDATE @ SET v = -v WHERE id = #",
             "UPDATE @ SET id = id + 1 WHERE id = # AND NOT EXISTS (SELECT FROM @ WHERE id = # + 1)",
+            "DELETE FROM @ WHERE id = #; INSERT INTO @ VALUES (#, '%', #) ON CONFLICT DO NOTHING",
             "SAVEPOINT a",
             "ROLLBACK TO a");
 
@@ -97,7 +98,7 @@ class BulkChangeInteropTest {
             for (int round = 0; round < rounds; round++) {
                 rejected += runTransaction(tarn, postgres, random, round) ? 0 : 1;
             }
-            assertTrue(rejected < rounds / 4, rejected + " transactions were rejected");
+            assertTrue(rejected < rounds / 10, rejected + " transactions were rejected");
         }
     }
 

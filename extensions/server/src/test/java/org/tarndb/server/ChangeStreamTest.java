@@ -6,6 +6,7 @@ import static org.tarndb.server.TestServer.assertState;
 
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -18,6 +19,7 @@ import java.util.zip.CRC32C;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.postgresql.PGConnection;
 import org.postgresql.replication.LogSequenceNumber;
 import org.postgresql.replication.PGReplicationStream;
@@ -100,10 +102,14 @@ class ChangeStreamTest {
                 "B; D t K(0,); U t N(2,c); I t N(0,b); C",
                 "ALTER TABLE t ALTER v TYPE text USING chr(ascii(v) + 1) ONLINE");
         String outbox = "INSERT INTO t VALUES (7, 'x'); DELETE FROM t WHERE id = 7";
-        assertState(
-                "0A000",
-                () -> run("UPDATE t SET v = 'y' WHERE id = 0; " + outbox
-                        + "; ALTER TABLE t ALTER v TYPE text USING lower(v)"));
+        assertStream(
+                "B; D t K(0,); D t K(2,); I t N(7,b); D t K(7,); I t N(0,b); I t N(2,c); C",
+                "UPDATE t SET v = 'y' WHERE id = 0; " + outbox.replace("x", "b")
+                        + "; UPDATE t SET v = 'b' WHERE id = 0; ALTER TABLE t ALTER v TYPE text USING lower(v)");
+        assertStream(
+                "B; D t K(0,); D t K(2,); I t N(7,b); D t K(7,); I t N(0,b); I t N(2,c); C",
+                "ALTER TABLE t ALTER v TYPE text USING upper(v); " + outbox.replace("x", "b")
+                        + "; ALTER TABLE t ALTER v TYPE text USING lower(v)");
         assertStream(
                 "B; D t K(0,); D t K(2,); I t N(7,b); D t K(7,); I t N(0,B); I t N(2,C); C",
                 "ALTER TABLE t ALTER v TYPE text USING upper(v); " + outbox.replace("x", "b"));
@@ -352,6 +358,30 @@ class ChangeStreamTest {
         String detach = "ALTER TABLE r DETACH PARTITION r3; ";
         assertStream("", detach + "INSERT INTO r3 VALUES (20); DELETE FROM r3 WHERE id = 20; " + attach);
         assertState("0A000", () -> run(detach + "INSERT INTO r VALUES (60); DELETE FROM r WHERE id = 60; " + attach));
+        assertState(
+                "0A000", () -> run("INSERT INTO r VALUES (61); " + detach + "DELETE FROM r3 WHERE id = 61; " + attach));
+        assertState("0A000", () -> run("TRUNCATE r; INSERT INTO r VALUES (61); DROP TABLE r3"));
+    }
+
+    @Test
+    void tracesReinsertedKeysThatSpill(@TempDir Path directory) throws SQLException {
+        try (Connection disk = DriverManager.getConnection("jdbc:tarn:" + directory + ";sync=off;memtable_size=64kB")) {
+            String load = "INSERT INTO t SELECT md5(i::text), '@' FROM generate_series(1, 5000) i";
+            TestServer.run(disk, "CREATE TABLE t (id text PRIMARY KEY, v text); " + load.replace("@", "old"));
+            TestServer.run(disk, "INSERT INTO t VALUES ('last', 'old'); CREATE PUBLICATION p FOR TABLE t");
+            TestServer.run(disk, "SELECT * FROM pg_create_logical_replication_slot('s', 'pgoutput')");
+            TestServer.run(
+                    disk,
+                    "SET online_ddl = off; DELETE FROM t WHERE id <> 'last'; " + load.replace("@", "new")
+                            + "; DELETE FROM t; ALTER TABLE t ADD n int DEFAULT 1");
+            List<String> inserted = PgOutputText.read(disk, "s", "p", false).stream()
+                    .filter(line -> line.startsWith("I "))
+                    .toList();
+            assertEquals(5000, inserted.size());
+            assertEquals(
+                    List.of(),
+                    inserted.stream().filter(line -> !line.endsWith(",new,1)")).toList());
+        }
     }
 
     @Test
@@ -363,9 +393,7 @@ class ChangeStreamTest {
                 "ALTER TABLE t DROP CONSTRAINT t_pkey; INSERT INTO t VALUES (1, 'x'); DELETE FROM t WHERE v = 'x';"
                         + " ALTER TABLE t ADD PRIMARY KEY (id)",
                 "ALTER TABLE t ALTER id TYPE text; INSERT INTO t VALUES ('7', 'e'); DELETE FROM t WHERE id = '7'",
-                "ALTER TABLE t ALTER id TYPE int USING id + 10; INSERT INTO t VALUES (7); DELETE FROM t WHERE id = 11",
-                "DELETE FROM t; INSERT INTO t VALUES (1, 'x'); DELETE FROM t" + convert,
-                "INSERT INTO t VALUES (9, 'x'); TRUNCATE t" + convert)) {
+                "ALTER TABLE t ALTER id TYPE int USING id + 10; INSERT INTO t VALUES (7); DELETE FROM t WHERE id = 11")) {
             assertState("0A000", () -> run(sql));
         }
         assertStream("B; D t K(4,); C", "UPDATE t SET id = 9 WHERE id = 4; DELETE FROM t WHERE id = 9" + convert);
@@ -377,7 +405,7 @@ class ChangeStreamTest {
                 "SET online_ddl = prefer; SET online_dml = on",
                 "BEGIN; ALTER TABLE t ALTER id TYPE text; DELETE FROM t WHERE id = '2'; COMMIT");
         run("SELECT pg_drop_replication_slot('s')");
-        run("INSERT INTO t VALUES ('9', 'x'); TRUNCATE t" + convert);
+        run("UPDATE t SET id = '2' WHERE id = '1'; INSERT INTO t VALUES ('9', 'x'); DELETE FROM t" + convert);
     }
 
     @Test
@@ -584,6 +612,19 @@ class ChangeStreamTest {
             assertState("55000", () -> start(replication, first, 4));
             assertStream("B; I t N(3,); C", "INSERT INTO t VALUES (3)");
             assertState("55000", () -> start(replication, second, 4));
+        }
+    }
+
+    @Test
+    void acceptsSubscriberThatHasLostUnacknowledgedPosition() throws SQLException {
+        publish("FOR TABLE t");
+        run("INSERT INTO t VALUES (1)");
+        long flushed = position();
+        run("INSERT INTO t VALUES (2)");
+        try (Connection replication =
+                DriverManager.getConnection(InProcessSocketFactory.url(name) + REPLICATION, "tarn", "")) {
+            readAndAcknowledge(start(replication, position(), 4), 0, flushed);
+            assertEquals("I t N(2,)", readChange(start(replication, flushed, 4)));
         }
     }
 

@@ -57,6 +57,8 @@ public final class StreamWorkload {
                 "INSERT INTO @ (id, v, s) SELECT i, #, repeat('s', i) FROM generate_series(#, # + 40) i ON CONFLICT DO NOTHING",
                 "INSERT INTO @ (id, s) VALUES (# + 200, repeat(md5('#'), 2000)) ON CONFLICT DO NOTHING",
                 "INSERT INTO @ (id) VALUES (999); DELETE FROM @ WHERE id = 999",
+                "DELETE FROM @ WHERE id = #; INSERT INTO @ (id) VALUES (#); DELETE FROM @ WHERE id = #;"
+                        + " INSERT INTO @ (id) VALUES (#)",
                 "UPDATE @ SET v = v + 1",
                 "UPDATE @ SET s = s || '#' WHERE id % 7 = # % 7",
                 "UPDATE @ SET id = id + 100 WHERE id = #",

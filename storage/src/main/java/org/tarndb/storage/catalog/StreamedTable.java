@@ -8,6 +8,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -210,15 +211,18 @@ public final class StreamedTable {
     /**
      * Returns whether a row that was not rewritten has the same values as through an earlier route. Each column must
      * have kept its values, possibly under another name, or be new and NULL in all rows.
+     *
+     * @param isSameType tests whether an earlier type has the values of a later one
      */
-    public boolean hasSameValues(Route route, StreamedTable earlier, Route earlierRoute) {
+    public boolean hasSameValues(
+            Route route, StreamedTable earlier, Route earlierRoute, BiPredicate<SqlType, SqlType> isSameType) {
         for (String name : route.columns) {
             int ordinal = table.ordinalOf(name);
             int source = earlier.table.ordinalOfNumber(table.columnNumber(ordinal));
             if ((earlierRoute.columns.contains(name) && earlier.table.ordinalOf(name) != source)
                     || (source < 0
                             ? table.missingValue(ordinal) != null
-                            : !route.isSameType(
+                            : !isSameType.test(
                                     earlier.table.columns().get(source).type(),
                                     table.columns().get(ordinal).type()))) {
                 return false;
@@ -228,7 +232,7 @@ public final class StreamedTable {
     }
 
     /** Returns whether the values of a type keep their meaning and text in a later one. */
-    private static boolean hasSameMeaning(SqlType earlier, SqlType later) {
+    public static boolean hasSameMeaning(SqlType earlier, SqlType later) {
         List<SqlType> before = earlier.withNestedTypes().toList();
         List<SqlType> after = later.withNestedTypes().toList();
         return before.size() == after.size()

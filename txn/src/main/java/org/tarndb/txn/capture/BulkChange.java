@@ -11,7 +11,7 @@ import org.tarndb.storage.format.Stored;
  * @param afterId the retained table with the new rows, or 0
  * @param rewritten whether the rows have been converted, so that equal keys need not denote the same row
  * @param staged whether data statements have changed rows without recording operations
- * @param earlier the hashes of the definitions that rewrites have ended, which can read the rows of older operations
+ * @param earlier the hashes of the definitions that the commit has ended, which can read the rows of older operations
  * @param moved whether the table may have had, for a part of the transaction, keys that belong to another partition
  */
 public record BulkChange(

@@ -17,7 +17,14 @@ import org.tarndb.storage.format.RecordCodec;
  */
 @SuppressWarnings("ArrayRecordComponent") // Commits are never compared.
 public record CapturedCommit(
-        long start, long end, long csn, long commitMicros, long totalBytes, List<Section> sections, byte[] operations) {
+        long start,
+        long end,
+        long csn,
+        long commitMicros,
+        long totalBytes,
+        List<Section> sections,
+        byte[] operations,
+        StreamRules rules) {
     /**
      * A table whose rows or definition the commit has changed.
      *
@@ -30,12 +37,16 @@ public record CapturedCommit(
     /** The size that suffices for all but the operations of a commit with one or two tables. */
     private static final int PREFIX_BYTES = 64;
 
+    // Commit flags.
+    private static final int REVISED_RULES = 1;
+
+    // Section flags.
     private static final int SAME = 1;
     private static final int HAS_BULK = 2;
 
     byte[] encode() {
         ByteWriter out = new ByteWriter(ByteWriter.DEFAULT_PART_BYTES, PREFIX_BYTES)
-                .putByte(0)
+                .putByte(rules == StreamRules.REVISED ? REVISED_RULES : 0)
                 .putLong(end)
                 .putVarint(end - start)
                 .putVarint(csn);
@@ -68,7 +79,7 @@ public record CapturedCommit(
 
     static CapturedCommit decode(byte[] entry) {
         ByteReader in = ChangeLog.reader(entry);
-        readFlags(in, 0);
+        StreamRules rules = readFlags(in, REVISED_RULES) != 0 ? StreamRules.REVISED : StreamRules.ORIGINAL;
         long end = in.getLong();
         long start = end - in.getVarint();
         long csn = in.getVarint();
@@ -83,6 +94,6 @@ public record CapturedCommit(
             sections.add(new Section(
                     tableId, before, after, (flags & HAS_BULK) != 0 ? RecordCodec.read(in, BulkChange.class) : null));
         }
-        return new CapturedCommit(start, end, csn, micros, totalBytes, sections, in.getBytes());
+        return new CapturedCommit(start, end, csn, micros, totalBytes, sections, in.getBytes(), rules);
     }
 }

@@ -57,14 +57,15 @@ public final class ChangeCapture {
             byte @Nullable [] operations,
             SortedStore entries,
             long csn,
-            long micros) {
+            long micros,
+            StreamRules rules) {
         if (!after.catalog().streams().hasLog()) {
             return ChangeLog.dropIfEnded(before, after);
         }
         if (operations == null && ddl.isEmpty()) {
             return after;
         }
-        ChangeLog.Editor log = ChangeLog.of(after).edit(after, csn, micros);
+        ChangeLog.Editor log = ChangeLog.of(after).edit(after, csn, micros, rules);
         if (before.catalog().streams().capturing()) {
             byte[] encoded = Objects.requireNonNullElse(operations, Operations.Header.EMPTY);
             Operations.Header header = Operations.Header.read(ChangeLog.reader(encoded));
@@ -75,7 +76,7 @@ public final class ChangeCapture {
                                     after,
                                     log,
                                     new CommitEffects(
-                                            before.catalog(), after.catalog(), ddl, header, log.vacatedNames()))
+                                            before.catalog(), after.catalog(), ddl, header, log.vacatedNames(), rules))
                             .describeAll();
             if (header.bytes() > 0 || !sections.isEmpty()) {
                 log.append(sections, header, encoded, entries);
@@ -131,8 +132,7 @@ public final class ChangeCapture {
 
     private @Nullable BulkChange describeBulk(long id) {
         List<Effect> effects = commit.effectsOn(id);
-        List<StreamedTable> ended =
-                commit.written.contains(id) ? commit.rewritten.getOrDefault(id, List.of()) : List.of();
+        List<StreamedTable> ended = commit.endedDefinitions(id);
         if (effects.isEmpty() && ended.isEmpty()) {
             return null;
         }
@@ -144,7 +144,7 @@ public final class ChangeCapture {
                 effects,
                 hasOld ? retain(before, id) : 0,
                 hasNew ? retain(after, id) : 0,
-                commit.rewritten.containsKey(id),
+                commit.rewritten.contains(id),
                 commit.staged.contains(id),
                 ended.stream().map(log::define).toList(),
                 hasOld && hasNew ? uniqueKeys(id) : List.of(),

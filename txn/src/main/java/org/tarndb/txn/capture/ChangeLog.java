@@ -315,8 +315,8 @@ public final class ChangeLog {
         return value;
     }
 
-    Editor edit(DatabaseVersion version, long csn, long micros) {
-        return new Editor(this, version, csn, micros);
+    Editor edit(DatabaseVersion version, long csn, long micros, StreamRules rules) {
+        return new Editor(this, version, csn, micros, rules);
     }
 
     /** The changes of one commit to the log. They read no run, except to store a definition for the first time. */
@@ -324,6 +324,7 @@ public final class ChangeLog {
         private final ChangeLog original;
         private final long csn;
         private final long micros;
+        private final StreamRules rules;
         private DatabaseVersion version;
         private SortedStore current;
         private SortedStore older;
@@ -335,11 +336,12 @@ public final class ChangeLog {
         /** The number of rows in the tables that this commit has retained. */
         private long retainedRows;
 
-        private Editor(ChangeLog log, DatabaseVersion version, long csn, long micros) {
+        private Editor(ChangeLog log, DatabaseVersion version, long csn, long micros, StreamRules rules) {
             this.original = log;
             this.version = version;
             this.csn = csn;
             this.micros = micros;
+            this.rules = rules;
             this.current = log.current;
             this.older = log.older;
             this.state = log.state;
@@ -425,7 +427,7 @@ public final class ChangeLog {
             totalBytes += ENTRY_BYTES;
             current = current.append(
                     key(COMMIT, head),
-                    new CapturedCommit(start, head, csn, micros, totalBytes, sections, operations).encode());
+                    new CapturedCommit(start, head, csn, micros, totalBytes, sections, operations, rules).encode());
         }
 
         void apply(CatalogChange.ChangeSlot change) {

@@ -34,6 +34,9 @@ public final class CommitEffects {
     private final Catalog catalog;
     private final VacatedNames vacated;
 
+    /** Whether the commit has the {@linkplain StreamRules#REVISED revised rules}. */
+    private final boolean isRevised;
+
     final Set<Long> written = new HashSet<>();
     private final Set<Long> truncated = new HashSet<>();
     final Set<Long> staged = new HashSet<>();
@@ -44,16 +47,27 @@ public final class CommitEffects {
     /** The tables that have been attached or detached, and the siblings of one that has returned to its root. */
     final Set<Long> moved = new HashSet<>();
 
-    /** For each rewritten table, the definitions that the rewrites have ended. */
-    final Map<Long, List<StreamedTable>> rewritten = new HashMap<>();
+    /** The tables that have been detached, and all partitions of a root to which one has returned. */
+    private final Set<Long> displaced = new HashSet<>();
+
+    final Set<Long> rewritten = new HashSet<>();
+
+    /** The definitions in the middle of the commit that alone can read some rows, by table. */
+    private final Map<Long, List<StreamedTable>> ended = new HashMap<>();
 
     final SortedSet<Long> changedIds;
 
     CommitEffects(
-            Catalog old, Catalog catalog, List<CatalogChange> ddl, Operations.Header header, VacatedNames vacated) {
+            Catalog old,
+            Catalog catalog,
+            List<CatalogChange> ddl,
+            Operations.Header header,
+            VacatedNames vacated,
+            StreamRules rules) {
         this.old = old;
         this.catalog = catalog;
         this.vacated = vacated;
+        this.isRevised = rules == StreamRules.REVISED;
         for (int i = 0; i < header.tableCount(); i++) {
             written.add(header.tableId(i));
             if (header.isStaged(i)) {
@@ -75,7 +89,7 @@ public final class CommitEffects {
                             ErrorCode.FEATURE_NOT_SUPPORTED,
                             "cannot stream rows that are inserted and removed in the transaction of a bulk change")
                     .withDetail(reason)
-                    .withHint("Commit the insertions, or the DDL or TRUNCATE, in a separate transaction.");
+                    .withHint("Commit the insertions or the DDL in a separate transaction.");
         }
     }
 
@@ -96,7 +110,8 @@ public final class CommitEffects {
                 changed,
                 ddl,
                 operations.summary(),
-                ChangeLog.of(tip).vacatedNames());
+                ChangeLog.of(tip).vacatedNames(),
+                StreamRules.REVISED);
         for (long id : commit.changedIds) {
             Route route = operations.has(id, Fact.INSERTED) ? commit.routeThatLacksInsertion(id, operations) : null;
             if (route != null) {
@@ -117,9 +132,9 @@ public final class CommitEffects {
                     .findFirst()
                     .orElseThrow();
             if (route.actions().contains(LogicalPublication.Action.INSERT)
-                    && (!effect.hasNew()
+                    && ((!effect.hasNew() && (route.height() > 0 || staged.contains(id)))
                             || operations.has(id, Fact.UNTRACED_REMOVAL)
-                            || (moved.contains(id) && operations.has(id, Fact.TRANSIENT_IN_PARTITION)))) {
+                            || (displaced.contains(id) && operations.has(id, Fact.TRANSIENT_IN_PARTITION)))) {
                 return route;
             }
         }
@@ -152,8 +167,16 @@ public final class CommitEffects {
         return effects;
     }
 
+    /** Returns the definitions that the operations of a table need besides those before and after the commit. */
+    List<StreamedTable> endedDefinitions(long id) {
+        return written.contains(id) ? ended.getOrDefault(id, List.of()) : List.of();
+    }
+
     /** Returns the names that are vacated after the commit. */
     VacatedNames vacatedNamesAfter() {
+        if (!isRevised) {
+            return vacated;
+        }
         VacatedNames names = vacated;
         for (long id : changedIds) {
             for (Route was : routes(old, id).toList()) {
@@ -179,6 +202,11 @@ public final class CommitEffects {
      * rows the consumer loses.
      */
     private boolean takesName(Route now) {
+        if (!isRevised) {
+            return now.height() == 0
+                    && old.object(now.targetId()) == null
+                    && hasOtherTable(old, now.publication(), now);
+        }
         return !ChangeStreams.isPublicationOfSlot(now.publication())
                 && !hasName(old, now)
                 && (vacated.mayContain(now)
@@ -196,10 +224,13 @@ public final class CommitEffects {
         Catalog current = old;
         for (CatalogChange change : ddl) {
             Catalog next = current.after(change);
+            if (isRewrite(change) || (isRevised && leavesWithNewLayout(change.tableId(), current, next))) {
+                Stream.ofNullable(current.published(change.tableId()))
+                        .forEach(ended.computeIfAbsent(change.tableId(), same -> new ArrayList<>())::add);
+            }
             if (isRewrite(change)) {
                 long id = change.tableId();
-                List<StreamedTable> ended = rewritten.computeIfAbsent(id, same -> new ArrayList<>());
-                Stream.ofNullable(current.published(id)).forEach(ended::add);
+                rewritten.add(id);
                 // A rewrite either converts a column or changes the primary key.
                 if (Objects.requireNonNull(current.table(id))
                         .primaryKey()
@@ -211,7 +242,10 @@ public final class CommitEffects {
                 if (current.object(id) instanceof TableDef was
                         && next.object(id) instanceof TableDef table
                         && parentId(was) != parentId(table)) {
-                    next.withPartitions(table).forEach(partition -> moved.add(partition.id()));
+                    addWithPartitions(next, table, moved);
+                    if (parentId(was) != 0) {
+                        addWithPartitions(next, table, displaced);
+                    }
                 }
             }
             current = next;
@@ -221,10 +255,25 @@ public final class CommitEffects {
             for (TableDef above :
                     old.object(id) instanceof TableDef was ? old.withAncestors(was) : List.<TableDef>of()) {
                 if (above.id() != id && isBelow(catalog, id, above.id()) && rootIds.add(above.id())) {
-                    old.withPartitions(above).forEach(partition -> moved.add(partition.id()));
+                    addWithPartitions(old, above, moved);
+                    addWithPartitions(catalog, catalog.requireTable(above.id()), displaced);
                 }
             }
         }
+    }
+
+    private static void addWithPartitions(Catalog in, TableDef table, Set<Long> ids) {
+        in.withPartitions(table).forEach(partition -> ids.add(partition.id()));
+    }
+
+    /** Returns whether a table leaves a publication with rows that its committed definition may be unable to read. */
+    private boolean leavesWithNewLayout(long id, Catalog current, Catalog next) {
+        return written.contains(id)
+                && old.published(id) != null
+                && routes(next, id).count() < routes(current, id).count()
+                && !old.requireTable(id)
+                        .layout()
+                        .canRead(current.requireTable(id).layout().schemaId());
     }
 
     private static boolean isRewrite(CatalogChange change) {
@@ -236,10 +285,10 @@ public final class CommitEffects {
         SortedSet<Long> ids = new TreeSet<>(written);
         ids.addAll(catalog.idsNotSharedWith(old));
         ids.addAll(old.idsNotSharedWith(catalog));
-        for (TableDef table :
-                old.streams().publications().equals(catalog.streams().publications())
-                        ? List.<TableDef>of()
-                        : catalog.tables()) {
+        for (TableDef table : !isRevised
+                        || old.streams().publications().equals(catalog.streams().publications())
+                ? List.<TableDef>of()
+                : catalog.tables()) {
             if (routes(catalog, table.id()).anyMatch(this::takesName)
                     || routes(old, table.id()).anyMatch(was -> !hasName(catalog, was))) {
                 ids.add(table.id());
@@ -251,7 +300,7 @@ public final class CommitEffects {
                     && (truncated.contains(id)
                             || !was.name().equals(table.name())
                             || parentId(was) != parentId(table))) {
-                catalog.withPartitions(table).forEach(partition -> ids.add(partition.id()));
+                addWithPartitions(catalog, table, ids);
             }
         }
         return ids;
@@ -289,18 +338,24 @@ public final class CommitEffects {
         boolean isDetached = was != null
                 && was.height() > 0
                 && !isBelow(catalog, id, was.targetId())
-                && keepsRows(name, was, followsNames);
+                && keepsTarget(name, was, followsNames);
         boolean isAttached = now != null && now.height() > 0 && !isBelow(old, id, now.targetId());
-        boolean isReplaced = was != null && now == null && hasOtherTable(catalog, name, was);
-        boolean hasOld = isDetached
+        boolean isDisplaced = was != null && now == null && hasOtherTable(catalog, name, was);
+        boolean isReplaced = was != null
+                && isDisplaced
+                && (isRevised
+                        || old.object(Objects.requireNonNull(catalog.table(was.name()))
+                                        .id())
+                                == null);
+        boolean hasOld = (was != null && isDetached && !truncated.contains(was.targetId()))
                 || (!followsNames
                         && (isReplaced || (isAttached && was != null && !truncated.contains(was.targetId()))));
         boolean hasNew = now != null
                 && (followsNames
                         || isAttached
                         || takesName
-                        || (old.object(id) == null && (staged.contains(id) || rewritten.containsKey(id))));
-        boolean vacates = followsNames && was != null;
+                        || (old.object(id) == null && (staged.contains(id) || rewritten.contains(id))));
+        boolean vacates = isDisplaced || (followsNames && was != null) || (isDetached && isRevised);
         if (!hasOld && !hasNew && !vacates) {
             return null;
         }
@@ -311,7 +366,7 @@ public final class CommitEffects {
                 hasNew,
                 followsNames && was != null && was.height() == 0,
                 successor != null && !LogicalPublication.isPublishable(successor),
-                takesName && !replacesRemovedTable(Objects.requireNonNull(now)));
+                isRevised && takesName && !replacesRemovedTable(Objects.requireNonNull(now)));
     }
 
     /** Returns whether the previous table with a name leaves in this commit, which sends the deletions of its rows. */
@@ -324,9 +379,9 @@ public final class CommitEffects {
     private boolean changesValues(long id, StreamedTable from, Route was, StreamedTable to, Route now) {
         return staged.contains(id)
                 || converted.contains(id)
-                || !to.hasSameValues(now, from, was)
+                || !to.hasSameValues(now, from, was, isRevised ? now::isSameType : StreamedTable::hasSameMeaning)
                 // A new primary key keeps the values, but it hides the format of earlier rows and new defaults.
-                || (rewritten.containsKey(id)
+                || (rewritten.contains(id)
                         && (written.contains(id)
                                 || to.table().lastColumnId() != from.table().lastColumnId()));
     }
@@ -336,11 +391,11 @@ public final class CommitEffects {
                 && in.withAncestors(table).stream().anyMatch(ancestor -> ancestor.id() == ancestorId);
     }
 
-    /** Returns whether the consumer still has the rows that it has received for the target of an earlier route. */
-    private boolean keepsRows(String publication, Route was, boolean followsNames) {
+    /** Returns whether the consumer still follows the target of an earlier route. */
+    private boolean keepsTarget(String publication, Route was, boolean followsNames) {
         StreamedTable target = catalog.published(was.targetId());
         Route route = target == null ? null : target.route(publication);
-        return route != null && !truncated.contains(was.targetId()) && (!followsNames || route.hasSameTarget(was));
+        return route != null && (!followsNames || route.hasSameTarget(was));
     }
 
     /** Returns whether a catalog publishes another table under the name of a route. */

@@ -32,7 +32,11 @@ public record Operation(
         SETTLE,
         TRUNCATE,
         MESSAGE,
-        NONTRANSACTIONAL_MESSAGE
+        NONTRANSACTIONAL_MESSAGE,
+        /** The deletion of a row that the transaction has inserted, and that may have a key of a committed row. */
+        DELETE_CONFLICTING,
+        /** The point before which the table's inserted rows may lie outside its partition bound. */
+        ATTACH
     }
 
     /** The bytes of a large value. */
@@ -46,6 +50,10 @@ public record Operation(
 
     public static Operation truncation(long tableId) {
         return new Operation(Kind.TRUNCATE, tableId, null, null, List.of());
+    }
+
+    public static Operation attachment(long tableId) {
+        return new Operation(Kind.ATTACH, tableId, null, null, List.of());
     }
 
     public static Operation message(boolean transactional, byte[] prefix, byte[] content) {

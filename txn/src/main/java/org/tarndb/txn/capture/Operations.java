@@ -19,7 +19,8 @@ import org.tarndb.txn.status.TransactionId;
  * operations are a list, and become part of the {@link #header}.
  */
 public final class Operations {
-    public static final Operations NONE = new Operations(null, null, 0, new long[0], 0, 0, 0, SortedStore.empty());
+    public static final Operations NONE =
+            new Operations(null, null, 0, new long[0], 0, 0, 0, SortedStore.empty(), SortedStore.empty());
 
     /** The size of a transaction that has exceeded the limit, and whose operations have been discarded. */
     static final long TOO_LARGE = 1L << 60;
@@ -43,9 +44,11 @@ public final class Operations {
         CHANGED,
         /** A key no longer tells an inserted row from a committed one. */
         MIXED_KEYS,
-        /** A {@linkplain Operation.Kind#DELETE_TRANSIENT transient row} has been in the table while it was a partition. */
+        /** A row has been inserted while the table was a partition. */
+        INSERTED_IN_PARTITION,
+        /** An inserted row has been removed after that. */
         TRANSIENT_IN_PARTITION,
-        /** A row that may have been inserted has been removed, and not as a transient row. */
+        /** A row that may have been inserted has been removed, and the operations do not tell a reader of it. */
         UNTRACED_REMOVAL;
 
         @SuppressWarnings("EnumOrdinal")
@@ -68,6 +71,9 @@ public final class Operations {
     private final int chunks;
     private final SortedStore entries;
 
+    /** The keys of the committed rows that have been removed and inserted again. They are not stored. */
+    private final SortedStore reinserted;
+
     private Operations(
             @Nullable Operation last,
             @Nullable Operations earlier,
@@ -76,7 +82,8 @@ public final class Operations {
             long count,
             long bytes,
             int chunks,
-            SortedStore entries) {
+            SortedStore entries,
+            SortedStore reinserted) {
         this.last = last;
         this.earlier = earlier;
         this.listedBytes = listedBytes;
@@ -85,6 +92,7 @@ public final class Operations {
         this.bytes = bytes;
         this.chunks = chunks;
         this.entries = entries;
+        this.reinserted = reinserted;
     }
 
     public boolean isEmpty() {
@@ -113,7 +121,9 @@ public final class Operations {
     }
 
     public long heapBytes() {
-        return 2 * listedBytes + (chunks == 0 ? 0 : entries.heapBytes());
+        return 2 * listedBytes
+                + (chunks == 0 ? 0 : entries.heapBytes())
+                + (reinserted.isEmpty() ? 0 : reinserted.heapBytes());
     }
 
     /** Returns a copy with an operation appended. The ID of the transaction makes the keys of its chunks unique. */
@@ -123,19 +133,23 @@ public final class Operations {
         }
         long size = operation.sizeBytes();
         long[] changed = operation.isMessage() ? tables : tablesWith(operation.tableId(), flagsOf(operation));
-        Operations next =
-                new Operations(operation, this, listedBytes + size, changed, count + 1, bytes + size, chunks, entries);
+        Operations next = new Operations(
+                operation, this, listedBytes + size, changed, count + 1, bytes + size, chunks, entries, reinserted);
         return next.listedBytes < CHUNK_BYTES ? next : next.withChunk(id);
     }
 
     private long flagsOf(Operation operation) {
+        long id = operation.tableId();
+        long removal = has(id, Fact.INSERTED_IN_PARTITION) ? Fact.TRANSIENT_IN_PARTITION.bit() : 0;
         return switch (operation.kind()) {
             case INSERT -> Fact.INSERTED.bit();
-            case DELETE_TRANSIENT -> 0;
+            case DELETE_TRANSIENT, DELETE_CONFLICTING -> removal;
             case TRUNCATE ->
                 TRUNCATED
                         | Fact.CHANGED.bit()
-                        | (has(operation.tableId(), Fact.INSERTED) ? Fact.UNTRACED_REMOVAL.bit() : 0);
+                        | removal
+                        | (hasFlag(id, STAGED) && has(id, Fact.INSERTED) ? Fact.UNTRACED_REMOVAL.bit() : 0);
+            case ATTACH -> 0;
             default -> Fact.CHANGED.bit();
         };
     }
@@ -152,18 +166,45 @@ public final class Operations {
     private Operations withTables(long[] changed) {
         return changed == tables || bytes == TOO_LARGE
                 ? this
-                : new Operations(last, earlier, listedBytes, changed, count, bytes, chunks, entries);
+                : new Operations(last, earlier, listedBytes, changed, count, bytes, chunks, entries, reinserted);
+    }
+
+    public SortedStore reinserted() {
+        return reinserted;
+    }
+
+    public Operations withReinserted(SortedStore keys) {
+        return bytes == TOO_LARGE
+                ? this
+                : new Operations(last, earlier, listedBytes, tables, count, bytes, chunks, entries, keys);
     }
 
     public boolean has(long tableId, Fact fact) {
+        return hasFlag(tableId, fact.bit());
+    }
+
+    public boolean truncates(long tableId) {
+        return hasFlag(tableId, TRUNCATED);
+    }
+
+    private boolean hasFlag(long tableId, long flag) {
         int position = positionOf(tableId);
-        return position >= 0 && (tables[position] & fact.bit()) != 0;
+        return position >= 0 && (tables[position] & flag) != 0;
     }
 
     /** Returns whether the transaction has truncated a table. */
     boolean truncates() {
+        return anyTableHas(TRUNCATED);
+    }
+
+    /** Returns whether stages have changed a table. */
+    public boolean hasStages() {
+        return anyTableHas(STAGED);
+    }
+
+    private boolean anyTableHas(long flag) {
         for (long table : tables) {
-            if ((table & TRUNCATED) != 0) {
+            if ((table & flag) != 0) {
                 return true;
             }
         }
@@ -186,7 +227,7 @@ public final class Operations {
 
     /** Returns the operations of a transaction whose commit invalidates all slots. */
     public static Operations tooLarge() {
-        return new Operations(null, null, 0, NONE.tables, 0, TOO_LARGE, 0, SortedStore.empty());
+        return new Operations(null, null, 0, NONE.tables, 0, TOO_LARGE, 0, SortedStore.empty(), SortedStore.empty());
     }
 
     private int positionOf(long tableId) {
@@ -216,7 +257,7 @@ public final class Operations {
         for (int i = 0; i < shared.size(); i++) {
             editor.insert(key(id.epoch(), id.number(), chunks, i + 1), shared.get(i));
         }
-        return new Operations(null, null, 0, tables, count, bytes, chunks + 1, editor.build());
+        return new Operations(null, null, 0, tables, count, bytes, chunks + 1, editor.build(), reinserted);
     }
 
     private void writeListed(ByteWriter out, List<byte[]> shared) {

@@ -9,8 +9,8 @@ import org.tarndb.storage.catalog.StreamedTable.Route;
 import org.tarndb.storage.format.Stored;
 
 /**
- * The names under which a consumer may still have the rows of a table that has been dropped or renamed, or has left the publication. Once the list
- * is full, every name counts as one of them. Immutable.
+ * The names under which a consumer may still have the rows of a table that has been dropped or renamed, or has left the
+ * publication. Once the list is full, every name counts as one of them. Immutable.
  */
 record VacatedNames(List<Entry> entries) {
     private static final int MAX_ENTRIES = 1000;

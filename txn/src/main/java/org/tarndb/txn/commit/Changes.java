@@ -19,6 +19,7 @@ import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.capture.ChangeCapture;
 import org.tarndb.txn.capture.Operations;
+import org.tarndb.txn.capture.StreamRules;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.status.TransactionId;
 import org.tarndb.txn.view.TableWrites;
@@ -117,7 +118,8 @@ public record Changes(
     }
 
     /** Returns the version that these changes have produced from another, with its change log. Requires a pin. */
-    public DatabaseVersion capture(DatabaseVersion before, DatabaseVersion after, long csn, long commitMicros) {
+    public DatabaseVersion capture(
+            DatabaseVersion before, DatabaseVersion after, long csn, long commitMicros, StreamRules rules) {
         TableWrites entries = writeSet.writesOf(ChangeStreams.OPERATIONS_ID);
         return ChangeCapture.apply(
                 before,
@@ -126,7 +128,8 @@ public record Changes(
                 operations,
                 entries.isEmpty() ? SortedStore.empty() : entries.rows(),
                 csn,
-                commitMicros);
+                commitMicros,
+                rules);
     }
 
     /** Returns a copy with a catalog change appended. */

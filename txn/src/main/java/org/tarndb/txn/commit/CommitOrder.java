@@ -17,6 +17,7 @@ import org.tarndb.storage.journal.JournalRecord;
 import org.tarndb.storage.type.DateTimes;
 import org.tarndb.storage.type.TransactionSnapshot;
 import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.txn.capture.StreamRules;
 import org.tarndb.txn.status.TransactionId;
 import org.tarndb.txn.status.TransactionOutcomes;
 import org.tarndb.txn.status.TransactionStatus;
@@ -166,7 +167,9 @@ final class CommitOrder {
             Preparation preparation, DatabaseVersion changed, long micros, @Nullable TransactionSnapshot ended) {
         boolean hasLog =
                 tip.catalog().streams().hasLog() || changed.catalog().streams().hasLog();
-        DatabaseVersion logged = hasLog ? preparation.changes().capture(tip, changed, lastCsn + 1, micros) : changed;
+        DatabaseVersion logged = hasLog
+                ? preparation.changes().capture(tip, changed, lastCsn + 1, micros, StreamRules.REVISED)
+                : changed;
         return logged.withCommit(++lastCsn, micros, ended);
     }
 

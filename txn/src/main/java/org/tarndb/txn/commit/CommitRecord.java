@@ -23,6 +23,7 @@ import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.store.StoreLoader;
 import org.tarndb.storage.store.StoreSpace;
 import org.tarndb.storage.tree.Cursor;
+import org.tarndb.txn.capture.StreamRules;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.index.SortSpace;
 import org.tarndb.txn.status.TransactionId;
@@ -50,6 +51,7 @@ public final class CommitRecord {
     private static final int HAS_ID = 1;
     private static final int HAS_FIELDS = 2;
     private static final int HAS_OPERATIONS = 8;
+    private static final int REVISED_STREAM_RULES = 16;
 
     /** Makes a release that lacks columnar blocks reject the record instead of reporting damage. */
     private static final int MAY_HAVE_COLUMNS = 4;
@@ -90,11 +92,22 @@ public final class CommitRecord {
 
     /** Returns the commit time in microseconds since 1970. */
     public static long commitMicros(JournalRecord record) {
+        ByteReader reader = readerAtFlags(record);
+        reader.getByte();
+        return reader.getLong();
+    }
+
+    private static ByteReader readerAtFlags(JournalRecord record) {
         ByteReader reader = new ByteReader(record.parts(), record.sizeBytes(), "journal record");
         reader.requireVersion(VERSION);
         reader.getByte();
-        reader.getByte();
-        return reader.getLong();
+        return reader;
+    }
+
+    /** Returns the rules by which the change log follows from a record. */
+    public static StreamRules streamRules(JournalRecord record) {
+        ByteReader reader = readerAtFlags(record);
+        return (reader.getByte() & REVISED_STREAM_RULES) != 0 ? StreamRules.REVISED : StreamRules.ORIGINAL;
     }
 
     /** Marks a record, or its first fragment, as one that was written for catalog version 7. */
@@ -119,7 +132,8 @@ public final class CommitRecord {
         int flags = (id == null ? 0 : HAS_ID)
                 | (catalogChanges.isEmpty() ? 0 : HAS_FIELDS)
                 | (sink != null && entry.changes().writeSet().isSpilled() ? MAY_HAVE_COLUMNS : 0)
-                | (operations == null ? 0 : HAS_OPERATIONS);
+                | (operations == null ? 0 : HAS_OPERATIONS)
+                | (operations == null && catalogChanges.isEmpty() ? 0 : REVISED_STREAM_RULES);
         writer.putByte(VERSION).putByte(COMMIT).putByte(flags).putLong(0);
         if (id != null) {
             writer.putVarint(id.epoch()).putVarint(id.number());
@@ -227,7 +241,7 @@ public final class CommitRecord {
             throw reader.unsupportedError("record kind " + kind);
         }
         int flags = reader.getByte();
-        if ((flags & ~(HAS_ID | HAS_FIELDS | MAY_HAVE_COLUMNS | HAS_OPERATIONS)) != 0) {
+        if ((flags & ~(HAS_ID | HAS_FIELDS | MAY_HAVE_COLUMNS | HAS_OPERATIONS | REVISED_STREAM_RULES)) != 0) {
             throw reader.unsupportedError("commit flags " + flags);
         }
         reader.getLong(); // See commitMicros.

@@ -45,6 +45,12 @@ final class StagedRows {
                 statement.writes().record(table, Fact.UNTRACED_REMOVAL);
             }
         }
+        requireStreamable(statement);
+    }
+
+    /** Makes a migration fall back if a stream could lack a row that it has inserted so far. */
+    static void requireStreamable(RunningStatement statement) {
+        TransactionState transaction = statement.transaction();
         String reason = CommitEffects.findHiddenInsertion(
                 statement.tip(), transaction.changes().catalogChanges(), transaction.operations());
         if (reason != null) {

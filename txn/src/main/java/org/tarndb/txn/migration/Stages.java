@@ -614,6 +614,11 @@ public final class Stages {
         };
     }
 
+    /** Makes the migration fall back if the statements since a cut-over may have removed rows that a slot needs. */
+    public void requireStreamable(RunningStatement statement) {
+        StagedRows.requireStreamable(statement);
+    }
+
     /** Gives up the shadow tables of the transaction, which has ended. */
     void close() {
         shadowIds.forEach(transaction.context().abandonedObjects::addShadow);

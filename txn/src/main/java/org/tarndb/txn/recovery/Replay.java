@@ -67,7 +67,7 @@ public final class Replay {
                     : recover(version, commit.changes());
             long micros = CommitRecord.commitMicros(record);
             DatabaseVersion logged = captures
-                    ? commit.changes().capture(version, changed, csn, micros)
+                    ? commit.changes().capture(version, changed, csn, micros, CommitRecord.streamRules(record))
                     : ChangeLog.dropIfEnded(version, changed);
             return new Commit(logged.withCommit(csn, micros), commit.id(), commit.changes());
         } catch (TarnException | IllegalArgumentException e) {

@@ -49,6 +49,7 @@ import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.NamedStore;
 import org.tarndb.storage.version.SequencePosition;
 import org.tarndb.txn.capture.Operation;
+import org.tarndb.txn.capture.Operations;
 import org.tarndb.txn.constraint.ForeignKeyEnforcer;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.ddl.CatalogLocks;
@@ -243,6 +244,14 @@ public final class SchemaEditor {
 
     /** Attaches a table, or detaches it if the bound is null. The caller must check its rows and parts. */
     public void setBound(TableDef table, @Nullable PartitionBound bound) {
+        TableDef current = statement.catalog().requireTable(table.id());
+        if (bound != null && current.partitionBound() == null) {
+            for (TableDef attached : statement.catalog().withPartitions(current)) {
+                if (transaction.operations().has(attached.id(), Operations.Fact.INSERTED)) {
+                    statement.writes().record(Operation.attachment(attached.id()));
+                }
+            }
+        }
         changeTable(table.id(), new TableChange.SetBound(bound));
     }
 

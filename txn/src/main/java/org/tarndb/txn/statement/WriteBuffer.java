@@ -179,6 +179,14 @@ public final class WriteBuffer {
         transaction.setOperations(transaction.operations().with(table.id(), fact));
     }
 
+    /** Adds a key to {@link Operations#reinserted}. Fails like {@link #setWriteSet}. */
+    public void recordReinsertion(TableDef table, byte[] key) {
+        Operations before = transaction.operations();
+        SortedStore keys = before.reinserted().put(key, SortedStore.NO_VALUE);
+        transaction.setOperations(
+                before.withReinserted(spillIfLarge(table, keys.edit()).build()));
+    }
+
     /** Tells the change streams that a table has changes for which there are no operations. */
     public void recordStages(TableDef table) {
         if (isCapturing()) {

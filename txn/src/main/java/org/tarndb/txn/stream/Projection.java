@@ -124,7 +124,7 @@ final class Projection {
 
     boolean hasSameValues(Projection earlier) {
         return route.filter().equals(earlier.route.filter())
-                && source.hasSameValues(route, earlier.source, earlier.route);
+                && source.hasSameValues(route, earlier.source, earlier.route, route::isSameType);
     }
 
     /** Returns whether both tables store their rows under the same columns, in the same encoding. */

@@ -88,7 +88,8 @@ public final class SlotReader implements AutoCloseable {
             created = slot.created();
             if (requested != 0) {
                 requireOwnHistory(log, slot, requested);
-                if (requested < slot.delivered()) {
+                // A consumer may lose its last start position as long as it has not acknowledged it.
+                if (requested < Math.min(slot.delivered(), slot.confirmed())) {
                     throw lost("It has already acknowledged and discarded transactions after the requested position "
                             + SystemType.formatLsn(requested) + ".");
                 }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -61,18 +62,17 @@ public final class StreamTransaction {
             steps.add(new OperationCursor(this::decode));
             return;
         }
-        addTransients(operation ->
-                Objects.requireNonNull(compared.get(operation.tableId())).expectTransients());
+        Map<Long, TransientRows> transients = new HashMap<>();
+        compared.forEach((id, comparison) -> transients.put(
+                id, new TransientRows(Objects.requireNonNull(tables.get(id)), comparison, commit.rules())));
+        addTransients(transients, TransientRows::observe);
+        addStep(() -> transients.values().forEach(TransientRows::verify));
         addPass(Pass.KEYS, table -> true);
         addPass(Pass.DELETE, TableComparison::wasPartition);
         steps.add(new OperationCursor(this::decode));
         addPass(Pass.DELETE, table -> !table.wasPartition());
-        steps.add(() -> {
-            decoders.forEach(table -> table.clearName(sink));
-            return false;
-        });
-        addTransients(operation ->
-                Objects.requireNonNull(tables.get(operation.tableId())).decodeTransient(operation, sink));
+        addStep(() -> decoders.forEach(table -> table.clearName(sink)));
+        addTransients(transients, (rows, operation) -> rows.decode(operation, sink));
         addPass(Pass.UPDATE, table -> true);
         addPass(Pass.INSERT, table -> true);
     }
@@ -85,10 +85,18 @@ public final class StreamTransaction {
         }
     }
 
-    private void addTransients(Consumer<Operation> action) {
+    private void addStep(Runnable step) {
+        steps.add(() -> {
+            step.run();
+            return false;
+        });
+    }
+
+    private void addTransients(Map<Long, TransientRows> transients, BiConsumer<TransientRows, Operation> action) {
         steps.add(new OperationCursor(operation -> {
-            if (operation.kind() == Operation.Kind.DELETE_TRANSIENT && compared.containsKey(operation.tableId())) {
-                action.accept(operation);
+            TransientRows rows = transients.get(operation.tableId());
+            if (rows != null) {
+                action.accept(rows, operation);
             }
         }));
     }

@@ -45,7 +45,7 @@ final class TableComparison {
     private final @Nullable Projection now;
 
     /** Whether the rows with the same key in both versions are the same row to the consumer. */
-    private final boolean pairs;
+    private boolean pairs;
 
     /** Whether the old values of a row cannot identify it in the new definition, or would be false in it. */
     private final boolean replacesRows;
@@ -97,6 +97,11 @@ final class TableComparison {
     /** Notes that a row which neither version has is sent before the updates. It may have had any unique key. */
     void expectTransients() {
         hasTransients = true;
+    }
+
+    /** Deletes all old rows before the transient ones, which may have their keys. Call this before the first pass. */
+    void replaceAllRows() {
+        pairs = false;
     }
 
     /** Returns whether the consumer has the old rows under the name of an ancestor. */

@@ -98,20 +98,6 @@ final class TableDecoder {
         }
     }
 
-    /** Passes on the insertion and the deletion of a transient row of a compared table. */
-    void decodeTransient(Operation operation, Consumer<StreamEvent> events) {
-        byte[] bytes = Objects.requireNonNull(operation.before());
-        Projection format = formatOf(bytes);
-        // The row has not been in the reader's publications if there is no format, or before its table was attached.
-        if (format != null
-                && after != null
-                && (after.isTarget() || !Objects.requireNonNull(bulk).moved())) {
-            StreamedRow row = new StreamedRow(bytes, operation::find);
-            format.insert(row, events);
-            format.delete(row, events);
-        }
-    }
-
     private static void truncate(@Nullable Projection table, Consumer<StreamEvent> events) {
         if (table != null && table.isTarget() && table.publishes(Action.TRUNCATE)) {
             events.accept(StreamEvent.of(Kind.TRUNCATE, table.relation, null, null));
@@ -124,7 +110,7 @@ final class TableDecoder {
             // The name of a table that has been replaced belongs to its successor.
             boolean isReplaced = effect != null && !effect.hasOld();
             truncate(after != null && after.isTarget() ? after : isReplaced ? null : before, events);
-        } else if (effect == null && !formats.isEmpty()) {
+        } else if (effect == null && !formats.isEmpty() && operation.kind() != Operation.Kind.ATTACH) {
             StreamedRow oldRow = rowOf(operation, operation.before());
             StreamedRow row = rowOf(operation, operation.after());
             Projection table = formatOf(operation, oldRow, Objects.requireNonNull(row != null ? row : oldRow));
@@ -132,7 +118,8 @@ final class TableDecoder {
             boolean splits = table.mirrors();
             switch (operation.kind()) {
                 case INSERT -> table.insert(Objects.requireNonNull(row), events);
-                case DELETE, DELETE_TRANSIENT -> table.delete(Objects.requireNonNull(oldRow), events);
+                case DELETE, DELETE_TRANSIENT, DELETE_CONFLICTING ->
+                    table.delete(Objects.requireNonNull(oldRow), events);
                 case VACATE -> {
                     if (splits) {
                         table.delete(Objects.requireNonNull(oldRow), events);
@@ -173,7 +160,8 @@ final class TableDecoder {
     }
 
     /** Returns the latest definition that can read a row, or null. */
-    private @Nullable Projection formatOf(byte[] row) {
+    @Nullable
+    Projection formatOf(byte[] row) {
         for (Projection format : formats) {
             if (format.source.table().layout().canRead(row)) {
                 return format;

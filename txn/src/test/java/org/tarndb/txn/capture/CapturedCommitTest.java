@@ -13,14 +13,14 @@ class CapturedCommitTest {
     @Test
     void rejectsFlagsAndKindsOfLaterRelease() {
         List<CapturedCommit.Section> sections = List.of(new CapturedCommit.Section(1, 3, 3, null));
-        byte[] entry = new CapturedCommit(1, 2, 3, 4, 5, sections, new byte[0]).encode();
+        byte[] entry = new CapturedCommit(1, 2, 3, 4, 5, sections, new byte[0], StreamRules.REVISED).encode();
         assertEquals(sections, CapturedCommit.decode(entry).sections());
         for (int flags : new int[] {0, entry.length - 11}) {
             byte[] later = entry.clone();
             later[flags] |= 4;
             assertUnknown(() -> CapturedCommit.decode(later));
         }
-        assertUnknown(() -> Operation.read(ChangeLog.reader(new byte[] {10, 1, 0, 0, 0}), number -> new byte[0]));
+        assertUnknown(() -> Operation.read(ChangeLog.reader(new byte[] {12, 1, 0, 0, 0}), number -> new byte[0]));
     }
 
     private static void assertUnknown(Executable read) {
