@@ -13,6 +13,7 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
@@ -155,8 +156,16 @@ class ChangeStreamInteropTest {
     /** Returns the changes in their order, followed by the definitions, which PostgreSQL repeats more often. */
     private static List<String> messages(Connection connection, boolean binary) throws SQLException {
         List<String> all = PgOutputText.read(connection, "s", "p", binary);
+        List<String> changes = new ArrayList<>();
+        for (String line : all) {
+            // Tarn sends consecutive truncations as one.
+            boolean repeats = line.startsWith("T ") && line.equals(changes.get(changes.size() - 1));
+            if (!line.startsWith("Y") && !line.startsWith("R") && !repeats) {
+                changes.add(line);
+            }
+        }
         return Stream.concat(
-                        all.stream().filter(line -> !line.startsWith("Y") && !line.startsWith("R")),
+                        changes.stream(),
                         all.stream()
                                 .filter(line -> line.startsWith("R"))
                                 .map(line -> line.replaceAll("(citext|hstore):\\d+", "$1"))
