@@ -183,7 +183,9 @@ final class Trial {
     Measurement measureQuery(String workload, Connection connection, String sql, double multiple) throws SQLException {
         long start = System.nanoTime();
         Measurement best = executeOnce(workload, connection, sql);
-        for (int i = 1; millisSince(start) < (i < 3 ? millis : millis * multiple); i++) {
+        for (int i = 1;
+                (i == 1 && !best.timedOut()) || millisSince(start) < (i < 3 ? millis : millis * multiple);
+                i++) {
             Measurement next = executeOnce(workload, connection, sql);
             best = next.value() < best.value() ? next : best;
         }
