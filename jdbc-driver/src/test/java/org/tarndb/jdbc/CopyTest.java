@@ -63,35 +63,25 @@ class CopyTest {
         return out.toString();
     }
 
-    /** A transaction may lock 8,192 rows. Line breaks within fields and lines after the end do not count. */
-    @ParameterizedTest
-    @CsvSource({"csv, 9000, true", "text, 9000, true", "csv, 8000, false", "text, 8000, false"})
-    void locksTableAtStartOnlyForManyRecords(String format, int records, boolean locksTable) throws Exception {
+    /** A transaction may lock 8,192 rows. The file has more, but the statement fails at its second. */
+    @Test
+    void locksNoTableForRecordsThatItHasNotLoaded() throws Exception {
         String url = "jdbc:tarn:" + directory.resolve("db") + ";memory_limit=16MB;allowed_locations="
                 + directory.resolve("files");
-        String field = format.equals("csv") ? "\"\"\"\n\n\"" : "\\\n\\\n";
         Path file = Files.writeString(
-                Files.createDirectory(directory.resolve("files")).resolve("rows.txt"),
-                ("1," + field + "\n").repeat(records) + (format.equals("csv") ? "" : "\\.\n" + "\n".repeat(9000)));
+                Files.createDirectory(directory.resolve("files")).resolve("rows.txt"), "1\n".repeat(9000));
         try (Connection loader = DriverManager.getConnection(url);
                 Connection other = DriverManager.getConnection(url);
                 Statement load = loader.createStatement();
                 Statement insert = other.createStatement()) {
-            load.execute("CREATE TABLE l (id int PRIMARY KEY, body text)");
+            load.execute("CREATE TABLE l (id int PRIMARY KEY)");
             loader.setAutoCommit(false);
-            String copy = "COPY l FROM '" + file + "' (DELIMITER ',', FORMAT " + format + ")";
             assertEquals(
                     "23505",
-                    assertThrows(SQLException.class, () -> load.execute(copy)).getSQLState());
+                    assertThrows(SQLException.class, () -> load.execute("COPY l FROM '" + file + "'"))
+                            .getSQLState());
             insert.execute("SET lock_timeout = '1ms'");
-            if (locksTable) {
-                assertEquals(
-                        "55P03",
-                        assertThrows(SQLException.class, () -> insert.execute("INSERT INTO l VALUES (0)"))
-                                .getSQLState());
-            } else {
-                assertEquals(1, insert.executeUpdate("INSERT INTO l VALUES (0)"));
-            }
+            assertEquals(1, insert.executeUpdate("INSERT INTO l VALUES (0)"));
         }
     }
 

@@ -301,19 +301,9 @@ public final class RowWriter {
         if (table.columns().size() >= source.columns().size()) {
             expectBytes(sizeBytes(rows));
         }
-        expectInserts(table, rows.size());
-    }
-
-    /** Announces that the statement will insert at least a number of rows. The table may be locked, so it must not be a guess. */
-    public void expectInserts(TableDef table, long rows) {
-        if (table.hasPrimaryKey() && rows > 0) {
-            statement.locks().expectRowLocks(lockTable(table), rows, LockMode.WRITE);
+        if (table.hasPrimaryKey() && rows.size() > 0) {
+            statement.locks().expectRowLocks(lockTable(table), rows.size(), LockMode.WRITE);
         }
-    }
-
-    /** Returns whether inserting a number of rows would make the statement lock the table instead of their keys. */
-    public boolean escalatesToInsert(TableDef table, long rows) {
-        return table.hasPrimaryKey() && statement.locks().wouldEscalate(table, rows);
     }
 
     /** Announces about how many bytes the statement will write. It may be a guess, because it affects no lock. */

@@ -55,17 +55,13 @@ final class LockEscalation {
 
     /** See {@link StatementLocks#expectRowLocks}. */
     void anticipate(RunningStatement statement, TableDef table, LockMode mode, long rows) {
+        DatabaseContext context = statement.transaction().context();
         if (!covers(table, mode)
-                && isExpected(statement.transaction().context(), table, rows)
+                && context.stores.engineOf(table) == TableEngine.LSM
+                && context.memory.suggestsEscalation((rows - 2 * INTERVAL) * TransactionState.LOCK_BYTES)
                 && statement.locks().lock(LockKey.table(table.id()), mode, LockWait.SKIP_LOCKED)) {
             onLocked(statement, table, mode);
         }
-    }
-
-    /** Returns whether locking a number of rows would certainly lead to an attempt to lock the table. */
-    static boolean isExpected(DatabaseContext context, TableDef table, long rows) {
-        return context.stores.engineOf(table) == TableEngine.LSM
-                && context.memory.suggestsEscalation((rows - 2 * INTERVAL) * TransactionState.LOCK_BYTES);
     }
 
     private TableState stateOf(TableDef table) {

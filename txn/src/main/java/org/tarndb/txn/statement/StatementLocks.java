@@ -271,11 +271,6 @@ public final class StatementLocks {
         return isCovered(table, LockEscalation.tableMode(mode)) || locks().holds(owner, key, mode);
     }
 
-    /** Returns whether a number of key locks is so large that {@link #expectRowLocks} tries to escalate. */
-    public boolean wouldEscalate(TableDef table, long rows) {
-        return !transaction.isInSandbox() && LockEscalation.isExpected(transaction.context(), table, rows);
-    }
-
     /** Escalates at once, if that needs no wait and the statement would do so later, after locking many rows. */
     public void expectRowLocks(TableDef table, long rows, LockMode mode) {
         if (!transaction.isInSandbox()) {

@@ -28,7 +28,6 @@ import org.tarndb.storage.error.ErrorCategory;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
-import org.tarndb.txn.RowWriter;
 import org.tarndb.txn.StatementScope;
 
 /**
@@ -60,7 +59,7 @@ record CopyFromPlan(
     @Override
     public Result run(StatementScope scope, StatementContext context) {
         try (FileHandle opened = file == null ? null : CopyFiles.open(file, context)) {
-            return new Loader(records(opened, context), context).load(scope, opened);
+            return new Loader(records(opened, context), context).load(scope, opened == null ? 0 : opened.size());
         } catch (IOException e) {
             throw new TarnException(ErrorCode.IO_ERROR, "could not read COPY data: " + e.getMessage(), e);
         }
@@ -123,11 +122,11 @@ record CopyFromPlan(
             this.context = context;
         }
 
-        /** @param source the file that the records come from, or null */
-        Result load(StatementScope scope, @Nullable FileHandle source) throws IOException {
+        /** @param fileBytes the size of the input, or 0 if it is unknown */
+        Result load(StatementScope scope, long fileBytes) throws IOException {
             TableWriter writer = new TableWriter(TableModify.insertInto(target), scope, context);
-            if (source != null && writer.acceptsEncodedRows() && filter == RowExpr.TRUE) {
-                announce(source, scope.rows());
+            if (writer.acceptsEncodedRows() && filter == RowExpr.TRUE) {
+                scope.rows().expectBytes(fileBytes);
             }
             stampBytes = writer.acceptsEncodedRows() && needsOnlyFields()
                     ? scope.rows().stampBytes()
@@ -157,20 +156,6 @@ record CopyFromPlan(
                                 + " skipped due to data type incompatibility");
             }
             return writer.result();
-        }
-
-        /** Announces the size of a file whose records all become rows, unless they are invalid. */
-        private void announce(FileHandle source, RowWriter rows) {
-            rows.expectBytes(source.size());
-            if (records instanceof LineRecordReader && options.rejectLimit == 0) {
-                rows.expectInserts(
-                        table(),
-                        RecordCounter.count(
-                                source,
-                                options,
-                                count -> rows.escalatesToInsert(table(), count),
-                                context.cancellation()));
-            }
         }
 
         /** Returns whether making a row of a record's fields evaluates no expression. */
