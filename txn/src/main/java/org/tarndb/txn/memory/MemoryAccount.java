@@ -99,11 +99,16 @@ public final class MemoryAccount {
         return Math.max(limitBytes, SHARED_WORK_LIMIT_BYTES) - ALL_WORK_BYTES.get();
     }
 
-    synchronized void addReadAheadBytes(long change) {
-        if (!closed) {
-            ownReadAheadBytes += change;
-            readAheadBytes.addAndGet(change);
-            ALL_READ_AHEAD_BYTES.addAndGet(change);
+    void addReadAheadBytes(long change) {
+        synchronized (this) {
+            if (!closed) {
+                ownReadAheadBytes += change;
+                readAheadBytes.addAndGet(change);
+                ALL_READ_AHEAD_BYTES.addAndGet(change);
+            }
+        }
+        if (change > 0) {
+            evictExcess();
         }
     }
 
@@ -172,7 +177,8 @@ public final class MemoryAccount {
     }
 
     private long excessBytes() {
-        return Math.max(0, transactionBytes.get() + competingQueryBytes() + allHistoryBytes.get() - limitBytes);
+        long used = transactionBytes.get() + competingQueryBytes() + readAheadBytes.get() + allHistoryBytes.get();
+        return Math.max(0, used - limitBytes);
     }
 
     /**

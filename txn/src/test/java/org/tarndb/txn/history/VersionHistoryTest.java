@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,10 +13,14 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.tarndb.storage.env.Clock;
 import org.tarndb.storage.env.ManualClock;
+import org.tarndb.storage.env.SimulatedFileSystem;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.sort.SortFiles;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.memory.MemoryAccount;
+import org.tarndb.txn.memory.QueryMemory;
+import org.tarndb.txn.memory.SessionMemory;
 import org.tarndb.txn.memory.TransactionMemory;
 
 class VersionHistoryTest {
@@ -193,6 +198,26 @@ class VersionHistoryTest {
         assertEquals(200, history.atCsn(200).csn());
         transaction.release();
         assertEquals(0, small.transactionBytes());
+    }
+
+    @Test
+    void evictsOldestVersionsForRowsOfWorkers() {
+        MemoryAccount small = new MemoryAccount(100_000);
+        VersionHistory history = new VersionHistory(version(1), clock, small, catalog -> RETENTION);
+        for (int csn = 2; csn <= 600; csn++) {
+            history.onConfirmed(version(csn));
+            history.trim();
+        }
+        assertTrue(small.historyBytes() > 80_000);
+        try (SessionMemory session =
+                        new SessionMemory(small, SortFiles.in(new SimulatedFileSystem(), Path.of("/tmp")));
+                QueryMemory query = session.newQuery();
+                QueryMemory.Part morsel = query.newPart(25_000)) {
+            morsel.runAhead(25_000, false);
+            morsel.addRows(25_000);
+            assertEquals(25_000, small.queryBytes());
+            assertTrue(small.historyBytes() <= 75_000);
+        }
     }
 
     @Test
