@@ -63,6 +63,10 @@ class SecondStageTest {
                 INSERT INTO fact VALUES (1, 2147483647, 9223372036854775807, 0.5, 1.0, '1'),
                     (1, 2147483647, 9223372036854775807, 0.25, 1.000, '2'), (2, NULL, 9007199254740993, 1, 'NaN', '3'),
                     (9, 0, 9007199254740992, 1e308, 2, 'x'), (9, 0, 1, 1e308, 2, 'y'), (NULL, 1, 1, 1, 1, 'z');
+
+                CREATE FUNCTION noisy_add(a int, b int) RETURNS int STABLE STRICT LANGUAGE plpgsql
+                    AS $$BEGIN RAISE NOTICE 'adding'; RETURN a + b; END$$;
+                CREATE AGGREGATE noisy_sum(int) (sfunc = noisy_add, stype = int);
                 """);
         Random random = new Random(1);
         for (int table = 0; table < 4; table++) {
@@ -238,7 +242,14 @@ class SecondStageTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"s.id", "sum(random())", "count(*), (SELECT 1 / min(id) FROM shop)"})
+    @ValueSource(
+            strings = {
+                "s.id",
+                "sum(random())",
+                "count(*), (SELECT 1 / min(id) FROM shop)",
+                "noisy_sum(s.id)",
+                "noisy_sum(s.id) OVER (ORDER BY s.price)"
+            })
     void keepsFirstPlanThatCanFailUnlessItCanStartAgain(String output) throws SQLException {
         String sql = "SELECT " + output + " FROM sale s JOIN shop ON shop.id = s.shop WHERE s.price / s.units > 1";
         assertEquals(plan(OFF, sql), plan(FORCED, sql));

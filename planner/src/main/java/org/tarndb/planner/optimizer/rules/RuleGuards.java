@@ -15,6 +15,7 @@ import org.tarndb.planner.collect.Lists;
 import org.tarndb.planner.exec.aggregate.AggregateCall;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Fold;
 import org.tarndb.planner.expr.Logical;
 import org.tarndb.planner.expr.Subquery;
 import org.tarndb.planner.optimizer.rewrite.ColumnFacts;
@@ -48,10 +49,14 @@ public final class RuleGuards {
                 : Lists.anyMatch(rel.getInputs(), RuleGuards::failsInJoin);
     }
 
-    /** Returns whether a failed run leaves no trace. Subqueries and common tables would keep their state. */
+    /**
+     * Returns whether a failed run leaves no trace. Subqueries and common tables would keep their state, and stored
+     * functions and aggregates may have effects.
+     */
     private static boolean canRestart(RelNode query) {
         return Rels.isRepeatable(query)
-                && !Rels.contains(query, node -> node instanceof Subquery || Exprs.isStoredCall(node))
+                && !Rels.contains(
+                        query, node -> node instanceof Subquery || node instanceof Fold || Exprs.isStoredCall(node))
                 && readsOnlyTables(query);
     }
 
