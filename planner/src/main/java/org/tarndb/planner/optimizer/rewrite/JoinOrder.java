@@ -140,7 +140,7 @@ public final class JoinOrder implements Rels.Rewrite {
      * The inputs and conditions of a multiway join, and the search for its best join tree.
      *
      * <p>The search is greedy: it repeatedly joins the pair with the smallest result. A query that this leaves costly
-     * gets an exhaustive search in the second stage. A cross join comes last, unless one of its sides has a single row.
+     * gets an exhaustive search in the second stage. A cross join comes last, unless both of its sides have a single row.
      */
     private static final class JoinGraph {
         /** The size limit that results from representing sets of inputs as long bit masks. */
@@ -356,7 +356,7 @@ public final class JoinOrder implements Rels.Rewrite {
             return new Tree(set, neighbors, null, null, Math.max(1, estimator.rows(inputs.get(input).rel)), 0);
         }
 
-        /** Returns the join of two trees, or null if it would change the result . */
+        /** Returns the join of two trees, or null if it would change the result. */
         private @Nullable Tree join(Tree left, Tree right) {
             Dependency dependency = dependency(right.inputs);
             if (dependency(left.inputs) != null) {
@@ -377,7 +377,7 @@ public final class JoinOrder implements Rels.Rewrite {
             }
             double cost = connected
                     ? rows * (dependency == null ? 1 : DEPENDENT_FACTOR)
-                    : rows * (Math.min(left.rows, right.rows) <= 1 ? 2 : CROSS_FACTOR);
+                    : rows * (Math.max(left.rows, right.rows) <= 1 ? 2 : CROSS_FACTOR);
             return new Tree(
                     left.inputs | right.inputs, left.neighbors | right.neighbors, left, right, Math.max(1, rows), cost);
         }

@@ -74,6 +74,26 @@ class JoinWorkTest {
                 "[[900, 901, 902]]");
     }
 
+    /** The product of the one holder and all kinds has fewer rows than the holder owns. */
+    @Test
+    void startsWithNoCrossJoinOfSingleRowAndSmallTable() {
+        tarn.run("CREATE TABLE holder (id int PRIMARY KEY, code int UNIQUE)");
+        tarn.run("INSERT INTO holder SELECT n, n + 1 FROM generate_series(0, 79) n");
+        tarn.run("CREATE TABLE kind (id int PRIMARY KEY)");
+        tarn.run("CREATE TABLE part (id int PRIMARY KEY, kind int)");
+        tarn.run("CREATE TABLE owned (id int PRIMARY KEY, owner int, part int)");
+        tarn.run("CREATE INDEX ON part (kind)");
+        tarn.run("CREATE INDEX ON owned (owner)");
+        tarn.run("INSERT INTO kind SELECT generate_series(0, 9)");
+        tarn.run("INSERT INTO part SELECT n, n % 10 FROM generate_series(0, 3999) n");
+        tarn.run("INSERT INTO owned SELECT n, n / 50, n FROM generate_series(0, 3999) n");
+        check(
+                "SELECT count(*), max(h.id) FROM holder h JOIN owned o ON o.owner = h.id JOIN part p ON p.id = o.part"
+                        + " JOIN kind k ON k.id = p.kind WHERE h.code = 4",
+                200,
+                "[[50, 3]]");
+    }
+
     private void check(String block) {
         String[] parts = block.strip().split("\n---- reads |\n(?=\\[)");
         Object[] values = VALUE.matcher(parts[0])
