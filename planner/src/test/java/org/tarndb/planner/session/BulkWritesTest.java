@@ -204,7 +204,7 @@ class BulkWritesTest {
                 "UPDATE t SET slug = lower(s)");
         db.connect().run("DELETE FROM t WHERE id % 100 = 0");
         processors.takeWorkerTurns();
-        run("ALTER TABLE t ALTER slug SET NOT NULL");
+        run("ALTER TABLE t ADD CHECK (slug <> '')");
         assertTrue(processors.takeWorkerTurns() > 0);
         run("COMMIT");
 
