@@ -1,6 +1,7 @@
 package org.tarndb.planner.api;
 
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -11,12 +12,12 @@ import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.planner.analyzer.SettingValues;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.EnumDef;
+import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TextStyle;
 import org.tarndb.storage.type.TypeKind;
 import org.tarndb.storage.type.TypeOids;
@@ -80,7 +81,12 @@ public final class PgOutput {
 
     /** Parses a Boolean option, for which an empty value means true. */
     public static boolean isOn(String name, String value) {
-        return value.isEmpty() || SettingValues.parseBoolean(name, value);
+        try {
+            return value.isEmpty() || (Boolean) SqlType.BOOLEAN.parse(value, ZoneOffset.UTC);
+        } catch (TarnException e) {
+            throw new TarnException(
+                    ErrorCode.INVALID_PARAMETER_VALUE, "parameter \"" + name + "\" requires a Boolean value", e);
+        }
     }
 
     private static void require(boolean condition, String message) {
