@@ -273,7 +273,7 @@ public final class DefaultRemoteSession implements RemoteSession, ClientConnecti
             return new DefaultNamedStatement(session.executor(), prepared.fixTypes(cancellation));
         }
         ParsedStatement parsed = session.engine().parse(sql, session.searchPath(), cancellation);
-        requireRunnable(parsed.statement());
+        transaction.requireRunnable(parsed.statement());
         return new DefaultNamedStatement(
                 session.executor(),
                 DefaultPreparedSql.withFixedTypes(session.preparer(), parsed, new ArrayList<>(types), cancellation));
@@ -301,7 +301,7 @@ public final class DefaultRemoteSession implements RemoteSession, ClientConnecti
     @Override
     public NamedStatement statement(String name) {
         DefaultNamedStatement statement = session.statements().statement(name);
-        requireRunnable(statement.syntax());
+        transaction.requireRunnable(statement.syntax());
         DefaultPreparedSql prepared = statement.prepared();
         FixedParameters fixed = prepared == null ? null : prepared.fixedParameters();
         if (fixed != null && fixed.hasUserTypes() && session.engine().database().isReplicated()) {
@@ -315,12 +315,6 @@ public final class DefaultRemoteSession implements RemoteSession, ClientConnecti
             DefaultPreparedSql.requireSameEncoding(earlier, prepared.planned());
         }
         return statement;
-    }
-
-    private void requireRunnable(@Nullable Statement statement) {
-        if (statement != null && !(statement instanceof Commit) && !(statement instanceof Rollback)) {
-            transaction.requireNotFailed();
-        }
     }
 
     @Override
@@ -360,7 +354,7 @@ public final class DefaultRemoteSession implements RemoteSession, ClientConnecti
     public void execute(Portal target, boolean last, boolean partial) {
         DefaultPortal portal = (DefaultPortal) target;
         Statement statement = portal.statement().syntax();
-        requireRunnable(statement);
+        transaction.requireRunnable(statement);
         start(portal.statement().sql(), portal.cancellation());
         // An error while the rows are sent must still be able to undo the changes.
         if (!last || portal.statement().mayWriteAndReturnRows()) {

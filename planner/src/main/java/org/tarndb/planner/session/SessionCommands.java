@@ -95,7 +95,6 @@ final class SessionCommands {
     void begin(StartTransaction node) {
         session.nested().requireNotNested();
         if (!session.transaction().canBegin()) {
-            session.transaction().requireNotFailed();
             session.warn(ErrorCode.ACTIVE_TRANSACTION, "there is already a transaction in progress");
             setModes(session, node.modes());
             return;

@@ -10,7 +10,10 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.statement.Commit;
 import org.tarndb.parser.ast.statement.OnCommit;
+import org.tarndb.parser.ast.statement.Rollback;
+import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.parser.ast.statement.TransactionModeList.IsolationLevel;
 import org.tarndb.planner.api.Result;
 import org.tarndb.planner.command.ddl.TableCommands;
@@ -423,6 +426,13 @@ final class SessionTransaction implements TransactionModes.State {
     void requireNotFailed() {
         if (blockFailure != null) {
             throw abortedError(blockFailure);
+        }
+    }
+
+    /** Rejects any statement in a failed block, unless it can end the block. */
+    void requireRunnable(@Nullable Statement statement) {
+        if (hasFailed() && statement != null && !(statement instanceof Commit) && !(statement instanceof Rollback)) {
+            requireNotFailed();
         }
     }
 

@@ -110,6 +110,7 @@ final class StatementExecutor {
             if (login != null) {
                 login.admit(statement.parsed(), caller == null, cancellation);
             }
+            transaction.requireRunnable(statement.parsed().statement());
             statement.followSearchPath(cancellation);
             if (parameters.count() != statement.parameterTypes().size() || !parameters.isComplete()) {
                 requireParameters(statement, parameters);

@@ -138,6 +138,7 @@ final class StatementPreparer {
         try {
             return planOnLocalState(parsed, cancellation);
         } catch (TarnException e) {
+            transaction.requireRunnable(parsed.statement()); // The abort may have undone the DDL that it needs.
             views().awaitDependencies(cancellation); // The error may rest on DDL that is about to roll back.
             // The statement may be valid for the definition that a running migration is about to commit.
             TableDef target = targetOf(parsed, views()::view, e);
