@@ -264,3 +264,44 @@ b: SET SESSION AUTHORIZATION u; CREATE TABLE t AS SELECT 1 AS n
 --> b: 1
 b: CREATE FUNCTION f(n int) RETURNS int IMMUTABLE LANGUAGE plpgsql AS 'BEGIN RETURN n / (session_user = ''u'')::int;END'
 b: CREATE INDEX CONCURRENTLY ON t (f(n))
+
+-- A replaced routine fails only for the tables that it uses, and also if it computes their names.
+a: CREATE TABLE t (a int, b int); CREATE FUNCTION f(i int) RETURNS text LANGUAGE plpgsql AS 'BEGIN RETURN 0;END'
+b: BEGIN ISOLATION LEVEL REPEATABLE READ; TABLE t
+--> b: []
+a: ALTER TABLE t DROP a; ALTER TABLE t RENAME b TO a
+a: CREATE OR REPLACE FUNCTION f(i int) RETURNS text LANGUAGE plpgsql AS $$DECLARE t int := 1;BEGIN IF i > 0 THEN EXECUTE 'SELECT sum(a) FROM ' || chr(i) INTO t;END IF;RETURN t;END$$
+b: SELECT f(0)
+--> b: [[1]]
+b: SELECT f(116)
+--> b: error 40001
+b: ROLLBACK
+
+-- An aborted transaction rejects a statement before it reports any error of its analysis.
+a: CREATE TABLE t (n int); INSERT INTO t VALUES (1)
+--> a: 1
+b: BEGIN ISOLATION LEVEL REPEATABLE READ; TABLE t
+--> b: [[1]]
+a: UPDATE t SET n = 2
+--> a: 1
+b: UPDATE t SET n = 3
+--> b: error 40001
+b: ALTER TABLE t ADD x int
+--> b: error 25P02
+b: UPDATE t SET x = 1
+--> b: error 25P02
+b: SELECT * FROM missing
+--> b: error 25P02
+b: SELECT 1 + 'a'
+--> b: error 25P02
+b: SET work_mem = '1MB'
+--> b: error 25P02
+b: SHOW search_path
+--> b: error 25P02
+b: EXPLAIN TABLE t
+--> b: error 25P02
+b: PREPARE p AS SELECT 1
+--> b: error 25P02
+b: EXECUTE missing
+--> b: error 25P02
+b: ROLLBACK

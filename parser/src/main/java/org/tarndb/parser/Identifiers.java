@@ -1,11 +1,7 @@
 package org.tarndb.parser;
 
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -15,16 +11,11 @@ import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.grammar.Keywords;
 import org.tarndb.parser.grammar.Tokenizer;
-import org.tarndb.parser.script.Highlighter;
-import org.tarndb.parser.script.TokenClass;
 
 /** Conversions between names and their SQL text. */
 public final class Identifiers {
     private static final Pattern NAME_PART = nameBefore('.');
     private static final Pattern LIST_ITEM = nameBefore(',');
-
-    private static final Set<TokenClass> WORDS =
-            Set.of(TokenClass.IDENTIFIER, TokenClass.KEYWORD, TokenClass.SOFT_KEYWORD);
 
     /** The keywords that PostgreSQL quotes, because it restricts their use as names. */
     private static final Set<String> RESTRICTED = Set.of("""
@@ -77,26 +68,6 @@ public final class Identifiers {
 
     public static QualifiedName qualified(List<String> parts) {
         return new QualifiedName(parts.stream().map(Identifiers::of).toList(), Position.NONE);
-    }
-
-    /** Returns every word of a SQL text that may be a name, also in its strings, which may hold SQL or a name. */
-    public static Set<String> mentionedIn(String sql) {
-        Set<String> names = new HashSet<>();
-        Deque<String> texts = new ArrayDeque<>(List.of(sql));
-        while (!texts.isEmpty()) {
-            String text = texts.remove();
-            Highlighter.scan(text).forEach(span -> {
-                String token = text.substring(span.start(), span.end());
-                if (span.kind() == TokenClass.STRING) {
-                    int quote = token.startsWith("$") ? token.indexOf('$', 1) : token.indexOf('\'');
-                    int end = token.startsWith("$") ? token.length() - quote - 1 : token.lastIndexOf('\'');
-                    texts.add(token.substring(quote + 1, end).replace("''", "'"));
-                } else if (WORDS.contains(span.kind())) {
-                    names.addAll(Objects.requireNonNullElse(split(token, '.'), List.of()));
-                }
-            });
-        }
-        return names;
     }
 
     /** Returns the SQL text of a name, in quotes only if Tarn or PostgreSQL needs them. */

@@ -434,9 +434,10 @@ public final class BindContext {
         return isStoredSql() || isPartial;
     }
 
-    /** Requires USAGE on the schema that qualifies a name in a literal, both now and in each execution. */
+    /** Records a name in a literal, and requires USAGE on its schema, both now and in each execution. */
     void requireSchemaUsage(String name) {
         List<String> parts = Identifiers.split(name, '.');
+        recordName(parts == null ? List.of() : parts);
         if (parts != null && parts.size() > 1) {
             names.path().requireUsage(parts, names.catalog());
             root.privileges.addSchema(names.path().expand(parts.get(parts.size() - 2)));

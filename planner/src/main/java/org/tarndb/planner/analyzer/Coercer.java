@@ -150,6 +150,8 @@ public final class Coercer {
                             isRelation ? written : LEADING_NAME.matcher(written).replaceFirst("$1"));
                 }
             }
+        } else if (source.equals(SqlType.TEXT)) {
+            context.recordName(List.of(RequiredPrivileges.COMPUTED_NAME));
         }
         boolean namesOnly = type.baseType().equals(OidAlias.REGCLASS.type())
                 && from.isCharacter()
@@ -161,6 +163,7 @@ public final class Coercer {
     Expr sequenceName(Expr name) {
         Expr text = coerce(name, SqlType.TEXT);
         if (!isUnknown(name) || !(text instanceof Literal literal)) {
+            context.recordName(List.of(RequiredPrivileges.COMPUTED_NAME));
             return Call.of("$sequence_name", text);
         }
         if (literal.value() instanceof String written && !context.hasCheckedNames()) {

@@ -23,7 +23,8 @@ import org.tarndb.storage.catalog.ViewDef;
  * The privileges that a plan needs. Plans are shared between users, so each execution checks them. Immutable.
  *
  * @param schemas the schemas that literals name, on which the user needs USAGE if they exist
- * @param names the parts of the names of the routines, operators, types and collations that the binder has looked up
+ * @param names the parts of the names that the binder has looked up for routines, operators, types and collations, or
+ *     has found in literals such as that of {@code nextval('s')}
  * @param builtIns if the statement reads only system views, a test for each name that a catalog does not hide it
  * @param usesOnlyPlainTables whether each requirement is for a table, without a view or policies. An execution by the
  *     built-in user then has nothing to check.
@@ -34,6 +35,9 @@ public record RequiredPrivileges(
         List<String> names,
         List<Predicate<Catalog>> builtIns,
         boolean usesOnlyPlainTables) {
+    /** The element of {@link #names} that stands for any name that the execution computes. */
+    public static final String COMPUTED_NAME = "";
+
     public static final RequiredPrivileges NONE =
             new RequiredPrivileges(List.of(), List.of(), List.of(), List.of(), true);
 

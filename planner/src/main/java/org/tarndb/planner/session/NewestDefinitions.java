@@ -1,13 +1,10 @@
 package org.tarndb.planner.session;
 
-import java.util.Collections;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.Identifiers;
+import org.tarndb.planner.prepare.PlannedStatement;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.Dependency;
@@ -21,6 +18,8 @@ import org.tarndb.storage.catalog.TypeDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.TransactionSnapshot;
+import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.txn.Transaction;
 import org.tarndb.txn.view.ReadView;
 import org.tarndb.txn.view.TableView;
 
@@ -62,10 +61,8 @@ final class NewestDefinitions {
 
     private @Nullable Merged last;
 
-    /** The routines that {@link #requireUsable} has accepted for {@link #checkedSnapshot}. */
-    private final Set<RoutineDef> usable = Collections.newSetFromMap(new IdentityHashMap<>());
-
-    private @Nullable Catalog checkedSnapshot;
+    /** The catalog of the latest read snapshot in which a newer quoted body has run, or null. */
+    private @Nullable Catalog outdated;
 
     static TarnException conflict(String detail) {
         return new TarnException(
@@ -73,32 +70,29 @@ final class NewestDefinitions {
                 .withDetail(detail);
     }
 
-    /** Throws SCHEMA_CHANGED if a quoted body is newer than the read snapshot, and names a table that differs. */
-    void requireUsable(RoutineDef routine, Catalog snapshot, Catalog newest) {
-        if (snapshot == newest
-                || routine.form() != RoutineDef.Form.STRING
-                || (snapshot.object(routine.id()) instanceof RoutineDef old
+    /** Reports the call of a routine. */
+    void onCall(RoutineDef routine, Catalog snapshot) {
+        if (routine.form() == RoutineDef.Form.STRING
+                && !(snapshot.object(routine.id()) instanceof RoutineDef old
                         && old.body().equals(routine.body()))) {
+            outdated = snapshot;
+        }
+    }
+
+    /** Throws SCHEMA_CHANGED if a nested statement may come from a newer quoted body, and uses a table that differs. */
+    void requireUsable(PlannedStatement nested, Transaction transaction) {
+        DatabaseVersion snapshot = outdated == null ? null : transaction.snapshot();
+        if (snapshot == null
+                || snapshot.catalog() != outdated
+                || !nested.asOfNodes().isEmpty()) {
             return;
         }
-        if (snapshot != checkedSnapshot) {
-            usable.clear();
-            checkedSnapshot = snapshot;
-        }
-        if (!usable.contains(routine)) {
-            Set<String> words = Identifiers.mentionedIn(routine.body().text());
-            for (SchemaObject used : newest.objects()) {
-                SchemaObject namesake = used.kind().hasRows()
-                                && !used.name().isTemporary()
-                                && words.contains(used.name().name())
-                        ? snapshot.object(used.name())
-                        : null;
-                if (namesake != null && !hasSameColumns(namesake, used)) {
-                    throw conflict("The newest " + routine.describe() + " names " + used.describe()
-                            + ", which had another definition in the read snapshot.");
-                }
+        for (SchemaObject used : nested.privileges().relationsIn(nested.catalog())) {
+            SchemaObject namesake = transaction.catalog().object(used.name());
+            if (namesake != null && !hasSameColumns(used, namesake)) {
+                throw conflict("A routine is newer than the read snapshot, in which " + used.describe()
+                        + " had another definition.");
             }
-            usable.add(routine);
         }
     }
 

@@ -61,6 +61,9 @@ record PlanValidator(
             checks.authorize(planned.privileges(), view.catalog());
         }
         transaction.views().requireNoRewrite(planned);
+        if (!context.isOutermost()) {
+            transaction.views().requireUsable(planned);
+        }
         context.setTables(planned);
         return planned;
     }

@@ -162,8 +162,16 @@ final class SessionReadViews {
             transaction.migrations().openDefinition(object, isUsed, cancellation);
             DatabaseVersion snapshot = isUsed ? transaction.snapshot() : null;
             if (snapshot != null && object instanceof RoutineDef routine) {
-                newestDefinitions.requireUsable(routine, snapshot.catalog(), transaction.catalog());
+                newestDefinitions.onCall(routine, snapshot.catalog());
             }
+        }
+    }
+
+    /** See {@link NewestDefinitions#requireUsable}. */
+    void requireUsable(PlannedStatement nested) {
+        Transaction transaction = owner.readingTransaction();
+        if (transaction != null && transaction.isActive() && jobObjects == null) {
+            newestDefinitions.requireUsable(nested, transaction);
         }
     }
 

@@ -1,18 +1,18 @@
 package org.tarndb.planner.session;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.statement.OnlineDml;
 import org.tarndb.parser.ast.statement.TransactionModeList.IsolationLevel;
 import org.tarndb.planner.analyzer.ParameterTypes;
+import org.tarndb.planner.analyzer.RequiredPrivileges;
 import org.tarndb.planner.analyzer.RequiredPrivileges.Requirement;
 import org.tarndb.planner.api.Parameters;
+import org.tarndb.planner.collect.Lists;
 import org.tarndb.planner.command.ddl.DdlCommand;
 import org.tarndb.planner.command.ddl.OnlineDmlPlan;
 import org.tarndb.planner.exec.statement.StatementContext;
@@ -20,9 +20,9 @@ import org.tarndb.planner.prepare.ParsedStatement;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.SchemaObject;
-import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.StatementJobDef.Argument;
 import org.tarndb.storage.catalog.StatementJobDef.Request;
+import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -62,11 +62,11 @@ final class StatementJobs {
     /** Returns why no job can run a statement, or null. */
     @Nullable
     String blockingReason(OnlineDml statement) {
-
-        // The privileges of a plan omit the types and the sequences that it uses.
-        Stream<SchemaObject> others = mentionedObjects()
-                .filter(object ->
-                        object instanceof SequenceDef || !object.kind().isRelation());
+        List<String> names = prepared.privileges().names();
+        Catalog catalog = session.catalog();
+        Stream<SchemaObject> others = names.contains(RequiredPrivileges.COMPUTED_NAME)
+                ? catalog.objects().stream()
+                : names.stream().flatMap(name -> catalog.objectsWithName(name).stream());
         return Stream.concat(prepared.privileges().requirements().stream().map(used -> used.object()), others)
                         .anyMatch(object -> object.name()
                                 .schema()
@@ -108,20 +108,27 @@ final class StatementJobs {
                 DateTimes.toMicros(context.statementTime()),
                 indexName != null,
                 Objects.requireNonNullElse(indexName, ""),
-                namedObjects());
-    }
-
-    /** Returns every object whose name occurs as a word in a statement. */
-    private Stream<SchemaObject> mentionedObjects() {
-        Catalog catalog = session.catalog();
-        return Identifiers.mentionedIn(prepared.sql()).stream().flatMap(word -> catalog.objectsWithName(word).stream());
+                indexName == null ? namedObjects() : withoutPartitions(namedObjects()));
     }
 
     /** Throws UNDEFINED_TABLE if a name in a job's statement no longer refers to the same object. */
     void requireSameObjects(StatementJob job) {
-        if (!namedObjects().equals(job.request().named())) {
+        List<ObjectAddress> named = namedObjects();
+        List<ObjectAddress> stored = job.request().named();
+        // DDL also locks related objects, of which there may be more by now.
+        if (!(job.request().isDdl() ? Set.copyOf(named).containsAll(stored) : named.equals(stored))) {
             throw changedName();
         }
+    }
+
+    /** Removes the partitions that DDL reaches through their parent, which may be detached while its job runs. */
+    private List<ObjectAddress> withoutPartitions(List<ObjectAddress> locked) {
+        Catalog catalog = session.catalog();
+        Set<ObjectAddress> all = Set.copyOf(locked);
+        return Lists.filter(locked, address -> {
+            TableDef parent = catalog.object(address.id()) instanceof TableDef table ? catalog.parentOf(table) : null;
+            return parent == null || !all.contains(ObjectAddress.of(parent));
+        });
     }
 
     private static TarnException changedName() {
@@ -133,11 +140,11 @@ final class StatementJobs {
     private List<ObjectAddress> namedObjects() {
         if (prepared.planned().plan() instanceof DdlCommand ddl) { // DDL resolves its names only while it runs.
             Set<Long> locked = ddl.lockedIds(new CommandSession(session, prepared, context));
-            return mentionedObjects()
-                    .filter(object -> locked.contains(object.id()))
-                    .sorted(Comparator.comparingLong(SchemaObject::id))
+            return locked.stream()
+                    .sorted()
+                    .map(session.catalog()::object)
+                    .filter(Objects::nonNull)
                     .map(ObjectAddress::of)
-                    .distinct()
                     .toList();
         }
         return prepared.privileges().requirements().stream()

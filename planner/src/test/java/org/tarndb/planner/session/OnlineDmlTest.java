@@ -115,6 +115,8 @@ class OnlineDmlTest {
             for (String sql : List.of(
                     "UPDATE t SET id = -id ONLINE NOWAIT",
                     "UPDATE t SET n = nextval('q') ONLINE",
+                    "UPDATE t SET n = nextval('q'::regclass) ONLINE",
+                    "UPDATE t SET n = nextval(chr(113)) ONLINE",
                     "UPDATE t SET n = n::d ONLINE",
                     "DELETE FROM t RETURNING (id) AS x ONLINE",
                     "DELETE FROM s ONLINE",
@@ -124,7 +126,7 @@ class OnlineDmlTest {
                     "CREATE PROCEDURE p() BEGIN ATOMIC " + INCREMENT + "; END")) {
                 node.expect("error 0A000", sql);
             }
-            String plan = node.call(() -> node.client.text("EXPLAIN " + INCREMENT));
+            String plan = node.call(() -> node.client.text("EXPLAIN UPDATE t q SET n = length('d') ONLINE"));
             assertTrue(plan.contains("Update") && plan.contains("Writers: do not wait"), plan);
             plan = node.call(() -> node.client.text("EXPLAIN UPDATE t SET id = -id ONLINE"));
             assertTrue(plan.contains("cannot run ONLINE"), plan);
