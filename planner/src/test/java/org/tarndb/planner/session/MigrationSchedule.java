@@ -14,7 +14,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
@@ -430,20 +429,22 @@ final class MigrationSchedule {
                             : !serial.get(i).equals(received.get(i)));
         }
         List<String> serial = probe(connection, attempt.statements);
-        // A repair can report the violation of an earlier statement, which a writer has caused meanwhile. A job can
-        // report its own violation before the next round finds the earlier one.
-        boolean failsEarlier = IntStream.range(0, Math.min(serial.size(), attempt.outcomes.size()))
-                .anyMatch(i -> serial.get(i).startsWith(ERROR + "23")
-                        && !attempt.outcomes.get(i).startsWith(ERROR));
+        List<String> errors =
+                serial.stream().filter(outcome -> outcome.startsWith(ERROR)).toList();
+        String failure = ERROR + attempt.failure;
+        // A repair can report the violation of an earlier statement, which a writer has caused meanwhile. The job of a
+        // DDL statement can report its own violation before the next round finds the earlier one.
+        int last = serial.size() - 1;
+        boolean isOwnViolation = last >= 0
+                && isDdl(attempt.statements.get(last))
+                && failure.startsWith(ERROR + "23")
+                && attempt.outcomes.get(last).equals(failure)
+                && serial.get(last).equals(failure);
         return comparable(attempt.statements, serial, attempt)
                         .equals(comparable(attempt.statements, attempt.outcomes, attempt))
                 || (isMigration(attempt)
                         && attempt.failure.matches("2[23]...|P0001")
-                        && ((failsEarlier && attempt.failure.startsWith("23"))
-                                || serial.stream()
-                                        .filter(outcome -> outcome.startsWith("error"))
-                                        .findFirst()
-                                        .equals(Optional.of("error " + attempt.failure))));
+                        && (isOwnViolation || errors.indexOf(failure) == 0));
     }
 
     private boolean isMigration(Attempt attempt) {
