@@ -339,3 +339,19 @@ b: TRUNCATE p CASCADE; SELECT (SELECT count(*) FROM c), (SELECT count(*) FROM d)
 --> b waits
 a: COMMIT
 --> b: [[1, 0]]
+
+-- The error of an undone statement can be outdated at the commit, unless an earlier statement has locked the table.
+a: CREATE TABLE u (id int, e int); INSERT INTO u VALUES (1, 0), (2, 0), (3, 0)
+--> a: 3
+a: BEGIN; SAVEPOINT s; ALTER TABLE u ADD UNIQUE (e)
+--> a: error 23505
+a: ROLLBACK TO s; CREATE TABLE skipped (i int)
+b: DELETE FROM u WHERE id = 3
+--> b: 1
+a: ALTER TABLE u ADD x int; SAVEPOINT s; ALTER TABLE u ADD UNIQUE (e)
+--> a: error 23505
+a: ROLLBACK TO s
+b: DELETE FROM u WHERE id = 2
+--> b waits
+a: COMMIT
+--> b: 1

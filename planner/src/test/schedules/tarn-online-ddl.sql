@@ -1361,3 +1361,13 @@ w: GRANT SELECT ON u TO r; INSERT INTO t VALUES (3)
 --> w: 1
 m: COMMIT; SELECT a, b FROM t ORDER BY id
 --> m: [[new, true], [new, true], [null, true]]
+
+-- A failed statement keeps no writer out, so the migration can repeat it once another connection has fixed the rows.
+a: CREATE TABLE u (id int, e int); INSERT INTO u VALUES (1, 0), (2, 0)
+--> a: 2
+a: SET online_ddl = require; BEGIN; ALTER TABLE u ADD x int; SAVEPOINT s; ALTER TABLE u ADD UNIQUE (e)
+--> a: error 23505
+a: ROLLBACK TO s; CREATE TABLE skipped (i int)
+b: DELETE FROM u WHERE id = 2
+--> b: 1
+a: ALTER TABLE u ADD UNIQUE (e); COMMIT

@@ -147,6 +147,14 @@ class MigrationSessionsTest {
                         + " UPDATE t SET updated = created",
                 "CREATE TABLE a (c timestamptz, at timestamptz DEFAULT now()); INSERT INTO a SELECT created FROM t;"
                         + " UPDATE t SET updated = coalesce(updated, now())",
+                "UPDATE history SET at = coalesce(at, now()); UPDATE t SET updated = CASE WHEN n > 0 THEN created ELSE now() END",
+                "CREATE FUNCTION f() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN NEW.updated := now();"
+                        + " NEW.m := NEW.n + 1; RETURN NEW; END'; ALTER TABLE t ADD m int;"
+                        + " CREATE TRIGGER f BEFORE UPDATE ON t FOR EACH ROW EXECUTE FUNCTION f();"
+                        + " UPDATE t SET n = 1; DELETE FROM history WHERE at <= now()",
+                "ALTER TABLE t ADD CHECK (created <= now()); UPDATE t SET updated = created",
+                "CREATE TABLE r (id int, at timestamptz); INSERT INTO r VALUES (1, now()), (2, now());"
+                        + " UPDATE t SET updated = created, n = (SELECT min(id) FROM r)",
                 "CREATE SEQUENCE s; UPDATE t SET n = nextval('s'), updated = CURRENT_TIMESTAMP"
             })
     void usualClockAndSequenceStayOnline(String sql) throws SQLException {
@@ -188,6 +196,21 @@ class MigrationSessionsTest {
                         + " IF NEW.expires <= at THEN NEW.n := NULL; END IF; RETURN NEW; END';"
                         + " CREATE TRIGGER f BEFORE UPDATE ON t FOR EACH ROW EXECUTE FUNCTION f();"
                         + " DELETE FROM u WHERE expires <= now(); UPDATE t SET n = 1",
+                "DELETE FROM u WHERE expires <= now(); UPDATE t SET n = sign(extract(epoch FROM expires - now()))",
+                "DELETE FROM u WHERE expires <= now(); UPDATE t SET expires = least(expires, now())",
+                "DELETE FROM t WHERE expires <= now();"
+                        + " UPDATE u SET expires = CASE WHEN (SELECT max(expires) FROM t) > now() THEN 'infinity'::date END",
+                "DELETE FROM u WHERE expires <= now();"
+                        + " CREATE TABLE old AS SELECT expires FROM t LEFT JOIN (SELECT now() AS at) s ON true WHERE expires <= at",
+                "CREATE FUNCTION f(at timestamptz) RETURNS bool IMMUTABLE LANGUAGE plpgsql AS 'BEGIN NULL; RETURN at <= now(); END';"
+                        + " DELETE FROM u WHERE expires <= now(); DELETE FROM t WHERE f(expires)",
+                "CREATE TABLE a (k int PRIMARY KEY, at timestamptz); INSERT INTO a VALUES (1, '2000-01-01Z');"
+                        + " INSERT INTO a VALUES (1, now()) ON CONFLICT (k) DO UPDATE SET at = NULL WHERE a.at <= excluded.at;"
+                        + " DELETE FROM t WHERE expires <= now()",
+                "CREATE FUNCTION f() RETURNS trigger LANGUAGE plpgsql AS 'DECLARE at timestamptz := now(); BEGIN"
+                        + " NEW.n := sign(extract(epoch FROM NEW.expires - at)); RETURN NEW; END';"
+                        + " CREATE TRIGGER f BEFORE UPDATE ON t FOR EACH ROW EXECUTE FUNCTION f();"
+                        + " DELETE FROM u WHERE expires <= now(); UPDATE t SET n = 1",
                 "DELETE FROM t WHERE expires > now(); UPDATE t SET expires = now()",
                 "CREATE TABLE next AS SELECT expires, now() AS opened FROM t; UPDATE t SET expires = now()"
             })
@@ -198,6 +221,29 @@ class MigrationSessionsTest {
             TestServer.run(migration, "BEGIN; ALTER TABLE t ADD n int;" + sql);
             server.run("INSERT INTO t VALUES (now())");
             TestServer.assertState("0A000", () -> TestServer.run(migration, "COMMIT"));
+        }
+    }
+
+    /** The time reaches the new table through each kind of operator. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "SELECT id, now() FROM t",
+                "SELECT id, (SELECT now()) FROM t",
+                "SELECT id, at FROM t LEFT JOIN (SELECT now() AS at) s ON true",
+                "SELECT id, now() FROM t UNION ALL SELECT 0, NULL",
+                "SELECT id, at FROM t, now() at",
+                "SELECT id, at FROM t, (VALUES (1, now()), (2, now())) v (k, at)",
+                "SELECT id, (array_agg(now()))[1] FROM t GROUP BY id",
+                "SELECT id, first_value(now()) OVER (PARTITION BY id) FROM t"
+            })
+    void storedTimeIsOneWhenCompared(String query) throws SQLException {
+        try (TestServer server = new TestServer();
+                Connection migration = server.connect("options=-c%20online_ddl=prefer")) {
+            server.run("CREATE TABLE t AS SELECT 1 AS id");
+            TestServer.run(migration, "BEGIN; ALTER TABLE t ADD n int; CREATE TABLE a (id, at) AS " + query);
+            server.run("INSERT INTO t VALUES (2)");
+            assertEquals("1", TestServer.run(migration, "SELECT count(DISTINCT at) FROM a"));
         }
     }
 

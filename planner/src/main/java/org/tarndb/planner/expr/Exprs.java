@@ -185,12 +185,28 @@ public final class Exprs {
                                 || (isStoredCall(call) && volatility(call) != Volatility.IMMUTABLE)));
     }
 
-    /** Returns whether a condition or a stored function in an expression may depend on the time. */
-    public static boolean mayDecideByTime(Expr expr, boolean inputsMayHoldTime) {
+    /**
+     * Returns whether an expression may combine the time with other data, or test it. That is assumed unless it only
+     * passes on the time, or a value that is computed from the time and from constants.
+     *
+     * @param holdsTime tests for the other parts that may depend on the time
+     */
+    public static boolean mayDecideByTime(Expr expr, Predicate<Expr> holdsTime) {
+        Predicate<Expr> usesTime = part -> mayReadTime(part) || contains(part, holdsTime);
+        if (isLeaf(expr) || !usesTime.test(expr)) {
+            return false;
+        }
+        if (expr instanceof CastExpr
+                || expr instanceof Coalesce
+                || (expr instanceof Case choice
+                        && Lists.noneMatch(choice.branches(), branch -> usesTime.test(branch.condition())))) {
+            return Lists.anyMatch(children(expr), child -> mayDecideByTime(child, holdsTime));
+        }
         return contains(
                 expr,
-                part -> (part.type().equals(SqlType.BOOLEAN) || (part instanceof Call call && isStoredCall(call)))
-                        && (inputsMayHoldTime || mayReadTime(part)));
+                part -> part.type().equals(SqlType.BOOLEAN)
+                        || part instanceof Subquery
+                        || (isLeaf(part) && !(part instanceof Literal)));
     }
 
     /** Returns whether an expression is a condition that only asks which values are equal or null. */

@@ -53,6 +53,8 @@ final class TimeUses implements StoredTimes {
         private boolean hasSeveralTimes;
 
         private boolean isCompared;
+        /** Whether the analysis or a check constraint accounts for the reads of a stage outside its triggers. */
+        private boolean isExplained;
         /** Whether a value that it stores depends on both the time and a row, so that even its presence tells something. */
         private boolean dependsOnRows;
         /** The most references to one table through which it selects rows by time. */
@@ -227,6 +229,9 @@ final class TimeUses implements StoredTimes {
 
     @Override
     public void onChecked(TableDef table, int ordinal) {
+        if (stage != null) {
+            stage.isExplained = true;
+        }
         for (Use source : stored.getOrDefault(ObjectAddress.column(table, ordinal), Set.of())) {
             source.isCompared |= isStale(source, lastRead) && (stage == null || source.index < stage.index);
         }
@@ -267,6 +272,7 @@ final class TimeUses implements StoredTimes {
             if (ordinary == null || !now.equals(ordinary.time)) {
                 ordinary = add();
                 ordinary.time = now;
+                ordinary.isExplained = true;
             }
             hasRead |= !isInTrigger;
             ordinary.isDirect |= !isInTrigger;
@@ -303,6 +309,7 @@ final class TimeUses implements StoredTimes {
     /** Records that a use selects rows of a table by time. */
     private void select(Use use, TableDef table) {
         use.isDirect = true;
+        use.isExplained = true;
         use.selections = Math.max(1, use.selections);
         use.tableIds.add(rootId(table));
     }
@@ -500,9 +507,10 @@ final class TimeUses implements StoredTimes {
         return use;
     }
 
-    /** Returns whether a condition in ON CONFLICT may depend on the time. */
+    /** Returns whether ON CONFLICT may decide by the time, which any column of the proposed row may hold. */
     static boolean selectsOnConflict(TableModify plan) {
-        return RepairPlanner.conflictExpressions(plan).anyMatch(expr -> Exprs.mayDecideByTime(expr, false));
+        return RepairPlanner.conflictExpressions(plan)
+                .anyMatch(expr -> Exprs.mayDecideByTime(expr, ColumnRef.class::isInstance));
     }
 
     /** Records how a stage's own expressions apply the time to rows. */
@@ -512,7 +520,9 @@ final class TimeUses implements StoredTimes {
         if (links.selectsByTime()) {
             tableIds.forEach(id -> use.selections = Math.max(use.selections, Collections.frequency(tableIds, id)));
         }
-        if (selectsOnConflict(plan)) {
+        use.isExplained =
+                links.mayReadTime() || RepairPlanner.conflictExpressions(plan).anyMatch(Exprs::mayReadTime);
+        if (use.isExplained && selectsOnConflict(plan)) {
             tableIds.add(rootId(plan.table()));
             use.selections = Math.max(1, use.selections);
         }
@@ -579,6 +589,7 @@ final class TimeUses implements StoredTimes {
                         uses,
                         use -> isStale(use, now)
                                 && (use.isCompared
+                                        || (use.isDirect && !use.isExplained)
                                         || (use.isDirect && use.selections > 0 && selections > 1)
                                         || (use.isDirect && Lists.anyMatch(direct, other -> shareRows(use, other)))))
                 || stored.entrySet().stream()

@@ -95,7 +95,7 @@ class DataMigrationCrashTest {
             log.add("seed " + seed + ", cut " + cut);
             Random random = new Random(seed);
             workload = switch (kind) {
-                case FALLBACKS -> new FallbackWorkload(random);
+                case FALLBACKS -> new FallbackWorkload(random, false);
                 case MIXED -> new DataMigrationWorkload(random, true, random.nextBoolean());
                 case PARTITIONS ->
                     DataMigrationWorkload.ofPartitions(random, DataMigrationWorkload.partitionedSetup(false));

@@ -78,7 +78,29 @@ class DataMigrationOracleTest {
         assertTrue(lateFallbacks > 0);
     }
 
+    @Test
+    @Tag("both-tiers")
+    void pairsOfStatementsHaveOneTime() {
+        long first = Long.getLong("seed", 0);
+        int fallbacks = 0;
+        for (long seed = first; seed < first + Integer.getInteger("schedules", Sweep.count(8, 120)); seed++) {
+            MigrationSchedule schedule = withFallbacks(seed, true);
+            try {
+                schedule.run();
+                schedule.replaySerially();
+            } catch (AssertionError | RuntimeException e) {
+                throw new AssertionError("seed " + seed + "\n" + String.join("\n", schedule.log), e);
+            }
+            fallbacks += schedule.fallbacks;
+        }
+        assertTrue(fallbacks > 0);
+    }
+
     static MigrationSchedule withFallbacks(long seed) {
+        return withFallbacks(seed, false);
+    }
+
+    private static MigrationSchedule withFallbacks(long seed, boolean pairs) {
         Random random = new Random(new Random(seed).nextLong());
         return new MigrationSchedule(
                 seed,
@@ -86,7 +108,7 @@ class DataMigrationOracleTest {
                 TestStorage.forSeed(seed),
                 random.nextInt(4) == 0,
                 random.nextInt(8) == 0 ? "require" : "prefer",
-                new FallbackWorkload(random));
+                new FallbackWorkload(random, pairs));
     }
 
     @Test

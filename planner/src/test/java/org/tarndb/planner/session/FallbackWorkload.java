@@ -124,6 +124,35 @@ final class FallbackWorkload implements MigrationSchedule.Workload {
             "CREATE TABLE log$v (id int, created timestamptz, at timestamptz DEFAULT now() CHECK (at >= created))"
                     + " | INSERT INTO log$v SELECT id, created FROM $t");
 
+    /**
+     * The positions in which a statement can use the time. Each leaves {@code x = 1} in those rows of {@code $b} whose
+     * ID is the position of a one in the time's microseconds, so two statements agree only if they have one time.
+     */
+    private static final List<String> POSITIONS = List.of(
+            "CREATE TABLE $b AS SELECT id, x FROM $s WHERE $bit(now()) = 1",
+            "CREATE TABLE $b AS SELECT id, $bit(now()) AS x FROM $s",
+            "CREATE TABLE $b AS SELECT id, x FROM $s, now() at WHERE $bit(at) = 1",
+            "CREATE TABLE $b AS SELECT id, x FROM $s LEFT JOIN (SELECT now() AS at) n ON true WHERE $bit(at) = 1",
+            "CREATE TABLE $b AS SELECT id, $bit(at) AS x FROM (SELECT id, now() AS at FROM $s) n",
+            "CREATE TABLE $b AS SELECT id, max($bit(now())) AS x FROM $s GROUP BY id",
+            "$copy | DELETE FROM $b WHERE $bit(now()) = 0",
+            "$copy | DELETE FROM $b WHERE id IN (SELECT id FROM $s WHERE $bit(now()) = 0)",
+            "$copy | UPDATE $b SET x = CASE WHEN $bit(now()) = 0 THEN NULL ELSE x END",
+            "$copy | UPDATE $b SET x = x * $bit(now())",
+            "$copy | UPDATE $b SET x = $bit((SELECT now()))",
+            "$copy | ALTER TABLE $b ALTER x TYPE bigint USING $bit(now())",
+            "$copy | ALTER TABLE $b ADD at timestamptz DEFAULT now() | UPDATE $b SET x = $bit(at)",
+            "$copy | ALTER TABLE $b ADD at timestamptz | UPDATE $b SET at = (SELECT now()) | UPDATE $b SET x = $bit(at)",
+            "$copy | DO 'DECLARE at timestamptz := now(); BEGIN UPDATE $b SET x = $bit(at); END'",
+            "$copy | ALTER TABLE $b ADD PRIMARY KEY (id), ADD at timestamptz | INSERT INTO $b SELECT id, 1, now() FROM $s"
+                    + " ON CONFLICT (id) DO UPDATE SET x = (extract(microseconds FROM excluded.at)::int >> excluded.id) & 1",
+            "$copy | " + function("f$b(id int) RETURNS int", "RETURN $bit(now())") + " | UPDATE $b SET x = f$b(id)",
+            "$copy | "
+                    + function(
+                            "f$b() RETURNS trigger",
+                            "new.x := (extract(microseconds FROM now())::int >> new.id) & 1; RETURN new")
+                    + " | CREATE TRIGGER f BEFORE UPDATE ON $b FOR EACH ROW EXECUTE FUNCTION f$b() | UPDATE $b SET x = 1");
+
     private static final List<String> TIES = List.of(
             "DELETE FROM tags WHERE tag IN (SELECT tag FROM (SELECT tag, row_number() OVER (PARTITION BY v) AS r FROM tags) s WHERE r > 1)",
             "DELETE FROM tags WHERE tag NOT IN (SELECT DISTINCT ON (v) tag FROM tags ORDER BY v)",
@@ -209,13 +238,18 @@ final class FallbackWorkload implements MigrationSchedule.Workload {
     private final boolean onlineDml;
     private int lastValue = 2;
 
-    FallbackWorkload(Random random) {
+    /** @param pairs whether each migration has two statements that must agree on the time */
+    FallbackWorkload(Random random, boolean pairs) {
         this.random = random;
+        if (pairs) {
+            setup.add("CREATE TABLE bits0 AS SELECT generate_series(0, 15) AS id, 1 AS x");
+            setup.add("CREATE TABLE bits1 AS TABLE bits0");
+        }
         onlineDml = random.nextBoolean();
         if (random.nextInt(100) == 0) { // A large statement starts a migration by itself, or blocks.
             setup.add("INSERT INTO users SELECT i, 5 FROM generate_series(9000001, 9001100) i");
         }
-        programs.add(new Program(isolation(), some(1, 2, this::migration)));
+        programs.add(new Program(isolation(), some(1, 2, pairs ? this::pair : this::migration)));
         for (int writer = 0; writer < WRITERS; writer++) {
             int owner = writer;
             programs.add(new Program(isolation(), some(2, 6, () -> writes(owner))));
@@ -260,6 +294,13 @@ final class FallbackWorkload implements MigrationSchedule.Workload {
         for (String table : MigrationSchedule.tables(connection)) {
             Set<String> numbers = new HashSet<>();
             lines.add(table);
+            if (table.matches("(first|second)\\d+")) {
+                String ones = "SELECT id FROM %s WHERE x = 1 ORDER BY id";
+                String other = table.replace("second", "first");
+                lines.add(table + " agrees: "
+                        + connection.apply(ones.formatted(table)).equals(connection.apply(ones.formatted(other))));
+                continue;
+            }
             ROW.matcher(connection.apply("SELECT to_jsonb(r)::text FROM " + table + " r"))
                     .results()
                     .forEach(row -> lines.add(table + describe(row.group(), numbers, dense)));
@@ -339,6 +380,24 @@ final class FallbackWorkload implements MigrationSchedule.Workload {
         // Without DDL that lasts, the transaction would be an ordinary one.
         if (statements.contains("ROLLBACK TO s") || statements.stream().noneMatch(MigrationSchedule::isDdl)) {
             statements.add("CREATE TABLE empty" + ++lastValue + " (id int)");
+        }
+        return new Unit(statements, true);
+    }
+
+    /** Returns a migration with two uses of the time. The locks of the other statements may replace it. */
+    private Unit pair() {
+        List<String> lock = List.of("ALTER TABLE $t ADD c$v int");
+        List<String> statements = new ArrayList<>(random.nextBoolean() ? step(lock) : List.of());
+        int number = ++lastValue;
+        for (String table : List.of("first", "second")) {
+            statements.addAll(step(List.of(pick(POSITIONS)
+                    .replace("$copy", "CREATE TABLE $b AS TABLE $s")
+                    .replaceAll(
+                            "\\$bit\\((at|now\\(\\)|\\(SELECT now\\(\\)\\))\\)",
+                            "((extract(microseconds FROM $1)::int >> id) & 1)")
+                    .replace("$b", table + number)
+                    .replace("$s", "bits" + random.nextInt(2)))));
+            statements.addAll(step(lock));
         }
         return new Unit(statements, true);
     }

@@ -153,6 +153,13 @@ public final class TableLinks {
             return new Column(changed, inputs, isOuter, isVolatile, readsRows, isInexact, isUnique, readsTime);
         }
 
+        /** Returns this value as one that may also depend on the time, if any of some others does. */
+        private Column withTimeOf(List<Column> sources) {
+            return Lists.anyMatch(sources, Column::readsTime)
+                    ? new Column(terms, inputs, isOuter, isVolatile, readsRows, isInexact, isUnique, true)
+                    : this;
+        }
+
         private Column asGroupKey() {
             boolean isExact = Lists.noneMatch(terms, term -> TieBreaker.isInexact(term.expr.type()));
             return new Column(terms, inputs, isOuter, isVolatile, readsRows, !isExact, isUnique, readsTime);
@@ -185,6 +192,7 @@ public final class TableLinks {
     private @Nullable String changingFunction;
     private final boolean isOrdered;
     private boolean hasOrderDependentCall;
+    private boolean mayReadTime;
     private boolean selectsByTime;
 
     private boolean computesAhead;
@@ -259,6 +267,11 @@ public final class TableLinks {
     /** Returns whether a built-in function, such as {@code nextval}, depends on the order of its calls. */
     public boolean hasOrderDependentCall() {
         return hasOrderDependentCall;
+    }
+
+    /** Returns whether an expression that has been analyzed so far is known to be able to read the time. */
+    public boolean mayReadTime() {
+        return mayReadTime;
     }
 
     /** Returns whether the clock may decide about rows, and not only supply values. */
@@ -348,17 +361,27 @@ public final class TableLinks {
                     : "It has an operator whose rows a repair cannot reproduce, such as OFFSET with WITH TIES.";
         }
         List<Column> row = inputs.size() == 1 ? inputs.get(0) : List.of();
-        Rels.expressions(rel).forEach(expr -> consume(column(expr, row)));
+        List<Column> used = new ArrayList<>(Lists.map(Rels.expressions(rel), expr -> column(expr, row)));
+        used.forEach(this::consume);
         if (rel instanceof OperatorRel operator && inputs.size() == 1) {
             if (operator.partition().isEmpty() && operator.isStreaming()) {
                 return row;
             }
             if (operator.readColumns() != null) {
-                return partition(operator, buffered(row));
+                return partition(operator, buffered(row), used);
             }
         }
         inputs.forEach(input -> input.forEach(this::consume));
-        return Collections.nCopies(Rels.width(rel), Column.OPAQUE);
+        inputs.forEach(used::addAll);
+        int width = Rels.width(rel);
+        if (!(inputs.isEmpty() && rel instanceof OperatorRel leaf && leaf.implement(List.of()) instanceof ValuesScan)) {
+            return Collections.nCopies(width, Column.OPAQUE.withTimeOf(used));
+        }
+        List<Column> columns = new ArrayList<>(Collections.nCopies(width, Column.OPAQUE));
+        for (int i = 0; i < used.size(); i++) { // VALUES lists its expressions row by row.
+            columns.set(i % width, columns.get(i % width).withTimeOf(used.subList(i, i + 1)));
+        }
+        return columns;
     }
 
     /**
@@ -488,6 +511,7 @@ public final class TableLinks {
         return IntStream.range(0, Rels.width(rel))
                 .mapToObj(i -> (i < left.size() ? type.generatesNullsOnLeft() : type.generatesNullsOnRight())
                         ? new Column(both.get(i).terms, both.get(i).inputs, true, both.get(i).isInexact)
+                                .withTimeOf(both.subList(i, i + 1))
                         : both.get(i))
                 .toList();
     }
@@ -581,14 +605,15 @@ public final class TableLinks {
     private static Column union(List<Column> branches) {
         boolean hasTerms = branches.stream().noneMatch(branch -> branch.terms.isEmpty());
         return new Column(
-                hasTerms
-                        ? branches.stream()
-                                .flatMap(branch -> branch.terms.stream())
-                                .toList()
-                        : List.of(),
-                Set.of(),
-                branches.stream().anyMatch(Column::isOuter),
-                branches.stream().anyMatch(Column::isInexact));
+                        hasTerms
+                                ? branches.stream()
+                                        .flatMap(branch -> branch.terms.stream())
+                                        .toList()
+                                : List.of(),
+                        Set.of(),
+                        branches.stream().anyMatch(Column::isOuter),
+                        branches.stream().anyMatch(Column::isInexact))
+                .withTimeOf(branches);
     }
 
     private List<Column> distinct(Aggregate groups, List<Column> input) {
@@ -612,19 +637,24 @@ public final class TableLinks {
             boolean picksValue = isUnfiltered(call, AggregateFunction.MIN) || isUnfiltered(call, AggregateFunction.MAX);
             // Each call picks its own row of the group.
             columns.add(
-                    picksValue ? members(keys).apply(input.get(call.arguments().get(0))) : Column.OPAQUE);
+                    picksValue
+                            ? members(keys).apply(input.get(call.arguments().get(0)))
+                            : Column.OPAQUE.withTimeOf(Lists.map(call.arguments(), input::get)));
         }
         return columns;
     }
 
     /** Returns the columns of an operator that relates each row only to the others of its partition. */
-    private List<Column> partition(OperatorRel operator, List<Column> input) {
-        Objects.requireNonNull(operator.readColumns()).forEach(read -> consume(input.get(read)));
+    private List<Column> partition(OperatorRel operator, List<Column> input, List<Column> expressions) {
+        List<Column> read = new ArrayList<>();
+        Objects.requireNonNull(operator.readColumns()).forEach(position -> read.add(input.get(position)));
+        read.forEach(this::consume);
+        Column computed = Column.OPAQUE.withTimeOf(read).withTimeOf(expressions);
         UnaryOperator<Column> members =
                 members(operator.partition().toList().stream().map(input::get).toList());
         return IntStream.range(0, Rels.width(operator))
                 .mapToObj(i -> i >= input.size()
-                        ? Column.OPAQUE
+                        ? computed
                         : operator.partition().get(i) ? input.get(i).asGroupKey() : members.apply(input.get(i)))
                 .toList();
     }
@@ -687,10 +717,15 @@ public final class TableLinks {
         boolean isOuter = used.stream().anyMatch(Column::isOuter);
         List<Reference> origins = used.isEmpty() ? List.of() : originsOf(used.get(0));
         boolean readsTime = Exprs.mayReadTime(expr) || used.stream().anyMatch(Column::readsTime);
-        // A value such as "expires > now()" classifies its row just as a condition does.
+        boolean readsRows = Lists.anyMatch(used, Column::readsRows);
+        mayReadTime |= readsTime;
+        // A value such as "expires - now()" classifies its row just as a condition does.
         selectsByTime |= readsTime
-                && Lists.anyMatch(used, Column::readsRows)
-                && Exprs.mayDecideByTime(expr, Lists.anyMatch(used, Column::readsTime));
+                && readsRows
+                && Exprs.mayDecideByTime(
+                        expr,
+                        part -> (part instanceof ColumnRef || part instanceof CorrelationRef)
+                                && columnOf(part, row).readsTime);
         boolean hasTerms = !isVolatile
                 && !Subqueries.occurIn(expr)
                 && (used.isEmpty() || !Exprs.contains(expr, this::mayChange))
@@ -707,7 +742,7 @@ public final class TableLinks {
                 inputsOf(used),
                 isOuter,
                 isVolatile,
-                Subqueries.occurIn(expr) || used.stream().anyMatch(Column::readsRows),
+                readsRows,
                 false,
                 isUnique(expr, row),
                 readsTime);
@@ -746,7 +781,7 @@ public final class TableLinks {
                 markOrdered(columnOf(expr, row));
             }
         } else if (expr instanceof Subquery subquery) {
-            visit(subquery, row, isOrdered);
+            used.add(visit(subquery, row, isOrdered));
         } else {
             boolean orders = isOrdered || (expr instanceof Call && testsOrder(expr));
             if (expr instanceof Call call && !call.function().isRandom()) {
@@ -783,7 +818,7 @@ public final class TableLinks {
                 : Exprs.mapChildren(expr, child -> substitute(child, row, branch));
     }
 
-    private void visit(Subquery subquery, List<Column> row, boolean isOrdered) {
+    private Column visit(Subquery subquery, List<Column> row, boolean isOrdered) {
         SubqueryRunner runner = (SubqueryRunner) subquery.body();
         List<Column> values =
                 subquery.children().stream().map(child -> column(child, row)).toList();
@@ -807,5 +842,6 @@ public final class TableLinks {
                             && call.arguments().stream().allMatch(part -> part instanceof ColumnRef))
                     .forEach(test -> restrict(test, both, operands.size(), false));
         }
+        return Column.OPAQUE.withTimeOf(both);
     }
 }

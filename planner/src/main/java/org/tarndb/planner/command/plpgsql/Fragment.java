@@ -28,10 +28,12 @@ import org.tarndb.planner.analyzer.SessionLiterals;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.PreparedSql;
 import org.tarndb.planner.api.Rows;
+import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.expr.CompiledExpr;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
 import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.ParameterRef;
 import org.tarndb.planner.function.RoutineLanguage;
 import org.tarndb.planner.function.StoredTimes;
 import org.tarndb.planner.function.Variables;
@@ -432,10 +434,18 @@ final class Fragment {
                 expression == null ? null : context.tree().domainOf(expression),
                 context.privileges().result(),
                 simple != null && Exprs.onlyTestsEquality(simple),
-                simple != null && Exprs.mayDecideByTime(simple, true),
-                simple != null && Exprs.mayDecideByTime(simple, false));
+                simple != null && Exprs.mayDecideByTime(simple, this::mayHoldTime),
+                simple != null && Exprs.mayDecideByTime(simple, part -> false));
         literals.dependOn(binding.privileges, catalog, path);
         return binding;
+    }
+
+    /** Returns whether a part of the expression may depend on a time that an earlier one has read. */
+    private boolean mayHoldTime(Expr part) {
+        return part instanceof ParameterRef variable
+                ? references[variable.index()].fieldIndex < 0
+                        || part.type().kind().isDateTime()
+                : part.type().equals(SqlType.BOOLEAN) || (part instanceof Call call && Exprs.isStoredCall(call));
     }
 
     private @Nullable Expr bindSimple(BindContext context) {
