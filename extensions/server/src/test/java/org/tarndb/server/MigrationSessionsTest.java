@@ -248,6 +248,18 @@ class MigrationSessionsTest {
     }
 
     @Test
+    void comparedColumnIsSecondSelection() throws SQLException {
+        try (TestServer server = new TestServer();
+                Connection migration = server.connect("options=-c%20online_ddl=require%20-c%20online_dml=on")) {
+            server.run("CREATE TABLE t AS SELECT now() AS expires; CREATE TABLE u AS TABLE t");
+            TestServer.run(migration, "BEGIN; CREATE TABLE old AS SELECT * FROM u WHERE expires <= now()");
+            server.run("INSERT INTO t VALUES (now())");
+            TestServer.run(migration, "ALTER TABLE t ADD at timestamptz DEFAULT now()");
+            TestServer.assertState("0A000", () -> TestServer.run(migration, "DELETE FROM t WHERE expires <= at"));
+        }
+    }
+
+    @Test
     void partialKeySeesOneTime() throws SQLException {
         try (TestServer server = new TestServer();
                 Connection migration = server.connect("options=-c%20online_ddl=prefer")) {

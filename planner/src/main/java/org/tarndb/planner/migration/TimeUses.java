@@ -584,7 +584,11 @@ final class TimeUses implements StoredTimes {
     /** Returns whether the result may differ from one with a single time. */
     boolean areMixed(@Nullable Instant now) {
         List<Use> direct = Lists.filter(uses, use -> use.isDirect);
-        long selections = direct.stream().mapToLong(use -> use.selections).sum();
+        // A time that is compared after it has been stored can select rows too.
+        long selections = direct.stream().mapToLong(use -> use.selections).sum()
+                + uses.stream()
+                        .filter(use -> use.isCompared && use.time != null && use.selections == 0)
+                        .count();
         return Lists.anyMatch(
                         uses,
                         use -> isStale(use, now)
