@@ -120,7 +120,7 @@ public final class StageChoice {
     /** Returns why the transaction cannot give a table to a stage, or null. */
     private @Nullable String excludingReason(TableDef target) {
         if (!migration.mayIgnoreCount(target)) {
-            return "The transaction does not alter " + target.describe() + ", and online_dml is off.";
+            return "The transaction has not altered " + target.describe() + ", and online_dml is off.";
         }
         List<SchemaObject> stale = session.isMigration() ? List.of() : fallback.staleBeforeLatestWrites();
         return stale.isEmpty()

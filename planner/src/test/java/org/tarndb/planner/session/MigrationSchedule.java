@@ -340,6 +340,12 @@ final class MigrationSchedule {
                         && workload instanceof FallbackWorkload
                         && workload.programs().get(0).attempts.contains(attempt)
                         && attempt.statements.stream().noneMatch(MigrationSchedule::isDdl));
+        // Until then, it is also an ordinary transaction, whose INSERT may select a parent that a writer is deleting.
+        windows.keySet()
+                .removeIf(attempt -> attempt.failure.equals("23503")
+                        && workload.programs().get(0).attempts.contains(attempt)
+                        && !isMigration(attempt)
+                        && attempt.statements.get(attempt.statements.size() - 1).matches("INSERT .* FROM users"));
         // An ONLINE job rejects the rows that its target would, even if it then fails or takes effect much later.
         windows.keySet().removeIf(excused::contains);
         windows.keySet()
