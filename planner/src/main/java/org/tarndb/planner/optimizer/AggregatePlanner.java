@@ -33,12 +33,16 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.type.SqlType;
 
 /**
- * The planner for aggregation. It uses hash aggregation, which streams if a limit needs only the first groups of a
- * sorted input. There are shortcuts for {@code count(*)} of a whole table and for MIN and MAX of indexed columns.
+ * The planner for aggregation. It uses hash aggregation, which streams a sorted input if a limit needs only the first
+ * groups, or if all groups would spill. There are shortcuts for {@code count(*)} of a whole table and for MIN and MAX of
+ * indexed columns.
  */
 final class AggregatePlanner {
     /** The number of input orders that are tried for a limit. */
     private static final int MAX_ORDERS = 3;
+
+    /** The number of groups that a hash table is expected to hold before it spills. */
+    private static final int MAX_HASHED_GROUPS = 4_000_000;
 
     private final PhysicalPlanner planner;
 
@@ -57,7 +61,10 @@ final class AggregatePlanner {
         Candidate input = planner.plan(aggregate.getInput(), RequiredProperties.NONE);
         Candidate allRows = hashAggregate(aggregate, input, ordered);
         if (!isUngrouped(aggregate)) {
-            Candidate best = required.rows() < allRows.rows() ? firstGroups(aggregate, required, allRows) : allRows;
+            boolean spills = allRows.rows() > MAX_HASHED_GROUPS && !calls.isEmpty();
+            Candidate best =
+                    spills ? new Candidate(allRows.plan(), allRows.cost() + Cost.sort(input.rows()), ordered) : allRows;
+            best = spills || required.rows() < allRows.rows() ? firstGroups(aggregate, required, best) : best;
             // A loose index scan reads at least one group, and its aggregation returns the same rows.
             double minLooseCost = ScanPlanner.LOOSE_GROUP_COST + allRows.rows() * Cost.HASH_INSERT;
             Candidate firstRows = required.rows() >= allRows.rows() && allRows.cost() <= minLooseCost

@@ -41,7 +41,7 @@ final class JoinIndex {
     private final boolean isDirect;
     private final long min;
 
-    /** The bucket of a key is its code shifted right by this distance. */
+    /** The number of bits of a hash code that do not select a bucket. */
     private final int shift;
 
     /** The hash code of each row, unless the index is direct. */
@@ -160,7 +160,12 @@ final class JoinIndex {
     }
 
     private int bucketOf(int row) {
-        return isDirect ? (int) (longs[0][row] - min) : hashes[row] >>> shift;
+        return isDirect ? (int) (longs[0][row] - min) : bucketOf(hashes[row], shift);
+    }
+
+    /** Mixes the code again, because a partition of a spilled join has only a narrow range of codes. */
+    static int bucketOf(int hash, int shift) {
+        return (hash * (int) (GOLDEN_RATIO >>> Integer.SIZE)) >>> shift;
     }
 
     /** Makes a row the first one with its key. */
@@ -219,7 +224,7 @@ final class JoinIndex {
     /** Returns the first row with a key, or NONE. The keys must not be compared as longs. */
     int find(ColumnVector[] key, int position) {
         int hash = equality.hash(key, position);
-        int row = buckets[hash >>> shift];
+        int row = buckets[bucketOf(hash, shift)];
         while (row != NONE && (hashes[row] != hash || !equality.areEqual(key, position, keys, row))) {
             row = nextKeys[row];
         }
@@ -245,7 +250,7 @@ final class JoinIndex {
             // The first loop has no branches, so its cache misses overlap.
             for (int row = 0; row < batch.size(); row++) {
                 int position = batch.position(row);
-                firstRows[position] = buckets[hash(values, position) >>> shift];
+                firstRows[position] = buckets[bucketOf(hash(values, position), shift)];
             }
             for (int row = 0; row < batch.size(); row++) {
                 int position = batch.position(row);
