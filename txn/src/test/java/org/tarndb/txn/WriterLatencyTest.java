@@ -43,6 +43,7 @@ class WriterLatencyTest {
             commitAfter(1_000, reader -> {});
             assertMillis(320, 300);
             commitAfter(1_000, migration -> {
+                migration.migrations().setOnlineDdl(true);
                 migration.migrations().rewind(MigrationRunner.Position.START, 0, Cancellation.never());
                 db.insert(migration, 3, 1L);
             });

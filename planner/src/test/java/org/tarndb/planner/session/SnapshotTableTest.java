@@ -486,7 +486,7 @@ class SnapshotTableTest {
 
     @Test
     void countsAgainstQueryMemoryLimit() {
-        String large = "x".repeat((int) (db.database().memory().limitBytes() / 2));
+        String large = "x".repeat((int) (db.database().memory().limitBytes() * 3 / 5));
         List<SnapshotColumn> columns =
                 List.of(COLUMNS.get(0), COLUMNS.get(1), new SnapshotColumn("b", SqlType.VARCHAR, true));
         table.add(Instant.EPOCH, columns, List.<@Nullable Object[]>of(new @Nullable Object[] {1L, large, large}), 1);
