@@ -1,10 +1,12 @@
 package org.tarndb.planner.session;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.tarndb.storage.env.Env;
@@ -33,8 +35,16 @@ class OriginalStreamRulesTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "ALTER TABLE t RENAME TO x; ALTER TABLE u RENAME TO t; ALTER TABLE x RENAME TO u | BTIIC | BC",
-                "DROP TABLE t; ALTER TABLE u RENAME TO t | BDIC | BC",
+                "ALTER TABLE t RENAME TO x; ALTER TABLE u RENAME TO t; ALTER TABLE x RENAME TO u | BTIIC | 55000",
+                "DROP TABLE t; ALTER TABLE u RENAME TO t | BDIC | 55000",
+                "ALTER TABLE t RENAME TO x; CREATE TABLE t AS SELECT 5 AS id | BTIC | 55000",
+                "ALTER TABLE t RENAME TO x; INSERT INTO x VALUES (7, 7) | BIC | 55000",
+                "TRUNCATE r; INSERT INTO r VALUES (2); ALTER TABLE r DETACH PARTITION r1 | BTIC | 55000",
+                "TRUNCATE r; INSERT INTO r VALUES (2) | BTIC | BTIC",
+                "ALTER TABLE r DETACH PARTITION r1 | BDTIC | BDC",
+                "DROP TABLE r1 | BDC | BDC",
+                "INSERT INTO t VALUES (7, 7); DROP TABLE t | BIC | BIC",
+                "ALTER TABLE t RENAME v TO w; INSERT INTO t VALUES (7, 7) | BIC | BIC",
                 "DROP TABLE t; CREATE TABLE t AS SELECT 5 AS id | BDIC | BDIC",
                 "INSERT INTO t VALUES (7, 7); DELETE FROM t WHERE id = 7; " + CONVERT + " | BIDUC | BIDUC",
                 "INSERT INTO t VALUES (7, 7); " + CONVERT + " | BUIC | BUIC",
@@ -42,26 +52,61 @@ class OriginalStreamRulesTest {
                 "INSERT INTO t VALUES (7, 7); TRUNCATE t; " + CONVERT + " | BTIDC | 55000"
             })
     void derivesLogByRulesOfRecord(String transaction, String revised, String original) {
+        SimulatedFileSystem image = imageAfter("publish_via_partition_root", "BEGIN; " + transaction + "; COMMIT");
+        assertEquals(revised, messageTypes(image.crash(0)));
+        removeMarks(image);
+        assertEquals(original, messageTypes(image));
+        assertEquals(original, messageTypes(image), "from a checkpoint");
+    }
+
+    @Test
+    void streamsRenameToReaderWithoutUpdates() {
+        SimulatedFileSystem image = imageAfter(
+                "publish = 'insert'", "BEGIN; ALTER TABLE t RENAME TO x; INSERT INTO x VALUES (7, 7); COMMIT");
+        removeMarks(image);
+        assertEquals("BIC", messageTypes(image));
+    }
+
+    @Test
+    void namesPositionAfterRejectedCommit() {
+        SimulatedFileSystem image = imageAfter(
+                "publish_via_partition_root",
+                "BEGIN; DROP TABLE t; ALTER TABLE u RENAME TO t; COMMIT; INSERT INTO t VALUES (3)");
+        removeMarks(image);
+        try (Database database = open(image);
+                Client client = new Client(new SqlEngine(database, () -> {}))) {
+            String hint = assertThrows(TarnException.class, () -> client.text(MESSAGE_TYPES))
+                    .hint();
+            String position = String.valueOf(hint).replaceAll(".* (\\w+/\\w+)\\.", "$1");
+            client.run("SELECT * FROM pg_replication_slot_advance('s', '" + position + "')");
+        }
+        assertEquals("BIC", messageTypes(image));
+    }
+
+    /** Returns the files after a crash, in which only the journal has the statements. */
+    private static SimulatedFileSystem imageAfter(String publicationOptions, String statements) {
         SimulatedFileSystem files = new SimulatedFileSystem();
-        SimulatedFileSystem image;
         try (Database database = open(files);
                 Client client = new Client(new SqlEngine(database, () -> {}))) {
             List.of(
                             "SET online_ddl = off",
                             "CREATE TABLE t (id int PRIMARY KEY, v int)",
                             "CREATE TABLE u AS SELECT 2 AS id",
+                            "CREATE TABLE r (id int PRIMARY KEY) PARTITION BY RANGE (id)",
+                            "CREATE TABLE r1 PARTITION OF r DEFAULT",
                             "INSERT INTO t VALUES (1, 1)",
-                            "CREATE PUBLICATION p FOR ALL TABLES",
+                            "INSERT INTO r VALUES (1)",
+                            "CREATE PUBLICATION p FOR ALL TABLES WITH (" + publicationOptions + ")",
                             "SELECT * FROM pg_create_logical_replication_slot('s', 'pgoutput')")
                     .forEach(client::run);
-            List.of(("BEGIN; " + transaction + "; COMMIT").split("; ")).forEach(client::run);
-            image = files.crash(0);
+            List.of(statements.split("; ")).forEach(client::run);
+            return files.crash(0);
         }
-        assertEquals(revised, messageTypes(image.crash(0)));
+    }
+
+    private static void removeMarks(SimulatedFileSystem image) {
         image.list(DIRECTORY.resolve("journal"))
                 .forEach(segment -> image.setContents(segment, withoutMarks(image.contents(segment))));
-        assertEquals(original, messageTypes(image));
-        assertEquals(original, messageTypes(image), "from a checkpoint");
     }
 
     private static Database open(SimulatedFileSystem files) {

@@ -21,6 +21,7 @@ import org.tarndb.txn.capture.CapturedCommit;
 import org.tarndb.txn.capture.ChangeLog;
 import org.tarndb.txn.capture.Operation;
 import org.tarndb.txn.capture.Operations;
+import org.tarndb.txn.capture.StreamRules;
 import org.tarndb.txn.stream.TableComparison.Pass;
 
 /**
@@ -55,6 +56,9 @@ public final class StreamTransaction {
             }
         }
         steps.add(() -> {
+            if (commit.rules() == StreamRules.ORIGINAL) {
+                decoders.forEach(TableDecoder::requireNoStaleRows);
+            }
             decoders.forEach(table -> table.describe(sink));
             return false;
         });

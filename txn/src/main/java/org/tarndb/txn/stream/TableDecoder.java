@@ -66,6 +66,23 @@ final class TableDecoder {
         return table.publishes(Action.UPDATE) ? all : null;
     }
 
+    /**
+     * Throws OBJECT_NOT_IN_STATE if the table leaves rows under its previous name, which the original rules do not clear.
+     * Another table may take that name in any later commit, so every rename counts.
+     */
+    void requireNoStaleRows() {
+        if (before == null || before.followsNames || !before.publishes(Action.UPDATE)) {
+            return;
+        }
+        boolean isStale = after != null && after.continues(before)
+                ? !after.route.hasSameTarget(before.route)
+                : effect == null ? !before.isTarget() : !effect.hasOld();
+        if (isStale) {
+            throw before.cannotStream(
+                    "An earlier release has not recorded which rows to remove after a table or partition left this name.");
+        }
+    }
+
     /** Passes on the events that concern the table as a whole. */
     void describe(Consumer<StreamEvent> events) {
         if (effect != null && effect.fails()) {
