@@ -67,8 +67,8 @@ final class TableDecoder {
     }
 
     /**
-     * Throws OBJECT_NOT_IN_STATE if the table leaves rows under its previous name, which the original rules do not clear.
-     * Another table may take that name in any later commit, so every rename counts.
+     * Throws OBJECT_NOT_IN_STATE if the table leaves rows under its previous name, which the original rules do not
+     * clear. Another table may take that name in any later commit, so every rename counts.
      */
     void requireNoStaleRows() {
         if (before == null || before.followsNames || !before.publishes(Action.UPDATE)) {
@@ -79,7 +79,7 @@ final class TableDecoder {
                 : effect == null ? !before.isTarget() : !effect.hasOld();
         if (isStale) {
             throw before.cannotStream(
-                    "An earlier release has not recorded which rows to remove after a table or partition left this name.");
+                    "An earlier release has not recorded which rows to remove after a table left this name.");
         }
     }
 
