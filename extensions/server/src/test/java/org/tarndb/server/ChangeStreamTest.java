@@ -364,6 +364,26 @@ class ChangeStreamTest {
     }
 
     @Test
+    void rejectsTransientRowsOfPublishedTableThatIsAttached() throws SQLException {
+        run("CREATE TABLE r (LIKE t INCLUDING ALL) PARTITION BY RANGE (id)");
+        run("CREATE TABLE m (LIKE t INCLUDING ALL) PARTITION BY RANGE (id); CREATE TABLE m1 PARTITION OF m DEFAULT");
+        publish("FOR ALL TABLES WITH (publish_via_partition_root)");
+        for (String table : List.of("t", "m")) {
+            String insert = "INSERT INTO " + table + " VALUES (5, 'event'); ";
+            String attach = "ALTER TABLE r ATTACH PARTITION " + table + " DEFAULT";
+            assertState("0A000", () -> run(insert + "DELETE FROM " + table + "; " + attach));
+            assertState("0A000", () -> run(insert + attach + "; TRUNCATE r"));
+        }
+        run("CREATE TABLE u (LIKE t INCLUDING ALL)");
+        assertStream(
+                "B; I r N(5,a); C",
+                "INSERT INTO t VALUES (5, 'a'); ALTER TABLE r ATTACH PARTITION t FOR VALUES FROM (0) TO (10)");
+        assertStream(
+                "B; I r N(15,b); D r K(15,); C",
+                "ALTER TABLE r ATTACH PARTITION u DEFAULT; INSERT INTO r VALUES (15, 'b'); DELETE FROM u");
+    }
+
+    @Test
     void tracesReinsertedKeysThatSpill(@TempDir Path directory) throws SQLException {
         try (Connection disk = DriverManager.getConnection("jdbc:tarn:" + directory + ";sync=off;memtable_size=64kB")) {
             String load = "INSERT INTO t SELECT md5(i::text), '@' FROM generate_series(1, 5000) i";

@@ -134,11 +134,20 @@ public final class CommitEffects {
             if (route.actions().contains(LogicalPublication.Action.INSERT)
                     && ((!effect.hasNew() && (route.height() > 0 || staged.contains(id)))
                             || operations.has(id, Fact.UNTRACED_REMOVAL)
+                            || (operations.has(id, Fact.INSERTED_BEFORE_ATTACH)
+                                    && operations.has(id, Fact.TRANSIENT)
+                                    && joinsRoot(id, route))
                             || (displaced.contains(id) && operations.has(id, Fact.TRANSIENT_IN_PARTITION)))) {
                 return route;
             }
         }
         return null;
+    }
+
+    /** Returns whether a table that has been published under its own name now appears under that of a root. */
+    private boolean joinsRoot(long id, Route now) {
+        return now.height() > 0
+                && routes(old, id).anyMatch(was -> was.publication().equals(now.publication()) && was.height() == 0);
     }
 
     private static Stream<Route> routes(Catalog in, long id) {

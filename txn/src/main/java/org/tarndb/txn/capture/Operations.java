@@ -32,7 +32,7 @@ public final class Operations {
     private static final int STAGED = 2;
     private static final int FLAG_BITS = 2;
 
-    /** The position of the {@link Fact}s in an element of the tables. They are not stored. */
+    /** The position of the {@link Fact}s in an element of the tables, which has room for 8. They are not stored. */
     private static final int FIRST_FACT_BIT = 56;
 
     private static final long STORED_BITS = (1L << FIRST_FACT_BIT) - 1;
@@ -44,6 +44,10 @@ public final class Operations {
         CHANGED,
         /** A key no longer tells an inserted row from a committed one. */
         MIXED_KEYS,
+        /** An inserted row has been removed. */
+        TRANSIENT,
+        /** A row has been inserted before the table was attached. */
+        INSERTED_BEFORE_ATTACH,
         /** A row has been inserted while the table was a partition. */
         INSERTED_IN_PARTITION,
         /** An inserted row has been removed after that. */
@@ -140,7 +144,8 @@ public final class Operations {
 
     private long flagsOf(Operation operation) {
         long id = operation.tableId();
-        long removal = has(id, Fact.INSERTED_IN_PARTITION) ? Fact.TRANSIENT_IN_PARTITION.bit() : 0;
+        long removal = (has(id, Fact.INSERTED) ? Fact.TRANSIENT.bit() : 0)
+                | (has(id, Fact.INSERTED_IN_PARTITION) ? Fact.TRANSIENT_IN_PARTITION.bit() : 0);
         return switch (operation.kind()) {
             case INSERT -> Fact.INSERTED.bit();
             case DELETE_TRANSIENT, DELETE_CONFLICTING -> removal;
@@ -149,7 +154,7 @@ public final class Operations {
                         | Fact.CHANGED.bit()
                         | removal
                         | (hasFlag(id, STAGED) && has(id, Fact.INSERTED) ? Fact.UNTRACED_REMOVAL.bit() : 0);
-            case ATTACH -> 0;
+            case ATTACH -> Fact.INSERTED_BEFORE_ATTACH.bit();
             default -> Fact.CHANGED.bit();
         };
     }
