@@ -223,6 +223,79 @@ class DumpAndBackupTest {
         }
     }
 
+    private void copyTree(String from, String to) throws IOException {
+        Path source = Path.of(path(from));
+        DatabaseFiles.deleteTree(FileSystem.local(), Path.of(path(to)));
+        try (Stream<Path> files = Files.walk(source)) {
+            for (Path file : files.toList()) {
+                Files.copy(file, Path.of(path(to)).resolve(source.relativize(file)));
+            }
+        }
+    }
+
+    /** Creates the server "b" with the same roles and databases as "a", and returns the directory suffix of "hr". */
+    private String createTwoServers(String origin) throws IOException {
+        String setup = "CREATE ROLE kept; CREATE TABLE t AS SELECT 7 AS n";
+        csv(setup, path("a"));
+        String other = createDatabase("hr");
+        switch (origin) {
+            case "restore" -> {
+                output(0, "backup", path("a"), path("backups"));
+                output(0, "restore", path("backups"), path("b"));
+            }
+            case "salvage" -> output(0, "salvage", path("a"), path("b"));
+            case "copy" -> {
+                copyTree("a", "b");
+                csv("SELECT 1", path("b"));
+            }
+            default -> {
+                csv(setup, path("b"));
+                csv("CREATE DATABASE hr TEMPLATE tarn", path("b"));
+            }
+        }
+        return other;
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"restore", "salvage", "copy", "unrelated"})
+    void directoryOfAnotherServerChangesNeitherRolesNorDatabases(String origin) throws IOException {
+        String other = createTwoServers(origin);
+        String shared = "SELECT rolname FROM pg_roles UNION SELECT datname FROM pg_database ORDER BY 1";
+        String expected = csv(shared, path("a"));
+        csv("DROP ROLE kept; CREATE ROLE stranger SUPERUSER", path("a"));
+        createDatabase("later");
+        copyTree("a" + other, "b" + other);
+
+        assertEquals(expected, csv(shared, path("b")));
+        assertEquals(expected, csv(shared, path("b") + ";database=hr"));
+        assertEquals("n\n7\n", csv("TABLE t", path("b") + ";database=hr"));
+    }
+
+    /** The other server's version of the roles is equal, or lower. */
+    @ParameterizedTest
+    @ValueSource(strings = {"CREATE ROLE intern", "CREATE ROLE intern; CREATE ROLE more"})
+    void directoryOfAnotherServerDoesNotPassToRoleWithSameId(String sql) throws IOException, SQLException {
+        String other = createTwoServers("copy");
+        csv("CREATE ROLE payroll", path("a"));
+        csv("ALTER TABLE t OWNER TO payroll", path("a") + ";database=hr");
+        csv(sql, path("b"));
+        copyTree("a" + other, "b" + other);
+        try (Connection server = DriverManager.getConnection("jdbc:tarn:" + path("b"))) {
+            assertTrue(String.valueOf(server.getWarnings()).contains("refers to role \"payroll\""));
+        }
+    }
+
+    /** An outdated main database stands for a crash before the commit has reached it. */
+    @Test
+    void copyOfWholeServerCompletesInterruptedChangeOfRoles() throws IOException {
+        csv("CREATE TABLE t (n int)", path("a"));
+        String other = createDatabase("hr");
+        copyTree("a", "b");
+        csv("CREATE ROLE payroll; ALTER TABLE t OWNER TO payroll", path("a") + ";database=hr");
+        copyTree("a" + other, "b" + other);
+        assertEquals("rolname\npayroll\n", csv("SELECT rolname FROM pg_roles WHERE oid > 16383", path("b")));
+    }
+
     @Test
     void dumpIgnoresOutputSettingsOfDatabase() {
         csv("CREATE TABLE t AS SELECT 1234.5678::float8, date '2020-02-03', interval '-1 day -2 hours'", path("a"));

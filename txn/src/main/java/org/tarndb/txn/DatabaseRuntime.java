@@ -93,7 +93,7 @@ final class DatabaseRuntime {
     final @Nullable DatabaseFiles files;
     final @Nullable Archiver archiver;
     final Backups backups;
-    private final Lineage lineage;
+    final Lineage lineage;
     final List<String> recoveryWarnings;
 
     @GuardedBy("this")

@@ -47,6 +47,7 @@ public final class Databases implements AutoCloseable {
     private final Map<Long, Integer> markerUsers = new HashMap<>();
 
     private final ReentrantLock lock = new ReentrantLock();
+    private boolean recovered;
     private boolean closed;
 
     public Databases(Database main) {
@@ -114,6 +115,8 @@ public final class Databases implements AutoCloseable {
                     }
                 }
             }
+            recovered = true;
+            main.runtime.context.group.stamp(main.runtime.lineage);
             Set<String> missing = DatabaseFiles.missingDatabases(
                             files,
                             Objects.requireNonNull(root.getParent()),
@@ -185,6 +188,9 @@ public final class Databases implements AutoCloseable {
                 }
                 open.put(definition.oid(), database);
                 copies.remove(definition.oid());
+                if (recovered) {
+                    main.runtime.context.group.stamp(main.runtime.lineage);
+                }
             }
             main.runtime.context.group.refresh(database.runtime.context);
             return database;

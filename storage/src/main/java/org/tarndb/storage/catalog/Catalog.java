@@ -32,6 +32,9 @@ public final class Catalog implements NameSource {
     /** The name of the main database, which is the first part of its fully qualified table names. */
     public static final String SQL_NAME = "tarn";
 
+    /** The name of the internal property that has the same value in all databases of one server. */
+    public static final String SERVER_KEY = "server";
+
     public static final String DEFAULT_SCHEMA = "public";
 
     /** The initial comment on the default schema. pg_dump treats any other text, or none, as a change by the user. */

@@ -196,7 +196,7 @@ public final class Recovery {
     /** Writes the checkpoint of a restored or salvaged database, which neither archives nor belongs to a cluster. */
     public void checkpointCopy(DatabaseVersion original) {
         DatabaseVersion content = ChangeLog.withoutSlots(original);
-        Catalog catalog = content.catalog().withoutArchive();
+        Catalog catalog = content.catalog().withoutArchive().withProperty(Catalog.SERVER_KEY, "restored");
         AccessControl access = catalog.access();
         version =
                 content.withCatalog(access.database().isMain() ? catalog : catalog.withAccess(access.asMainDatabase()));

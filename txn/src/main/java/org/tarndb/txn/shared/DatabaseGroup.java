@@ -12,9 +12,12 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.AccessControl;
+import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.DatabaseDef;
 import org.tarndb.storage.catalog.SharedCatalog;
 import org.tarndb.storage.catalog.UserDef;
+import org.tarndb.storage.checkpoint.DatabaseFiles;
+import org.tarndb.storage.checkpoint.Lineage;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.journal.Durability;
@@ -40,7 +43,10 @@ public final class DatabaseGroup {
 
     private final AtomicLong lastId = new AtomicLong();
 
-    /** The error of a shared commit that only recovery can decide. Its version number must not be used again. */
+    /**
+     * The error of an incomplete {@link #stamp}, or of a shared commit that only recovery can decide and whose version
+     * number must not be used again.
+     */
     private volatile @Nullable TarnException undecided;
 
     DatabaseGroup(DatabaseContext main) {
@@ -55,6 +61,19 @@ public final class DatabaseGroup {
         return database.pipeline.confirmed().catalog().access();
     }
 
+    private static @Nullable String stampOf(DatabaseContext database) {
+        return database.pipeline.confirmed().catalog().properties().get(Catalog.SERVER_KEY);
+    }
+
+    /** Returns whether the copy in a database comes from this server. Earlier releases left no stamps. */
+    private boolean isOwn(DatabaseDef definition, DatabaseContext database) {
+        String stamp = stampOf(main);
+        return accessOf(database).database().oid() == definition.oid()
+                && Objects.equals(stamp, stampOf(database))
+                && (stamp != null
+                        || DatabaseFiles.hasDirectory(main.pipeline.confirmed().catalog(), definition));
+    }
+
     private SharedCatalog newest() {
         SharedCatalog newest = accessOf(main).shared();
         for (DatabaseContext other : others.values()) {
@@ -66,15 +85,16 @@ public final class DatabaseGroup {
 
     /**
      * Adds a database that has just opened. Its copy is the newest one if a crash interrupted {@link #endCommit}.
+     * The copy in a database that was restored or comes from another server is always replaced.
      *
-     * @throws TarnException OBJECT_NOT_IN_STATE if it was restored from a backup that refers to unknown users, or
-     *     UNDEFINED_DATABASE if a new copy has already been dropped
+     * @throws TarnException OBJECT_NOT_IN_STATE if such a database refers to unknown users, or UNDEFINED_DATABASE if a
+     *     new copy has already been dropped
      */
     public void add(DatabaseDef definition, DatabaseContext database) {
         holding(lock.writeLock(), () -> {
             AccessControl access = accessOf(database);
             SharedCatalog newest = newest();
-            if (access.database().oid() != definition.oid()) {
+            if (!isOwn(definition, database)) {
                 if (!newest.databases().containsKey(definition.oid())) {
                     throw new TarnException(
                             ErrorCode.UNDEFINED_DATABASE, "database \"" + definition.name() + "\" does not exist");
@@ -96,6 +116,7 @@ public final class DatabaseGroup {
                 }
                 List<CatalogChange> changes = new ArrayList<>(List.of(new CatalogChange.BecomeDatabase(definition)));
                 changes.addAll(difference(access.asDatabase(definition).shared(), newest));
+                changes.add(new CatalogChange.SetProperty(Catalog.SERVER_KEY, stampOf(main)));
                 // After a crash, a copy that has lost this commit would be taken for a restored backup.
                 apply(database, changes, Durability.SYNC);
             }
@@ -107,6 +128,34 @@ public final class DatabaseGroup {
             others.put(definition.oid(), database);
             expected.remove(definition.oid());
             synchronize();
+        });
+    }
+
+    /**
+     * Marks the open databases as those of this server, unless the main one already has a stamp of its own directory.
+     * Call this only after all stored databases have been added, because later ones count as restored.
+     */
+    public void stamp(Lineage lineage) {
+        holding(lock.writeLock(), () -> {
+            String current = stampOf(main);
+            try {
+                if (others.isEmpty() || writeError() != null || (current != null && lineage.isOfFamily(current))) {
+                    return;
+                }
+                String stamp = lineage.issue();
+                if (stamp.isEmpty()) {
+                    return; // The server is in memory, or its disk is full.
+                }
+                // A crash makes the stamped databases count as restored, which is harmless while the copies are equal.
+                update(main, newest());
+                for (DatabaseContext database :
+                        Stream.concat(others.values().stream(), Stream.of(main)).toList()) {
+                    update(database, newest());
+                    apply(database, List.of(new CatalogChange.SetProperty(Catalog.SERVER_KEY, stamp)), Durability.SYNC);
+                }
+            } catch (TarnException e) {
+                undecided = e;
+            }
         });
     }
 
