@@ -15,6 +15,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLTransactionRollbackException;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -70,6 +71,22 @@ class LockingTest {
         SQLException e = assertState("40001", b::commit);
         assertInstanceOf(SQLTransactionRollbackException.class, e);
         assertEquals(List.of(41L), column(b, "SELECT COUNT(*) FROM job"));
+    }
+
+    @Test
+    void serializableValidatesRowsThatAreFetchedAfterCommit() throws SQLException {
+        run(a, "INSERT INTO job SELECT i, 'new' FROM generate_series(41, 20000) i");
+        a.commit();
+        a.setTransactionIsolation(Connection.TRANSACTION_SERIALIZABLE);
+        b.setTransactionIsolation(Connection.TRANSACTION_SERIALIZABLE);
+        try (Statement statement = a.createStatement()) {
+            statement.executeQuery("SELECT * FROM job");
+            run(a, "UPDATE job SET state = 'a' WHERE id = 1");
+            assertEquals(List.of("new"), column(b, "SELECT state FROM job WHERE id = 1"));
+            run(b, "UPDATE job SET state = 'b' WHERE id = 20000");
+            b.commit();
+            assertState("40001", a::commit);
+        }
     }
 
     @ParameterizedTest

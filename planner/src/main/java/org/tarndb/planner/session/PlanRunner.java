@@ -9,6 +9,7 @@ import org.tarndb.parser.ast.statement.CallProcedure;
 import org.tarndb.parser.ast.statement.DoBlock;
 import org.tarndb.parser.ast.statement.SessionStatement;
 import org.tarndb.parser.ast.statement.Statement;
+import org.tarndb.parser.ast.statement.TransactionModeList.IsolationLevel;
 import org.tarndb.planner.analyzer.CursorKeys;
 import org.tarndb.planner.api.ForwardingRows;
 import org.tarndb.planner.api.Result;
@@ -190,7 +191,15 @@ record PlanRunner(
             // A protocol cursor may precompute values that do not depend on the session.
             return Result.ofRows(PlanRows.followingSession(operators, plan.columns(), context.execution(view)));
         }
-        return Result.ofRows(plan.open(view, context));
+        Rows rows = plan.open(view, context);
+        // A result can outlive its transaction, whose commit must validate all of its reads.
+        boolean isValidated = transaction.modes().isolation() == IsolationLevel.SERIALIZABLE
+                && !transaction.commitsEachStatement()
+                && !transaction.modes().readOnly();
+        return Result.ofRows(
+                isValidated && context.isOutermost() && rows.isStreaming()
+                        ? ResultBuffer.copyOf(rows, limit, memory)
+                        : rows);
     }
 
     private Result write(DefaultPreparedSql prepared, StatementContext context, StatementBody<Result> body) {
